@@ -21,11 +21,20 @@ func chosenEndpoints(_ session: Session) async throws(Exit) -> [EtcdEndpoint] {
 
 /// One endpoint, and what came of asking it.
 private struct HealthProbe: Sendable {
-    var endpoint: EtcdEndpoint
-    var took = ""
-    /// Nil if it is well.
-    var failure: RequestFailure?
+    /// What an endpoint has answered. A class, because Swift 6.3 loses a large value on its way
+    /// out of a task group when it optimises.
+    final class Answer: Sendable {
+        let took: String
+        /// Nil if it is well.
+        let failure: RequestFailure?
 
+        init(took: String, failure: RequestFailure?) { (self.took, self.failure) = (took, failure) }
+    }
+    let endpoint: EtcdEndpoint
+    let answer: Answer
+
+    var took: String { answer.took }
+    var failure: RequestFailure? { answer.failure }
     var isHealthy: Bool { failure == nil }
     var error: String { failure?.printed ?? "" }
 }
@@ -49,7 +58,7 @@ func endpointHealth(_ session: Session) async throws(Exit) {
 private func healthOfAll(
     _ endpoints: [EtcdEndpoint], _ session: Session
 ) async throws(Exit) -> [HealthProbe] {
-    typealias Outcome = Result<HealthProbe, Exit>
+    typealias Outcome = Result<HealthProbe.Answer, Exit>
     var found: [Int: Outcome] = [:]
     await withTaskGroup(of: (Int, Outcome).self) { group in
         for (place, endpoint) in endpoints.enumerated() {
@@ -63,9 +72,10 @@ private func healthOfAll(
         for await (place, outcome) in group { found[place] = outcome }
     }
     var probes: [HealthProbe] = []
-    for place in endpoints.indices {
+    for (place, endpoint) in endpoints.enumerated() {
         switch found[place] {
-        case .success(let probe): probes.append(probe)
+        case .success(let answer):
+            probes.append(HealthProbe(endpoint: endpoint, answer: answer))
         case .failure(let exit): throw exit
         case nil: break
         }
@@ -75,8 +85,7 @@ private func healthOfAll(
 
 private func health(
     of endpoint: EtcdEndpoint, _ took: @Sendable () -> String, _ session: Session
-) async throws(Exit) -> HealthProbe {
-    var probe = HealthProbe(endpoint: endpoint)
+) async throws(Exit) -> HealthProbe.Answer {
     let outcome = try await session.attempt(at: endpoint) {
         store throws(EtcdError) -> [Alarm] in
         do throws(EtcdError) { _ = try await store.range(RangeRequest(.key(Key("health")))) } catch
@@ -86,18 +95,19 @@ private func health(
         }
         return try await store.alarm(AlarmRequest(.get)).alarms
     }
-    probe.took = took()
+    let took = took()
     switch outcome {
     case .failure(let failure):
         if failure.isCancelled { throw Exit(.cancelled, lines: "") }
-        probe.failure = failure
+        return HealthProbe.Answer(took: took, failure: failure)
     case .success(let alarms) where !alarms.isEmpty:
         let names = alarms.map { $0.kind == .noSpace ? "NOSPACE " : "CORRUPT " }.joined()
-        probe.failure = RequestFailure(
-            code: "", logged: "", printed: "Active Alarm(s): " + names)
-    case .success: break
+        return HealthProbe.Answer(
+            took: took,
+            failure: RequestFailure(
+                code: "", logged: "", printed: "Active Alarm(s): " + names))
+    case .success: return HealthProbe.Answer(took: took, failure: nil)
     }
-    return probe
 }
 
 private func show(_ probes: [HealthProbe], _ session: Session) async throws(Exit) {
