@@ -7,7 +7,7 @@
 SWIFT ?= swift
 CHECKS = --explicit-target-dependency-import-check error
 
-.PHONY: run build test bench lint format setup interop interop-go compare compare-extensions compare-nodes soak
+.PHONY: run build test bench lint format generate setup interop interop-go compare compare-extensions compare-nodes soak
 
 run: build
 	@.build/release/kubarium $(ARGS)
@@ -43,6 +43,11 @@ compare-nodes: build
 
 lint: setup
 	@Scripts/lint.sh
+
+generate:
+	@Scripts/make-schema.py
+	@Scripts/make-bootstrap.py >Sources/ControlPlane/APIServer/Bootstrap/BootstrapRBACData.swift
+	@$(SWIFT) format --in-place --recursive --parallel Sources/Machinery/API
 
 format:
 	@$(SWIFT) format --in-place --recursive --parallel Sources Tests Package.swift

@@ -58,7 +58,8 @@ let machinery: [Target] =
     ]
     + component("Simulation", in: "Machinery", tests: ["TestSupport"])
     + component("Encoding", in: "Machinery", imports: [crypto])
-    + component("API", in: "Machinery", imports: ["Encoding", "Simulation"])
+    + component(
+        "API", in: "Machinery", imports: ["Encoding", "Simulation"], tests: ["TestSupport"])
     + component("CEL", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
     + component("PKI", in: "Machinery", imports: ["Encoding", "Simulation", crypto, x509, asn1])
     + component("Client", in: "Machinery", imports: ["API", "Simulation"])
@@ -124,7 +125,8 @@ let everyComponent: [Target.Dependency] = [
 
 let workbench: [Target] =
     component(
-        "Kubectl", in: "Workbench", imports: ["API", "Client", "Encoding", "Simulation"])
+        "Kubectl", in: "Workbench", imports: ["API", "Client", "Encoding", "Simulation"],
+        tests: ["TestSupport"])
     + component(
         "Etcdctl", in: "Workbench", imports: ["API", "Encoding", "Etcd", "Simulation"],
         testdata: ["testdata"])

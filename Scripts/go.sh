@@ -12,7 +12,10 @@ fetch_go() {
         "$go_home/empty"
     touch "$go_home/status"
     key=/usr/share/keyrings/debian-archive-keyring.gpg
-    echo "deb [signed-by=$key] http://deb.debian.org/debian unstable main" >"$go_home/sources.list"
+    # The mirror that this machine's own apt uses for Debian.
+    mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
+    [ -n "$mirror" ] || { echo "apt knows no mirror of Debian; run apt-get update" >&2; exit 1; }
+    echo "deb [signed-by=$key] $mirror unstable main" >"$go_home/sources.list"
     cat >"$go_home/apt.conf" <<END
 Dir::State "$go_home";
 Dir::State::status "$go_home/status";

@@ -4,10 +4,10 @@
 Input: the YAML that `kubectl get clusterroles|clusterrolebindings|roles,rolebindings -o yaml` printed on
 a fresh cluster (41-bootstrap-objects.txt of the recordings). Output: the same facts, one rule a line.
 
-    make-bootstrap.py RECORDINGS-FOLDER > .../BootstrapRBACData.swift
+    make generate      (needs PyYAML)
 """
 import re
-import sys
+from pathlib import Path
 
 import yaml
 
@@ -63,7 +63,7 @@ def aggregated(role, roles):
 
 
 def main():
-    text = open(sys.argv[1] + "/41-bootstrap-objects.txt").read()
+    text = (Path(__file__).parent / "../Tests/Recordings/console/41-bootstrap-objects.txt").read_text()
     roles = items(text, "kubectl get clusterroles -o yaml")
     bindings = items(text, "kubectl get clusterrolebindings -o yaml")
     local = items(text, "kubectl get roles,rolebindings -A -o yaml")

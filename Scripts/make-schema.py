@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Writes Sources/Machinery/API/Schema/Data/*.swift from what a real API server said about itself.
 
-    Scripts/make-schema.py /work/shared/truth
+    make generate
 
-Input: schema.txt (types, fields, protobuf numbers, merge rules), discovery/*.json (resources) and
+Input, all in Tests/Recordings:
+schema.txt (types, fields, protobuf numbers, merge rules), discovery/*.json (resources) and
 the JSON bodies in the recordings, from which the order of the fields is learned: the API server
 writes a type's fields in the order of its Go struct, which no published schema tells. Where no
 body shows two fields together, ORDER below decides, then the protobuf numbers.
@@ -16,7 +17,7 @@ import os
 import re
 import sys
 
-TRUTH = sys.argv[1] if len(sys.argv) > 1 else "/work/shared/truth"
+RECORDINGS = os.path.join(os.path.dirname(__file__), "../Tests/Recordings")
 TARGET = os.path.join(os.path.dirname(__file__), "../Sources/Machinery/API/Schema/Data")
 
 PRIMITIVES = {"string", "boolean", "int32", "int64", "number", "bytes"}
@@ -285,7 +286,7 @@ def short_group(header):
 
 def read_types():
     types, group, fields = {}, None, None
-    with open(f"{TRUTH}/schema.txt") as file:
+    with open(f"{RECORDINGS}/schema.txt") as file:
         for line in (file.read() + UNPUBLISHED).split("\n"):
             if line.startswith("== "):
                 group = short_group(line[3:])
@@ -391,7 +392,7 @@ def zero_rule(owner, type_, field):
 
 def bodies():
     """Every JSON body in struct order: two spaces of indentation, or compact watch events."""
-    for path in sorted(glob.glob(f"{TRUTH}/*.txt") + glob.glob(f"{TRUTH}/discovery/*.json")):
+    for path in sorted(glob.glob(f"{RECORDINGS}/console/*.txt") + glob.glob(f"{RECORDINGS}/discovery/*.json")):
         with open(path, errors="replace") as file:
             lines = file.read().split("\n")
         index = 0
@@ -525,7 +526,7 @@ def ordered(name, fields, edges):
 
 
 def load(name):
-    with open(f"{TRUTH}/discovery/{name}.json") as file:
+    with open(f"{RECORDINGS}/discovery/{name}.json") as file:
         return json.load(file)
 
 

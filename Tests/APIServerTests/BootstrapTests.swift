@@ -1,5 +1,6 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
@@ -21,7 +22,7 @@ struct BootstrapTests {
             + (metadata["name"].string ?? "")
     }
 
-    @Test("roles and bindings are those of a fresh cluster", .enabled(if: KindsTruth.isPresent))
+    @Test("roles and bindings are those of a fresh cluster")
     func rbac() throws {
         var ours: [String: Value] = [:]
         for object in BootstrapPolicy.roles { ours[key(object)] = object }
@@ -30,7 +31,7 @@ struct BootstrapTests {
             "kubectl get clusterroles -o yaml", "kubectl get clusterrolebindings -o yaml",
             "kubectl get roles,rolebindings -A -o yaml",
         ] {
-            for recorded in try KindsTruth.objects(of: command, in: "41-bootstrap-objects.txt") {
+            for recorded in try Recordings.objects(of: command, in: "41-bootstrap-objects.txt") {
                 count += 1
                 #expect(ours[key(recorded)] == bare(recorded), "\(key(recorded))")
             }

@@ -1,5 +1,6 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
@@ -246,7 +247,7 @@ struct CustomResourceTests {
             // All but the scale, which the recorded definition has not.
             let recorded = try JSONParser.parse(
                 Array(
-                    KindsTruth.output(
+                    Recordings.output(
                         of: "curl -s --cacert pki/ca.crt --cert pki/admin.crt --key pki/admin.key "
                             + "https://127.0.0.1:6443/apis/extensions.example.com/v1",
                         in: "27-crd.txt"

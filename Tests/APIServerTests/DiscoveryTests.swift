@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Discovery", .enabled(if: KindsTruth.isPresent))
+@Suite("Discovery")
 struct DiscoveryTests {
     private func ask(_ path: String, accept: String? = nil) -> Discovery.Answer? {
         Discovery.respond(
@@ -13,13 +14,13 @@ struct DiscoveryTests {
 
     @Test("every plain document has the recorded text")
     func plainDocuments() throws {
-        for name in try KindsTruth.names(in: "discovery") where name.hasSuffix(".json") {
+        for name in try Recordings.names(in: "discovery") where name.hasSuffix(".json") {
             if name.hasPrefix("aggregated") { continue }
             let stem = name.dropLast(5)
             let path =
                 stem == "apis_" ? "/apis/" : "/" + stem.split(separator: "_").joined(separator: "/")
             let value = try #require(ask(path)?.value, "\(path)")
-            let recorded = try KindsTruth.json("discovery/" + name)
+            let recorded = try Recordings.json("discovery/" + name)
             #expect(JSONWriter.text(value) == JSONWriter.text(recorded), "\(path)")
         }
     }
@@ -32,7 +33,7 @@ struct DiscoveryTests {
                 + ",application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList"
                 + ",application/json"
             let answer = try #require(ask(path, accept: kubectl))
-            let recorded = try KindsTruth.json("discovery/\(name).json")
+            let recorded = try Recordings.json("discovery/\(name).json")
             #expect(JSONWriter.text(answer.value) == JSONWriter.text(recorded))
             #expect(answer.contentType == Discovery.aggregatedType)
             #expect(answer.entityTag?.isEmpty == false)
@@ -41,7 +42,7 @@ struct DiscoveryTests {
 
     @Test("GET / lists the recorded paths")
     func rootPaths() throws {
-        let text = try KindsTruth.output(
+        let text = try Recordings.output(
             of: "curl -s -i --cacert pki/ca.crt --cert pki/admin.crt --key pki/admin.key "
                 + "-X GET 'https://127.0.0.1:6443/' ",
             in: "01-http-root-and-discovery.txt")

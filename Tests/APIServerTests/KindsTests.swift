@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Kinds against the recordings", .enabled(if: KindsTruth.isPresent))
+@Suite("Kinds against the recordings")
 struct KindsTests {
     /// Recorded objects without what the registry, admission and controllers add.
     private func bare(_ object: Value) -> Value {
@@ -36,17 +37,17 @@ struct KindsTests {
             ("17-cronjob.txt", "cron.yaml", "kubectl get cronjob batch-job-every-minute -o yaml"),
         ])
     func workloads(file: String, manifest: String, command: String) throws {
-        let given = try KindsTruth.objects(of: "cat " + manifest, in: file)
-        let recorded = try KindsTruth.objects(of: command, in: file)
+        let given = try Recordings.objects(of: "cat " + manifest, in: file)
+        let recorded = try Recordings.objects(of: command, in: file)
         try compare(try #require(given.last), try #require(recorded.first))
     }
 
     @Test("a deployment gets the recorded defaults")
     func deployment() throws {
         let file = "13-deployment.txt"
-        let given = try KindsTruth.objects(of: "cat kubia-deployment-v1.yaml", in: file)
+        let given = try Recordings.objects(of: "cat kubia-deployment-v1.yaml", in: file)
         var recorded = try #require(
-            KindsTruth.objects(of: "kubectl get deploy kubia -o yaml", in: file).first)
+            Recordings.objects(of: "kubectl get deploy kubia -o yaml", in: file).first)
         recorded["metadata"]["annotations"] = nil
         try compare(try #require(given.first), recorded)
     }
@@ -54,8 +55,8 @@ struct KindsTests {
     @Test("a stateful set and its claim templates get the recorded defaults")
     func statefulSet() throws {
         let file = "15-statefulset.txt"
-        let given = try KindsTruth.objects(of: "cat sts.yaml", in: file)
-        let recorded = try KindsTruth.objects(of: "kubectl get sts kubia -o yaml", in: file)
+        let given = try Recordings.objects(of: "cat sts.yaml", in: file)
+        let recorded = try Recordings.objects(of: "kubectl get sts kubia -o yaml", in: file)
         let manifest = try #require(given.first { $0["kind"].string == "StatefulSet" })
         try compare(manifest, try #require(recorded.first))
     }
@@ -63,17 +64,17 @@ struct KindsTests {
     @Test("a job gets its selector and labels as recorded")
     func job() throws {
         let file = "04-job-raw-and-output-formats.txt"
-        let given = try KindsTruth.objects(of: "cat my-job.yaml", in: file)
-        let recorded = try KindsTruth.objects(of: "kubectl get job my-job -o json", in: file)
+        let given = try Recordings.objects(of: "cat my-job.yaml", in: file)
+        let recorded = try Recordings.objects(of: "kubectl get job my-job -o json", in: file)
         try compare(try #require(given.first), try #require(recorded.first))
     }
 
     @Test("a service gets the recorded defaults")
     func service() throws {
         let file = "18-service-endpoints.txt"
-        let given = try KindsTruth.objects(of: "cat svc.yaml", in: file)
+        let given = try Recordings.objects(of: "cat svc.yaml", in: file)
         var recorded = try #require(
-            KindsTruth.objects(of: "kubectl get svc web -o yaml", in: file).first)
+            Recordings.objects(of: "kubectl get svc web -o yaml", in: file).first)
         recorded["spec"]["clusterIP"] = nil
         recorded["spec"]["clusterIPs"] = nil
         try compare(try #require(given.last { $0["kind"].string == "Service" }), recorded)
@@ -86,9 +87,9 @@ struct KindsTests {
         ])
     func pods(manifest: String, name: String) throws {
         let file = "10-pod.txt"
-        let given = try KindsTruth.objects(of: "cat " + manifest, in: file)
+        let given = try Recordings.objects(of: "cat " + manifest, in: file)
         var recorded = try #require(
-            KindsTruth.objects(of: "kubectl get po \(name) -o yaml", in: file).first)
+            Recordings.objects(of: "kubectl get po \(name) -o yaml", in: file).first)
         withoutAdmission(&recorded)
         var pod = try #require(given.first)
         pod["spec"]["tolerations"] = nil
@@ -120,7 +121,7 @@ struct KindsTests {
 
     /// The bullets of kubectl's answer to an invalid object, without those about its name.
     private func bullets(of command: String, in file: String) throws -> [String] {
-        try KindsTruth.output(of: command, in: file).split(separator: "\n")
+        try Recordings.output(of: command, in: file).split(separator: "\n")
             .filter { $0.hasPrefix("* ") && !$0.hasPrefix("* metadata.") }
             .map { String($0.dropFirst(2)) }
     }
@@ -131,7 +132,7 @@ struct KindsTests {
             ("30-errors.txt", "invalid.yaml"), ("18-service-endpoints.txt", "badsvc.yaml"),
         ])
     func invalid(file: String, manifest: String) throws {
-        let given = try KindsTruth.objects(of: "cat " + manifest, in: file)
+        let given = try Recordings.objects(of: "cat " + manifest, in: file)
         let draft = try Draft(try #require(given.first))
         #expect(
             try draft.errors.map(\.description)
@@ -177,7 +178,7 @@ struct KindsTests {
         ])
     func difference(patch: String) throws {
         let file = "10-pod.txt"
-        let recorded = try KindsTruth.objects(of: "kubectl get po kubia-manual -o yaml", in: file)
+        let recorded = try Recordings.objects(of: "kubectl get po kubia-manual -o yaml", in: file)
         var draft = try Draft(try #require(recorded.first))
         // A new pod has lost its node.
         draft.object["spec"]["nodeName"] = "node-1"
@@ -190,7 +191,7 @@ struct KindsTests {
                 pod["spec"]["containers"] = [container]
             }
         }
-        let output = try KindsTruth.output(
+        let output = try Recordings.output(
             of: "kubectl patch pod kubia-manual -p '\(patch)'", in: file)
         #expect(problems.count == 1)
         #expect(output.contains("is invalid: \(problems.first ?? "")"))

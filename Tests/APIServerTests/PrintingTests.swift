@@ -1,5 +1,6 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
@@ -15,17 +16,17 @@ struct PrintingTests {
         return table["rows"].array?.first?["cells"].array ?? []
     }
 
-    @Test("columns are the recorded ones", .enabled(if: KindsTruth.isPresent))
+    @Test("columns are the recorded ones")
     func columns() throws {
-        for name in try KindsTruth.names(in: "tables") where !name.hasPrefix("extensions") {
-            let parts = name.dropLast(5).split(separator: "_").map(String.init)
+        let tables = try #require(Recordings.json("columns.json").object)
+        for (name, recorded) in tables where !name.hasPrefix("extensions") {
+            let parts = name.split(separator: "_").map(String.init)
             let resource =
                 parts.count == 2
                 ? GroupVersionResource(group: "", version: parts[0], resource: parts[1])
                 : GroupVersionResource(group: parts[0], version: parts[1], resource: parts[2])
             let ours = TablePrinter.table(
                 resource: resource, objects: [], listMetadata: [:], options: TableOptions(now: now))
-            let recorded = try KindsTruth.json("tables/" + name)
             func facts(_ table: Value) -> [Value] {
                 (table["columnDefinitions"].array ?? []).map { column in
                     var column = column
@@ -33,7 +34,7 @@ struct PrintingTests {
                     return column
                 }
             }
-            #expect(facts(ours) == facts(recorded), "\(name)")
+            #expect(facts(ours) == recorded.array, "\(name)")
         }
     }
 
@@ -199,11 +200,11 @@ struct PrintingTests {
         #expect(cells("endpoints", ["metadata": ["name": "web"]])[1] == "<none>")
     }
 
-    @Test("services print as recorded", .enabled(if: KindsTruth.isPresent))
+    @Test("services print as recorded")
     func services() throws {
-        let objects = try KindsTruth.objects(
+        let objects = try Recordings.objects(
             of: "kubectl get svc -o yaml", in: "18-service-endpoints.txt")
-        let text = try KindsTruth.output(
+        let text = try Recordings.output(
             of: "kubectl get svc -o wide", in: "18-service-endpoints.txt", occurrence: 1)
         let rows = text.split(separator: "\n").dropFirst().map { line in
             line.split(separator: " ", omittingEmptySubsequences: true).map(String.init)

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import API
@@ -176,11 +177,11 @@ struct DecodingTests {
         #expect(JSONWriter.text(try decode(json).value) == json)
     }
 
-    @Test("every body of the recordings is canonical already", .enabled(if: TruthFiles.arePresent))
+    @Test("every body of the recordings is canonical already")
     func truth() throws {
         var compared = 0
-        for name in try TruthFiles.names {
-            for body in try TruthFiles.bodies(of: name) {
+        for name in try Recordings.names(in: "console") {
+            for body in try Recordings.bodies(in: name) {
                 guard let value = try? JSONParser.parse(body), let kind = value["kind"].string,
                     let version = value["apiVersion"].string,
                     Schema.shared.type(of: GroupVersionKind(apiVersion: version, kind: kind)) != nil

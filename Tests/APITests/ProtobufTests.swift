@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import API
@@ -45,11 +46,11 @@ struct ProtobufTests {
         #expect(try received(KubectlBodies.tokenRequest).contains(#""kind":"TokenRequest""#))
     }
 
-    @Test("objects survive the way to bytes and back", .enabled(if: TruthFiles.arePresent))
+    @Test("objects survive the way to bytes and back")
     func roundTrip() throws {
         var compared = 0
-        for name in try TruthFiles.names {
-            for body in try TruthFiles.bodies(of: name) {
+        for name in try Recordings.names(in: "console") {
+            for body in try Recordings.bodies(in: name) {
                 guard let value = try? JSONParser.parse(body), let kind = value["kind"].string,
                     let version = value["apiVersion"].string,
                     Schema.shared.type(of: GroupVersionKind(apiVersion: version, kind: kind))

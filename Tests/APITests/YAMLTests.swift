@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import API
@@ -217,15 +218,14 @@ struct YAMLTests {
     }
 
     @Test(
-        "every YAML of the recordings is read and written unchanged",
-        .enabled(if: TruthFiles.arePresent))
+        "every YAML of the recordings is read and written unchanged")
     func truth() throws {
         var compared = 0
-        for name in try TruthFiles.names {
-            for (command, output) in try TruthFiles.outputs(
-                of: name,
-                where: { $0.contains("-o yaml") && !$0.contains("|") && !$0.contains(";") })
-            {
+        for name in try Recordings.names(in: "console") {
+            for exchange in try Recordings.exchanges(in: name) {
+                let (command, output) = (exchange.command, exchange.standardOutput)
+                guard command.contains("-o yaml"), !command.contains("|"), !command.contains(";")
+                else { continue }
                 guard output.hasPrefix("apiVersion:"), !output.contains("\n...") else { continue }
                 let value = try YAMLParser.parse(output)
                 let written = YAMLWriter.write(value)

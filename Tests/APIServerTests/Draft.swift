@@ -5,48 +5,6 @@ import Testing
 
 @testable import APIServer
 
-/// The recordings of a real cluster, where this machine has them.
-enum KindsTruth {
-    static let folder = "/work/shared/truth"
-    static var isPresent: Bool { FileManager.default.fileExists(atPath: folder) }
-
-    static func text(_ name: String) throws -> String {
-        let data = try Data(contentsOf: URL(fileURLWithPath: "\(folder)/\(name)"))
-        return String(decoding: data, as: UTF8.self)
-    }
-
-    static func json(_ name: String) throws -> Value { try JSONParser.parse(text(name)) }
-
-    static func names(in subfolder: String) throws -> [String] {
-        try FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(subfolder)").sorted()
-    }
-
-    /// What was printed after the `occurrence`th line that is `$ command`, without notes.
-    static func output(of command: String, in file: String, occurrence: Int = 0) throws -> String {
-        var lines = try text(file).split(separator: "\n", omittingEmptySubsequences: false)[...]
-        var seen = 0
-        while let line = lines.popFirst() {
-            guard line == "$ " + command else { continue }
-            if seen < occurrence {
-                seen += 1
-                continue
-            }
-            let end =
-                lines.firstIndex { $0.hasPrefix("$ ") || $0.hasPrefix("# ") } ?? lines.endIndex
-            return lines[lines.startIndex..<end].joined(separator: "\n")
-        }
-        throw CocoaError(.fileReadUnknown)
-    }
-
-    /// The objects in the YAML that a command printed, or in a manifest shown by `cat`.
-    static func objects(of command: String, in file: String, occurrence: Int = 0) throws -> [Value]
-    {
-        let documents = try Manifest.documents(
-            output(of: command, in: file, occurrence: occurrence))
-        return documents.flatMap { $0["items"].array ?? [$0] }
-    }
-}
-
 /// What the server makes of a manifest before admission and storage.
 struct Draft {
     var object: Value
