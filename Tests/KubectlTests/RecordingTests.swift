@@ -78,4 +78,23 @@ struct RecordingTests {
         #expect(
             try yaml == Recordings.output(of: "kubectl get jobs -o yaml", in: file))
     }
+
+    @Test("describe node counts sidecars and overhead")
+    func sidecars() throws {
+        let simulation = Simulation(seed: 1)
+        let server = FakeServer(simulation)
+        let yaml = try Recordings.output(of: "kubectl get node node-1 -o yaml", in: "23-node.txt")
+        server.answer("GET /api/v1/nodes/node-1", try YAMLParser.parse(yaml))
+        let spec: Value = [
+            "containers": [["resources": ["requests": ["cpu": "100m"]]]],
+            "initContainers": [
+                ["restartPolicy": "Always", "resources": ["requests": ["cpu": "200m"]]]
+            ],
+            "overhead": ["cpu": "10m"],
+        ]
+        server.answer("GET /api/v1/pods", ["kind": "PodList", "items": [["spec": spec]]])
+        let printed = try kubectl(["describe", "node", "node-1"], simulation, server)
+        // Once in the pod's row, and once in the totals.
+        #expect(printed.output.ranges(of: "310m (").count == 2)
+    }
 }

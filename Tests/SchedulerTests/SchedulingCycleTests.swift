@@ -51,6 +51,19 @@ struct SchedulingCycleTests {
         #expect(chosen == "idle")
     }
 
+    @Test("an init container does not count with a sidecar that starts after it")
+    func sidecars() {
+        var pod = pod(cpu: "100m").pod
+        pod.value["spec"]["initContainers"] = [
+            ["resources": ["requests": ["cpu": "500m"]]],
+            ["restartPolicy": "Always", "resources": ["requests": ["cpu": "200m"]]],
+        ]
+        #expect(PodInfo(pod).requests.milliCPU == 500)
+        #expect(PodInfo(pod).nonZeroRequests.milliCPU == 500)
+        pod.value["spec"]["resources"] = ["requests": ["cpu": "2"]]
+        #expect(PodInfo(pod).requests.milliCPU == 2000)
+    }
+
     @Test("the reasons are counted and told in upstream's words")
     func fitError() {
         let nodes = [

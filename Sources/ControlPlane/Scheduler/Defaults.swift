@@ -1,13 +1,13 @@
+import API
+
 /// Limits and defaults of the scheduler, as upstream has them.
 enum Defaults {
     static let backoffFirst: Duration = .seconds(1)
     static let backoffLimit: Duration = .seconds(10)
     /// After this a hopeless pod is tried again even if nothing seems to have changed.
     static let unschedulableTimeout: Duration = .seconds(300)
-    /// **Unit**: thousandths of a CPU.
-    static let unrequestedMilliCPU = 100
-    /// **Unit**: bytes.
-    static let unrequestedMemoryBytes = 200 * 1024 * 1024
+    /// What scoring counts for a container that has no request. Upstream: DefaultMilliCPURequest.
+    static let unrequested = ResourceAmounts(["cpu": "100m", "memory": "200Mi"] as Value)
     /// How long a pod's volumes may take to be bound. Upstream: VolumeBindingArgs.
     static let volumeBindLimit: Duration = .seconds(600)
     static let volumeBindPoll: Duration = .seconds(1)

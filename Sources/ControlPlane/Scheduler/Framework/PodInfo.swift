@@ -25,15 +25,11 @@ package struct PodInfo: Sendable {
         (self.claims, self.devices) = (claims, devices)
         labels = pod.metadata.labels
         affinity = PodAffinityTerms(pod)
-        requests = Resources(requestedBy: pod.spec)
-        let containers = pod.spec.containers
-        nonZeroRequests = containers.reduce(into: Resources()) { sum, container in
-            var own = Resources(container.resources.requests)
-            if own.milliCPU == 0 { own.milliCPU = Defaults.unrequestedMilliCPU }
-            if own.memory == 0 { own.memory = Defaults.unrequestedMemoryBytes }
-            sum += own
-        }
-        images = Set(containers.map { Self.withTag($0.image) })
+        let spec = pod.value["spec"]
+        requests = Resources(PodResources.requests(spec).amounts)
+        nonZeroRequests = Resources(
+            PodResources.requests(spec, assuming: Defaults.unrequested).amounts)
+        images = Set(pod.spec.containers.map { Self.withTag($0.image) })
     }
 
     /// `nginx` means `nginx:latest`.

@@ -25,31 +25,6 @@ package struct Resources: Hashable, Sendable {
         }
     }
 
-    /// What a pod requests: its containers together, or one init container if that wants more.
-    ///
-    /// Upstream: kubernetes component-helpers/resource/helpers.go PodRequests.
-    package init(requestedBy spec: PodSpec) {
-        for container in spec.containers { self += Resources(container.resources.requests) }
-        var sidecars = Resources()
-        for container in spec.initContainers {
-            let own = Resources(container.resources.requests)
-            if container.restartPolicy == "Always" {
-                sidecars += own
-                self += own
-            } else {
-                formMaximum(with: own + sidecars)
-            }
-        }
-        self += Resources(spec.overhead)
-    }
-
-    private mutating func formMaximum(with other: Resources) {
-        milliCPU = max(milliCPU, other.milliCPU)
-        memory = max(memory, other.memory)
-        ephemeralStorage = max(ephemeralStorage, other.ephemeralStorage)
-        for (name, amount) in other.others { others[name] = max(others[name] ?? 0, amount) }
-    }
-
     package static func + (left: Resources, right: Resources) -> Resources {
         var sum = left
         sum += right

@@ -122,13 +122,12 @@ struct DescribeNode {
             1, "Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge")
         out.line(
             1, "---------\t----\t\t------------\t----------\t---------------\t-------------\t---")
+        var totals = [ResourceAmounts(), ResourceAmounts()]
         for pod in pods {
             let metadata = pod["metadata"]
-            let cells = [
-                ("cpu", "requests"), ("cpu", "limits"), ("memory", "requests"),
-                ("memory", "limits"),
-            ]
-            .map { usage.share(PodResources.total(pod, $0.1, $0.0), of: $0.0) }
+            let own = [PodResources.requests(pod["spec"]), PodResources.limits(pod["spec"])]
+            totals = zip(totals, own).map { $0 + $1 }
+            let cells = ["cpu", "memory"].flatMap { name in own.map { usage.share($0, of: name) } }
             out.line(
                 1,
                 "\(metadata["namespace"].string ?? "")\t\(metadata["name"].string ?? "")\t\t"
@@ -142,10 +141,7 @@ struct DescribeNode {
         out.line(1, "Resource\tRequests\tLimits")
         out.line(1, "--------\t--------\t------")
         for name in ["cpu", "memory", "ephemeral-storage"] + usage.extended {
-            let sums = ["requests", "limits"].map { kind in
-                usage.share(
-                    pods.map { PodResources.total($0, kind, name) }.reduce(.zero, +), of: name)
-            }
+            let sums = totals.map { usage.share($0, of: name) }
             out.line(1, "\(name)\t\(sums[0])\t\(sums[1])")
         }
     }
@@ -155,7 +151,8 @@ struct DescribeNode {
 private struct NodeUsage {
     let allocatable: Value?
 
-    func share(_ amount: Quantity, of name: String) -> String {
+    func share(_ amounts: ResourceAmounts, of name: String) -> String {
+        let amount = amounts[name] ?? .zero
         let whole = allocatable[name].flatMap { Quantity($0) } ?? .zero
         let percent =
             whole.isZero
@@ -168,21 +165,5 @@ private struct NodeUsage {
         (allocatable.object?.names ?? []).filter {
             !["cpu", "memory", "ephemeral-storage", "pods"].contains($0)
         }.sorted()
-    }
-}
-
-/// What a pod asks for as a whole.
-private enum PodResources {
-    /// The sum of its containers, or the most that one init container asks for.
-    static func total(_ pod: Value, _ kind: String, _ name: String) -> Quantity {
-        func amount(_ container: Value) -> Quantity {
-            container["resources"][kind][name].flatMap { Quantity($0) } ?? .zero
-        }
-        var sum = Quantity.zero
-        for container in pod["spec"]["containers"].array ?? [] { sum += amount(container) }
-        for container in pod["spec"]["initContainers"].array ?? [] {
-            sum = max(sum, amount(container))
-        }
-        return sum
     }
 }
