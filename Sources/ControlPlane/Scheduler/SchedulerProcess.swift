@@ -117,7 +117,7 @@ package final class SchedulerProcess: Sendable {
         if pod.spec.nodeName != nil {
             state.value.queue.remove(pod.namespacedName)
             state.value.cache.setPod(pod)
-            if pod.status.phase == "Succeeded" || pod.status.phase == "Failed" {
+            if pod.isTerminal {
                 roomMayBeFree()
             } else if isNewNeighbour(change) {
                 state.value.queue.moveAllToActive(at: simulation.now) { $0.spec.mindsNeighbours }

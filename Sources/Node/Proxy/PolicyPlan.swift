@@ -17,7 +17,7 @@ struct PolicyPlan {
     init(policies: [NetworkPolicy], pods: [Pod], namespaces: [Namespace], node: String) {
         self.pods = pods.filter {
             $0.status.podIP != nil && !$0.spec.hostNetwork
-                && !["Succeeded", "Failed"].contains($0.status.phase)
+                && !$0.isTerminal
         }
         self.namespaces = Dictionary(
             namespaces.map { ($0.metadata.name, $0.metadata.labels) }, uniquingKeysWith: { $1 })

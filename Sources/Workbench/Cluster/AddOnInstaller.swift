@@ -157,7 +157,7 @@ struct AddOnInstaller: Sendable {
         if pods.count < expected {
             return "kube-system has \(pods.count) of \(expected) pods"
         }
-        for pod in pods where pod.status[condition: "Ready"]?.isTrue != true {
+        for pod in pods where !pod.isReady {
             let why = pod.status.conditions.first { !$0.isTrue }?.message ?? "not ready"
             return "pod \(pod.metadata.name) is \(pod.status.phase): \(why)"
         }

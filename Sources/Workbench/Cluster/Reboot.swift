@@ -110,7 +110,7 @@ struct Reboot {
 
     /// Whether what a pod's status says was said after `boot`.
     static func isOfThisLife(_ pod: Pod, since boot: SimulatedInstant) -> Bool {
-        if ["Succeeded", "Failed"].contains(pod.status.phase) { return true }
+        if pod.isTerminal { return true }
         let start = boot.secondsSinceEpoch
         return pod.status.containerStatuses.allSatisfy { entry in
             guard let running = entry.state.running else { return true }

@@ -73,7 +73,7 @@ struct PodSummary {
         guard pod["metadata"]["deletionTimestamp"] != nil else { return }
         if status["reason"].string == "NodeLost" {
             reason = "Unknown"
-        } else if phase != "Succeeded" && phase != "Failed" {
+        } else if !Pod(pod).isTerminal {
             reason = "Terminating"
         }
     }
@@ -85,7 +85,7 @@ struct PodSummary {
     /// Returns whether an init container still keeps the pod from starting.
     private mutating func readInitContainers(_ pod: Value) -> Bool {
         let specs = pod["spec"]["initContainers"].array ?? []
-        let sidecars = specs.filter { $0["restartPolicy"].string == "Always" }
+        let sidecars = specs.filter { Container($0).isSidecar }
             .map { $0["name"].string ?? "" }
         total += sidecars.count
         for (index, status) in (pod["status"]["initContainerStatuses"].array ?? []).enumerated() {
@@ -136,7 +136,7 @@ struct PodSummary {
         }
         // A pod of which one container is done is still running by the others.
         if reason == "Completed", hasRunning {
-            let isReady = Cell.condition(pod, "Ready")?["status"].string == "True"
+            let isReady = Pod(pod).isReady
             reason = isReady ? "Running" : "NotReady"
         }
     }

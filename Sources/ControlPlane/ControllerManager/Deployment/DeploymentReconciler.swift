@@ -98,7 +98,7 @@ struct DeploymentReconciler: Reconciler {
         }
         let oldNames = Set(history.oldSets.map(\.metadata.uid))
         let isWaiting = informers.pods.list(namespace: history.deployment.metadata.namespace)
-            .contains { !$0.isOver && oldNames.contains($0.metadata.controller?.uid ?? "") }
+            .contains { !$0.isTerminal && oldNames.contains($0.metadata.controller?.uid ?? "") }
         if isWaiting {
             return try await report(history, newSet: history.newSet, isRollout: true)
         }

@@ -46,7 +46,7 @@ struct StaleDisruptionReconciler: Reconciler {
     ///
     /// A kubelet may take as long as it likes, and a pod that has ended keeps its reason.
     static func staleTime(of pod: Pod) -> SimulatedInstant? {
-        guard !pod.metadata.isBeingDeleted, !pod.isOver,
+        guard !pod.metadata.isBeingDeleted, !pod.isTerminal,
             let condition = pod.status[condition: PodCondition.disruptionTarget], condition.isTrue,
             condition.reason != "TerminationByKubelet"
         else { return nil }

@@ -14,7 +14,7 @@ struct ServiceEndpoints: Sendable {
         let selector = service.spec.selector
         self.pods = pods.filter { pod in
             let labels = pod.metadata.labels
-            return pod.metadata.namespace == service.metadata.namespace && !pod.isOver
+            return pod.metadata.namespace == service.metadata.namespace && !pod.isTerminal
                 && pod.status.podIP != nil && selector.allSatisfy { labels[$0.key] == $0.value }
         }
     }

@@ -51,10 +51,10 @@ struct JobPlan: Sendable {
             // What was sent away without blame has lost its finalizer before.
             if pod.metadata.isBeingDeleted, !isTracked(pod) { return false }
             return pod.status.phase == "Failed"
-                || countsLeaving && pod.metadata.isBeingDeleted && !pod.isOver
+                || countsLeaving && pod.metadata.isBeingDeleted && !pod.isTerminal
         }
         self.failed = failed
-        terminating = pods.count { $0.metadata.isBeingDeleted && !$0.isOver }
+        terminating = pods.count { $0.metadata.isBeingDeleted && !$0.isTerminal }
         let indexes =
             job.isIndexed
             ? JobIndexes(job, succeeded: succeeded, failed: failed, active: active) : nil

@@ -41,7 +41,7 @@ struct PodCollector: Sendable {
     static func surplus(
         of pods: [Pod], threshold: Int = Defaults.terminatedPodThreshold
     ) -> [Pod] {
-        let ended = pods.filter(\.isOver)
+        let ended = pods.filter(\.isTerminal)
         guard ended.count > threshold else { return [] }
         func rank(_ pod: Pod) -> (Int, String, String) {
             (pod.status.reason == "Evicted" ? 0 : 1, pod.creation, pod.metadata.name)
@@ -51,7 +51,7 @@ struct PodCollector: Sendable {
 
     /// Whoever waits for the pod's end must learn of it, for no kubelet will tell.
     private func fail(_ pod: Pod) async -> Pod {
-        if pod.status.phase == "Succeeded" || pod.status.phase == "Failed" { return pod }
+        if pod.isTerminal { return pod }
         var patch = Disruption.collection.patch(of: pod, at: client.simulation.now)
         patch["status"]["phase"] = "Failed"
         let name = pod.namespacedName

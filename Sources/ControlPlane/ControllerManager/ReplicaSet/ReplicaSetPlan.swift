@@ -69,7 +69,7 @@ enum ReplicaSetPlan {
             "availableReplicas",
             ready.count { $0.isAvailable(at: now, minReadySeconds: seconds) })
         if Owner.countsTerminating {
-            status.terminatingReplicas = pods.count { $0.metadata.isBeingDeleted && !$0.isOver }
+            status.terminatingReplicas = pods.count { $0.metadata.isBeingDeleted && !$0.isTerminal }
         }
         if let generation = set.metadata.generation { status.observedGeneration = generation }
         let hasFailed = status.conditions.contains { $0.type == "ReplicaFailure" }

@@ -57,7 +57,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let set = Owner.informer(in: informers).get(name) else { return .done }
         let isSettled = expectations.areFulfilled(name)
-        let candidates = informers.pods.list(namespace: name.namespace).filter { !$0.isOver }
+        let candidates = informers.pods.list(namespace: name.namespace).filter { !$0.isTerminal }
         let own = try await Ownership(client: client, owner: set, selector: set.spec.selector)
             .claimAll(candidates)
         let active = own.filter(\.isActive)

@@ -61,7 +61,7 @@ struct ResourceClaimReconciler: Reconciler {
     /// `name` is a pod's, which may be gone.
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         let pod = informers.pods.get(name)
-        if let pod, !pod.isOver, !pod.metadata.isBeingDeleted {
+        if let pod, !pod.isTerminal, !pod.metadata.isBeingDeleted {
             do { try await makeClaims(of: pod) } catch {
                 events.record(
                     pod, .warning, reason: "FailedResourceClaimCreation",
@@ -134,13 +134,13 @@ struct ResourceClaimReconciler: Reconciler {
     private func release(
         _ claim: ResourceClaim, from name: String, _ pod: Pod?
     ) async throws(Status) {
-        let isOwn = claim.metadata.controller?.name == name && pod?.isOver ?? false
+        let isOwn = claim.metadata.controller?.name == name && pod?.isTerminal ?? false
         if isOwn, !claim.metadata.isBeingDeleted {
             try await client.delete(
                 ResourceClaim.self, namespace: claim.metadata.namespace, name: claim.metadata.name)
         }
         let left = claim.reservedFor.filter { consumer in
-            consumer.name != name || pod?.metadata.uid == consumer.uid && !(pod?.isOver ?? true)
+            consumer.name != name || pod?.metadata.uid == consumer.uid && !(pod?.isTerminal ?? true)
         }
         let isHolding = claim.allocation != nil && !claim.reservedFor.isEmpty
         guard isHolding, left.count < claim.reservedFor.count else { return }

@@ -46,7 +46,7 @@ struct ResourceQuotaReconciler: Reconciler {
             case .remove(let object): gains(resource, object)
             // A pod that has ended gives back what it held.
             case .put(let object) where resource.name == "pods":
-                if ["Succeeded", "Failed"].contains(object["status"]["phase"].string) {
+                if Pod(object).isTerminal {
                     gains(resource, object)
                 }
             case .put(let object) where resource.name == "services": gains(resource, object)

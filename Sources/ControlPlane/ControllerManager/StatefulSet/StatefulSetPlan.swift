@@ -60,7 +60,7 @@ struct StatefulSetPlan {
                 if set.isParallel, steps.count < Defaults.burstReplicas { continue }
                 return steps
             }
-            if pod.isOver, !pod.metadata.isBeingDeleted { steps.append(.delete(pod)) }
+            if pod.isTerminal, !pod.metadata.isBeingDeleted { steps.append(.delete(pod)) }
             if !isAvailable(pod), !set.isParallel { return steps }
         }
         let firstUnhealthy = (set.ordinals.compactMap { pods[$0] } + condemned.reversed())
@@ -104,7 +104,7 @@ struct StatefulSetPlan {
     /// The status that says so.
     func status() -> Value {
         let all = Array(pods.values) + condemned
-        let here = all.filter { !$0.metadata.isBeingDeleted && !$0.isOver }
+        let here = all.filter { !$0.metadata.isBeingDeleted && !$0.isTerminal }
         let updated = here.count(where: isNew)
         var currentCount = here.count { $0.metadata.labels[Self.hashLabel] == current }
         var currentName = current

@@ -37,7 +37,7 @@ struct ClaimProtection: Reconciler {
         else { return .done }
         // A pod without a node will not get one: the scheduler passes over claims that go.
         let isUsed = pods.list(namespace: name.namespace).contains { pod in
-            pod.spec.nodeName != nil && !["Succeeded", "Failed"].contains(pod.status.phase)
+            pod.spec.nodeName != nil && !pod.isTerminal
                 && Self.claimNames(pod).contains(name.name)
         }
         guard !isUsed else { return .done }

@@ -114,7 +114,7 @@ struct VolumeKeeper: Reconciler {
             }
             return .requeue(after: Defaults.recyclerPoll)
         }
-        guard ["Succeeded", "Failed"].contains(pod.status.phase) else {
+        guard pod.isTerminal else {
             return .requeue(after: Defaults.recyclerPoll)
         }
         try await client.delete(

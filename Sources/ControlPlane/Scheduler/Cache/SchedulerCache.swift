@@ -78,7 +78,7 @@ package struct SchedulerCache: Sendable {
     package mutating func setPod(_ pod: Pod) {
         let name = pod.namespacedName
         removePod(name)
-        guard let node = pod.spec.nodeName, !Self.isOver(pod) else { return }
+        guard let node = pod.spec.nodeName, !pod.isTerminal else { return }
         place(PodInfo(pod), on: node)
     }
 
@@ -103,10 +103,5 @@ package struct SchedulerCache: Sendable {
         guard let node = places.removeValue(forKey: name) else { return }
         nodes[node]?.remove(name)
         early[node]?[name] = nil
-    }
-
-    /// A pod that has ended takes nothing any more.
-    private static func isOver(_ pod: Pod) -> Bool {
-        pod.status.phase == "Succeeded" || pod.status.phase == "Failed"
     }
 }

@@ -68,7 +68,7 @@ package struct QuotaUsage: Sendable {
     }
 
     private static func isLive(_ pod: Value, now: SimulatedInstant) -> Bool {
-        if ["Succeeded", "Failed"].contains(pod["status"]["phase"].string) { return false }
+        if Pod(pod).isTerminal { return false }
         // The timestamp is the end of the grace period already.
         guard let end = pod["metadata"]["deletionTimestamp"].string else { return true }
         return end > CivilTime(now).rfc3339

@@ -19,7 +19,7 @@ enum MemoryPriority {
         case .burstable: break
         }
         var requested = request(container)
-        if container.restartPolicy == "Always" {
+        if container.isSidecar {
             // A sidecar goes no sooner than those that it serves.
             requested = max(requested, pod.spec.containers.map(request).min() ?? 0)
         }

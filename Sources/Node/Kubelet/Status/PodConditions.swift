@@ -27,7 +27,7 @@ struct PodConditions {
     ]
 
     func make(initStatuses: [ContainerStatus], statuses: [ContainerStatus]) -> [PodCondition] {
-        let sidecars = pod.spec.initContainers.filter { $0.restartPolicy == "Always" }.map(\.name)
+        let sidecars = pod.spec.initContainers.filter { $0.isSidecar }.map(\.name)
         let containersReady = containersReady(
             initStatuses.filter { sidecars.contains($0.name) } + statuses)
         let waiting = resize.map {

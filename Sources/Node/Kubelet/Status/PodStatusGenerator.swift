@@ -78,10 +78,10 @@ struct PodStatusGenerator {
 
     /// The status that others may see while something still runs in a pod that is about to end.
     func whileRunning(_ status: PodStatus) -> PodStatus {
-        guard ["Succeeded", "Failed"].contains(status.phase) else { return status }
+        guard status.isTerminal else { return status }
         var status = status
         status.value["phase"] = .string(
-            ["Succeeded", "Failed"].contains(old.phase) ? "Running" : old.phase)
+            old.isTerminal ? "Running" : old.phase)
         for name in ["message", "reason"] { status.value[name] = old.value[name] }
         return status
     }
@@ -97,7 +97,7 @@ struct PodStatusGenerator {
         if pod.spec.containers.contains(where: { state.latest($0.name) != nil }) { return true }
         return pod.spec.initContainers.allSatisfy { container in
             guard let latest = state.latest(container.name) else { return false }
-            return container.restartPolicy == "Always"
+            return container.isSidecar
                 ? latest.state == .running && started.contains(latest.id)
                 : latest.state == .exited && latest.exitCode == 0
         }
@@ -121,7 +121,7 @@ struct PodStatusGenerator {
         }
         if let failure = failures[container.name], latest?.state != .running, !isTerminated {
             let isSuccess = isInit && latest?.state == .exited && latest?.exitCode == 0
-            if !isSuccess || container.restartPolicy == "Always" {
+            if !isSuccess || container.isSidecar {
                 if latest?.state == .exited { last = current }
                 current = [
                     "waiting": [
@@ -135,7 +135,7 @@ struct PodStatusGenerator {
         }
         let isStarted = latest.map { $0.state == .running && started.contains($0.id) } ?? false
         let isReady = latest.map {
-            isInit && container.restartPolicy != "Always"
+            isInit && !container.isSidecar
                 ? $0.state == .exited && $0.exitCode == 0 : isStarted && ready.contains($0.id)
         }
         var members = Object()
@@ -212,11 +212,11 @@ struct PodStatusGenerator {
     // MARK: - Phase
 
     private func phase(_ initStatuses: [ContainerStatus], _ statuses: [ContainerStatus]) -> String {
-        if ["Succeeded", "Failed"].contains(old.phase) { return old.phase }
+        if old.isTerminal { return old.phase }
         let hasInitialized = pod.spec.containers.contains { state.latest($0.name) != nil }
         if !hasInitialized {
             for (container, status) in zip(pod.spec.initContainers, initStatuses)
-            where container.restartPolicy != "Always" {
+            where !container.isSidecar {
                 guard let end = status.state.terminated else { continue }
                 if end.exitCode != 0, pod.spec.restartPolicy == "Never" { return "Failed" }
             }

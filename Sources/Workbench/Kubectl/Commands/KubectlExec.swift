@@ -43,7 +43,7 @@ extension KubectlExec {
         of pod: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) -> String {
         let phase = pod.object["status"]["phase"].string ?? ""
-        if phase == "Succeeded" || phase == "Failed" {
+        if Pod(pod.object).isTerminal {
             throw .message(
                 "cannot exec into a container in a completed pod; current phase is \(phase)")
         }

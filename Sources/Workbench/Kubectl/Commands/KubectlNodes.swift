@@ -188,7 +188,7 @@ private struct Drain {
             let metadata = pod["metadata"]
             let name = "\(metadata["namespace"].string ?? "")/\(metadata["name"].string ?? "")"
             if metadata["annotations"].stringMap?["kubernetes.io/config.mirror"] != nil { continue }
-            let isDone = ["Succeeded", "Failed"].contains(pod["status"]["phase"].string ?? "")
+            let isDone = Pod(pod).isTerminal
             let owner = metadata["ownerReferences"].array?.first { $0["controller"].bool == true }
             if !isDone, owner["kind"].string == "DaemonSet" {
                 daemons.append(name)

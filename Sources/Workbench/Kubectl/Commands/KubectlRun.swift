@@ -179,7 +179,7 @@ enum KubectlRun {
                     $0["state"]["running"] != nil || $0["state"]["terminated"] != nil
                 }
                 return ready == true ? .done : .notYet
-            case "Succeeded", "Failed": return .done
+            case _ where Pod(object ?? [:]).isTerminal: return .done
             default:
                 return object == nil ? .failed(.message("pod \(pod.name) was deleted")) : .notYet
             }
@@ -205,12 +205,11 @@ enum KubectlRun {
     ) async throws(KubectlError) {
         let flags = invocation.flags
         guard !flags.bool("leave-stdin-open"), try restartPolicy(flags) != "Always" else { return }
-        let phases = ["Succeeded", "Failed"]
         try await ObjectWaiter(invocation).wait(
             for: pod, until: invocation.now.advanced(by: .hours(24 * 7))
         ) { object in
             guard let object else { return .failed(.message("pod \(pod.name) was deleted")) }
-            return phases.contains(object["status"]["phase"].string ?? "") ? .done : .notYet
+            return Pod(object).isTerminal ? .done : .notYet
         }
         let status = try await invocation.get(pod.mapping, pod.name).object["status"]
         guard status["phase"].string == "Failed" else { return }

@@ -50,9 +50,7 @@ struct EvictionHandler: Sendable {
 
     /// A pod that has ended, not begun or is going already disturbs nobody.
     private static func countsForBudgets(_ pod: Value) -> Bool {
-        let phase = pod["status"]["phase"].string ?? ""
-        return !["Succeeded", "Failed", "Pending"].contains(phase)
-            && pod["metadata"]["deletionTimestamp"] == nil
+        Pod(pod).isActive && Pod(pod).status.phase != "Pending"
     }
 
     /// Notes on a pod why it goes, for those who look at pods that have ended.
@@ -70,7 +68,7 @@ struct EvictionHandler: Sendable {
     /// Whether a pod that is not ready may go though its budget has nothing to give: it serves
     /// nobody, and is not counted as healthy.
     private static func isFree(_ pod: Value, under budget: Value) -> Bool {
-        if Pod(pod).status[condition: "Ready"]?.isTrue ?? false { return false }
+        if Pod(pod).isReady { return false }
         if budget["spec"]["unhealthyPodEvictionPolicy"].string == "AlwaysAllow" { return true }
         let wanted = budget["status"]["desiredHealthy"].int ?? 0
         return wanted > 0 && budget["status"]["currentHealthy"].int ?? 0 >= wanted

@@ -3,13 +3,6 @@ import Simulation
 
 /// What controllers ask of a pod again and again.
 extension Pod {
-    /// Ended, well or badly: it will not run again.
-    var isOver: Bool { status.phase == "Succeeded" || status.phase == "Failed" }
-
-    /// Neither ended nor being deleted: it counts for its controller.
-    var isActive: Bool { !isOver && !metadata.isBeingDeleted }
-
-    var isReady: Bool { status[condition: "Ready"]?.isTrue ?? false }
 
     /// Since when it is ready; nil if it is not.
     var readySince: SimulatedInstant? {
