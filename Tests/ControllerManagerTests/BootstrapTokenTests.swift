@@ -43,4 +43,30 @@ struct BootstrapTokenTests {
             #expect(left.items.filter { $0.type == BootstrapToken.secretType }.isEmpty)
         }
     }
+
+    @Test("controllers wait for the list of bootstrap tokens")
+    func slowList() throws {
+        try TestCluster().run { cluster in
+            let client = KubeClient(
+                transport: SlowTokens(cluster: cluster), simulation: cluster.simulation,
+                userAgent: "test")
+            let informers = Informers(client: client, queues: ControllerQueues(cluster.simulation))
+            let running = cluster.simulation.spawn("informers") { await informers.all.run() }
+            defer { running.cancel() }
+            try await informers.all.waitUntilSynced()
+            #expect(informers.bootstrapSecrets.hasSynced)
+        }
+    }
+}
+
+/// Delays the list of bootstrap tokens by ten seconds.
+private struct SlowTokens: APITransport {
+    let cluster: TestCluster
+
+    func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {
+        if request.query.contains(where: { $0.value.hasSuffix(BootstrapToken.secretType) }) {
+            try? await cluster.simulation.sleep(for: .seconds(10))
+        }
+        return try await AdminTransport(server: cluster.server, chain: cluster.chain).send(request)
+    }
 }

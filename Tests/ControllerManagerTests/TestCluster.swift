@@ -12,7 +12,7 @@ import Simulation
 struct TestCluster: Sendable {
     let simulation: Simulation
     let server: APIServerProcess
-    private let chain: [[UInt8]]
+    let chain: [[UInt8]]
     private let tokenKey: SignedTokenKey
     /// The nodes whose kubelets live.
     let living: Confined<[String]>
@@ -149,7 +149,7 @@ struct TestCluster: Sendable {
 }
 
 /// Shows the administrator's certificate with each request.
-private struct AdminTransport: APITransport {
+struct AdminTransport: APITransport {
     let server: APIServerProcess
     let chain: [[UInt8]]
 

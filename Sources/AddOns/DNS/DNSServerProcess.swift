@@ -31,6 +31,7 @@ package final class DNSServerProcess: Sendable {
 
     private static let reloadInterval = Duration.seconds(30)
 
+    private let informers: SharedInformers
     private let services: Informer<Service>
     private let slices: Informer<EndpointSlice>
     private let namespaces: Informer<Namespace>
@@ -44,9 +45,10 @@ package final class DNSServerProcess: Sendable {
     package init(client: KubeClient, container: Container) throws {
         self.container = container
         simulation = client.simulation
-        services = Informer(client: client)
-        slices = Informer(client: client)
-        namespaces = Informer(client: client)
+        informers = SharedInformers(client)
+        services = informers.make()
+        slices = informers.make()
+        namespaces = informers.make()
         let text = container.read(Corefile.path) ?? ""
         corefile = Confined(simulation, text)
         forwarded = Confined(simulation, 0)
@@ -58,14 +60,12 @@ package final class DNSServerProcess: Sendable {
         for zone in blocks.value.flatMap(\.zones) { await container.write("\(zone):53") }
         await container.write("CoreDNS-1.12.1")
         await withTaskGroup(of: Void.self) { group in
-            group.addTask { [self] in await services.run() }
-            group.addTask { [self] in await slices.run() }
-            group.addTask { [self] in await namespaces.run() }
+            informers.run(in: &group)
             group.addTask { [self] in await serve() }
             group.addTask { [self] in await serveStreams() }
             group.addTask { [self] in await reload() }
             group.addTask { [self] in await tell(on: 8080) { true } }
-            group.addTask { [self] in await tell(on: 8181) { [self] in isReady } }
+            group.addTask { [self] in await tell(on: 8181) { [self] in informers.hasSynced } }
         }
     }
 
@@ -88,10 +88,6 @@ package final class DNSServerProcess: Sendable {
     private func tell(on port: Int, _ isWell: @escaping @Sendable () -> Bool) async {
         guard let listener = try? container.network.listen(port) else { return }
         await StatusPage { StatusPage.Answer(isWell: isWell(), isWell() ? "OK" : "") }.run(listener)
-    }
-
-    private var isReady: Bool {
-        services.hasSynced && slices.hasSynced && namespaces.hasSynced
     }
 
     private func serve() async {

@@ -60,10 +60,10 @@ package final class ControllerManagerProcess: Sendable {
         let graph = GarbageCollector(
             watching: client, client: clientFor("generic-garbage-collector"))
         await withTaskGroup(of: Void.self) { group in
-            informers.run(in: &group)
+            informers.all.run(in: &group)
             group.addTask { await graph.run() }
             group.addTask { [self] in
-                do { try await informers.waitUntilSynced() } catch { return }
+                do { try await informers.all.waitUntilSynced() } catch { return }
                 await startAll(informers, graph)
             }
         }

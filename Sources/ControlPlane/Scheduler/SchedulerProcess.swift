@@ -19,6 +19,7 @@ package final class SchedulerProcess: Sendable {
     package let schedulerName: String
     private let client: KubeClient
     private let simulation: Simulation
+    private let informers: SharedInformers
     private let pods: Informer<Pod>
     private let nodes: Informer<Node>
     private let namespaces: Informer<Namespace>
@@ -45,12 +46,13 @@ package final class SchedulerProcess: Sendable {
         self.client = client
         self.schedulerName = schedulerName
         simulation = client.simulation
-        pods = Informer(client: client)
-        nodes = Informer(client: client)
-        namespaces = Informer(client: client)
-        budgets = Informer(client: client)
-        binder = VolumeBinder(client: client)
-        devices = DeviceBinder(client: client)
+        informers = SharedInformers(client)
+        pods = informers.make()
+        nodes = informers.make()
+        namespaces = informers.make()
+        budgets = informers.make()
+        binder = VolumeBinder(client: client, informers)
+        devices = DeviceBinder(client: client, informers)
         events = SchedulingEvents(client: client, controller: schedulerName, host: host)
         ties = simulation.random("\(schedulerName) ties")
         state = Confined(simulation, State())
@@ -78,27 +80,12 @@ package final class SchedulerProcess: Sendable {
         binder.claims.onChange { [self] _ in roomMayBeFree() }
         binder.volumes.onChange { [self] _ in roomMayBeFree() }
         binder.classes.onChange { [self] _ in roomMayBeFree() }
+        devices.onChange { [self] in roomMayBeFree() }
         await withTaskGroup(of: Void.self) { group in
-            group.addTask { [self] in await pods.run() }
-            group.addTask { [self] in await nodes.run() }
-            group.addTask { [self] in await namespaces.run() }
-            group.addTask { [self] in await budgets.run() }
-            group.addTask { [self] in await binder.claims.run() }
-            group.addTask { [self] in await binder.volumes.run() }
-            group.addTask { [self] in await binder.classes.run() }
-            group.addTask { [self] in await devices.run { [self] in roomMayBeFree() } }
+            informers.run(in: &group)
             group.addTask { [self] in await events.run() }
             group.addTask { [self] in
-                do {
-                    try await nodes.waitUntilSynced()
-                    try await pods.waitUntilSynced()
-                    try await namespaces.waitUntilSynced()
-                    try await budgets.waitUntilSynced()
-                    try await binder.claims.waitUntilSynced()
-                    try await binder.volumes.waitUntilSynced()
-                    try await binder.classes.waitUntilSynced()
-                    try await devices.waitUntilSynced()
-                } catch { return }
+                do { try await informers.waitUntilSynced() } catch { return }
                 state.value.hasSynced = true
                 await scheduleAll()
             }

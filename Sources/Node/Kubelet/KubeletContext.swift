@@ -10,6 +10,7 @@ struct KubeletContext: Sendable {
     let client: KubeClient
     let runtime: any RuntimeService
     let recorder: EventRecorder
+    let informers: SharedInformers
     let services: Informer<Service>
     /// Of the node itself.
     private let nodes: Informer<Node>
@@ -32,8 +33,9 @@ struct KubeletContext: Sendable {
         started = client.simulation.now
         recorder = EventRecorder(
             client: client, component: "kubelet", host: configuration.nodeName)
-        services = Informer(client: client)
-        nodes = Informer(client: client, fieldSelector: "metadata.name=\(configuration.nodeName)")
+        informers = SharedInformers(client)
+        services = informers.make()
+        nodes = informers.make(fieldSelector: "metadata.name=\(configuration.nodeName)")
         statuses = StatusManager(client: client)
         tokens = TokenManager(client: client)
         failures = FailureTable(client.simulation)
@@ -46,20 +48,6 @@ struct KubeletContext: Sendable {
 
     /// The node as the API server told of it last; nil if it has none.
     var node: Node? { nodes.get(name: configuration.nodeName) }
-
-    /// Keeps the copies of services and of the node true until the task is cancelled.
-    func follow() async {
-        await withTaskGroup(of: Void.self) { tasks in
-            tasks.addTask { await services.run() }
-            tasks.addTask { await nodes.run() }
-        }
-    }
-
-    /// Waits for the first copies of both.
-    func waitUntilSynced() async throws(CancellationError) {
-        try await services.waitUntilSynced()
-        try await nodes.waitUntilSynced()
-    }
 
     /// What the runtime has of a pod.
     func state(of pod: Pod) -> PodRuntimeState {

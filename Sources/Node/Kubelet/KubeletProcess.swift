@@ -61,7 +61,7 @@ package final class KubeletProcess: Sendable {
                 await withTaskGroup(of: Void.self) { registered in
                     registered.addTask { await reporter.renewLease() }
                     registered.addTask { await reporter.reportStatus() }
-                    registered.addTask { await self.context.follow() }
+                    registered.addTask { await self.context.informers.run() }
                     registered.addTask { await self.followPods() }
                 }
             }
@@ -72,7 +72,7 @@ package final class KubeletProcess: Sendable {
 
     /// Pods wait for the services, since their containers' environments name them.
     private func followPods() async {
-        guard (try? await context.waitUntilSynced()) != nil else { return }
+        guard (try? await context.informers.waitUntilSynced()) != nil else { return }
         await informer.run()
     }
 

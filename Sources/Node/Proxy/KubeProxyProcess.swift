@@ -13,6 +13,7 @@ import Simulation
 /// The rules stay when the process ends, as iptables' do.
 package final class KubeProxyProcess: Sendable {
     package let name = "kube-proxy"
+    private let informers: SharedInformers
     private let services: Informer<Service>
     private let slices: Informer<EndpointSlice>
     private let host: NetworkNamespace
@@ -28,8 +29,9 @@ package final class KubeProxyProcess: Sendable {
         // Others care for those with one of these labels, or nobody.
         let selector =
             "!service.kubernetes.io/service-proxy-name,!service.kubernetes.io/headless"
-        services = Informer(client: client, labelSelector: selector)
-        slices = Informer(client: client, labelSelector: selector)
+        informers = SharedInformers(client)
+        services = informers.make(labelSelector: selector)
+        slices = informers.make(labelSelector: selector)
         health = HealthCheckPorts(host)
         runner = ChangeRunner(simulation)
     }
@@ -39,12 +41,10 @@ package final class KubeProxyProcess: Sendable {
         services.onChange { [runner] _ in runner.changed() }
         slices.onChange { [runner] _ in runner.changed() }
         await withTaskGroup(of: Void.self) { group in
-            group.addTask { [self] in await services.run() }
-            group.addTask { [self] in await slices.run() }
+            informers.run(in: &group)
             group.addTask { [self] in
                 do {
-                    try await services.waitUntilSynced()
-                    try await slices.waitUntilSynced()
+                    try await informers.waitUntilSynced()
                     runner.changed()
                     while true {
                         try await runner.waitForChange()

@@ -8,6 +8,7 @@ import Simulation
 /// Pods and namespaces are watched from the first policy on: most clusters have none.
 package final class PolicyAgent: Sendable {
     private let policies: Informer<NetworkPolicy>
+    private let informers: SharedInformers
     private let pods: Informer<Pod>
     private let namespaces: Informer<Namespace>
     private let host: NetworkNamespace
@@ -18,8 +19,9 @@ package final class PolicyAgent: Sendable {
     package init(client: KubeClient, host: NetworkNamespace, nodeName: String) {
         (self.host, self.nodeName) = (host, nodeName)
         policies = Informer(client: client)
-        pods = Informer(client: client)
-        namespaces = Informer(client: client)
+        informers = SharedInformers(client)
+        pods = informers.make()
+        namespaces = informers.make()
         runner = ChangeRunner(client.simulation)
     }
 
@@ -32,10 +34,8 @@ package final class PolicyAgent: Sendable {
                 while policies.list().isEmpty { try await runner.waitForChange() }
                 pods.onChange { [runner] _ in runner.changed() }
                 namespaces.onChange { [runner] _ in runner.changed() }
-                group.addTask { [self] in await pods.run() }
-                group.addTask { [self] in await namespaces.run() }
-                try await pods.waitUntilSynced()
-                try await namespaces.waitUntilSynced()
+                informers.run(in: &group)
+                try await informers.waitUntilSynced()
                 runner.changed()
                 while true {
                     try await runner.waitForChange()

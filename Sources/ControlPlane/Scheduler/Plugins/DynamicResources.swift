@@ -52,16 +52,16 @@ struct DeviceBinder: Sendable {
     /// Claims as written here, until the informer shows them so: nobody may get a device twice.
     private let written: Confined<[String: ResourceClaim]>
 
-    init(client: KubeClient) {
+    init(client: KubeClient, _ informers: SharedInformers) {
         self.client = client
-        claims = Informer(client: client)
-        classes = Informer(client: client)
-        slices = Informer(client: client)
+        claims = informers.make()
+        classes = informers.make()
+        slices = informers.make()
         written = Confined(client.simulation, [:])
     }
 
-    /// Keeps the copies true; `changed` is called when a pod may find what it did not find before.
-    func run(_ changed: @escaping @Sendable () -> Void) async {
+    /// Calls `changed` whenever a pod may find a device that it did not find before.
+    func onChange(_ changed: @escaping @Sendable () -> Void) {
         claims.onChange { change in
             let claim = change.object
             let own = written.value[claim.metadata.uid]?.metadata.resourceVersion
@@ -72,17 +72,6 @@ struct DeviceBinder: Sendable {
         }
         classes.onChange { _ in changed() }
         slices.onChange { _ in changed() }
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { await claims.run() }
-            group.addTask { await classes.run() }
-            group.addTask { await slices.run() }
-        }
-    }
-
-    func waitUntilSynced() async throws(CancellationError) {
-        try await claims.waitUntilSynced()
-        try await classes.waitUntilSynced()
-        try await slices.waitUntilSynced()
     }
 
     private func latest(_ claim: ResourceClaim) -> ResourceClaim {

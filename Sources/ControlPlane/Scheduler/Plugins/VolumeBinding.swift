@@ -28,11 +28,11 @@ struct VolumeBinder: Sendable {
     let volumes: Informer<PersistentVolume>
     let classes: Informer<StorageClass>
 
-    init(client: KubeClient) {
+    init(client: KubeClient, _ informers: SharedInformers) {
         self.client = client
-        claims = Informer(client: client)
-        volumes = Informer(client: client)
-        classes = Informer(client: client)
+        claims = informers.make()
+        volumes = informers.make()
+        classes = informers.make()
     }
 
     /// Why no node at all will do.

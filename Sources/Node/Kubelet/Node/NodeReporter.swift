@@ -84,7 +84,7 @@ struct NodeReporter: Sendable {
 
     /// Writes the node's status until the task is cancelled.
     func reportStatus() async {
-        guard (try? await context.waitUntilSynced()) != nil else { return }
+        guard (try? await context.informers.waitUntilSynced()) != nil else { return }
         var lastReport: SimulatedInstant?
         while !Task.isCancelled {
             if let node = context.node {
