@@ -54,13 +54,16 @@ let machinery: [Target] =
     [
         .target(
             name: "TestSupport", path: "Tests/TestSupport", exclude: ["README.md"],
-            swiftSettings: settings)
+            swiftSettings: settings),
+        .systemLibrary(
+            name: "CZlib", path: "Sources/Machinery/CZlib", providers: [.apt(["zlib1g-dev"])]),
     ]
     + component("Simulation", in: "Machinery", tests: ["TestSupport"])
-    + component("Encoding", in: "Machinery", imports: [crypto])
+    + component("Encoding", in: "Machinery", imports: ["CZlib", crypto])
     + component(
         "API", in: "Machinery", imports: ["Encoding", "Simulation"], tests: ["TestSupport"])
     + component("CEL", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
+    + component("GoCommandLine", in: "Machinery", imports: ["Encoding", "Simulation"], tests: nil)
     + component("PKI", in: "Machinery", imports: ["Encoding", "Simulation", crypto, x509, asn1])
     + component("Client", in: "Machinery", imports: ["API", "Simulation"])
 
@@ -136,7 +139,7 @@ let workbench: [Target] =
     + component(
         "Gateway", in: "Workbench",
         imports: [
-            "API", "APIServer", "CZlib", "Cluster", "Encoding", "PKI", "Simulation", websocket,
+            "API", "APIServer", "Cluster", "Encoding", "PKI", "Simulation", websocket,
         ] + nio)
     + component(
         "EtcdGRPC", in: "Workbench",
@@ -177,8 +180,6 @@ let workbench: [Target] =
         .systemLibrary(
             name: "CReadline", path: "Sources/Workbench/CReadline",
             providers: [.apt(["libreadline-dev"])]),
-        .systemLibrary(
-            name: "CZlib", path: "Sources/Workbench/CZlib", providers: [.apt(["zlib1g-dev"])]),
         .executableTarget(
             name: "kubarium",
             dependencies: [

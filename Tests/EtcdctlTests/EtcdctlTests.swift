@@ -255,7 +255,7 @@ struct EtcdctlTests {
             ([0xeb, 0x01], "\"\\xeb\\x01\""), ([0xc2, 0x85], "\"\\u0085\""),
         ] as [([UInt8], String)])
     func quoting(bytes: [UInt8], expected: String) {
-        #expect(goQuoted(bytes) == expected)
+        #expect(GoText.quoted(bytes) == expected)
     }
 
     @Test(

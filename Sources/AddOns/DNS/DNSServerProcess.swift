@@ -87,7 +87,8 @@ package final class DNSServerProcess: Sendable {
     /// The plugins `health` and `ready`.
     private func tell(on port: Int, _ isWell: @escaping @Sendable () -> Bool) async {
         guard let listener = try? container.network.listen(port) else { return }
-        await StatusPage { StatusPage.Answer(isWell: isWell(), isWell() ? "OK" : "") }.run(listener)
+        await HTTPServer(simulation) { _, _ in .health(isHealthy: isWell(), isWell() ? "OK" : "") }
+            .serve(listener)
     }
 
     private func serve() async {

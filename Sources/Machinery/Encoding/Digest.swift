@@ -16,6 +16,6 @@ package enum Digest: Sendable {
 
     /// The digest in lower-case hexadecimal.
     package func hex(_ message: [UInt8]) -> String {
-        bytes(of: message).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+        Hex.text(bytes(of: message))
     }
 }

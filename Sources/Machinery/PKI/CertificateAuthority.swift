@@ -187,8 +187,7 @@ package final class CertificateAuthority: Sendable {
     static func generalNames(_ names: [String], _ addresses: [String]) -> [GeneralName] {
         names.map { .dnsName($0) }
             + addresses.compactMap { address in
-                let octets = address.split(separator: ".").compactMap { UInt8($0) }
-                guard octets.count == 4 else { return nil }
+                guard let octets = IPv4Address(address)?.bytes else { return nil }
                 return .ipAddress(ASN1OctetString(contentBytes: octets[...]))
             }
     }

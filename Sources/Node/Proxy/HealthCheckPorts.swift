@@ -38,23 +38,25 @@ final class HealthCheckPorts: Sendable {
         for check in checks where state.value.listeners[check.port] == nil {
             guard let listener = try? host.listen(check.port) else { continue }
             state.value.listeners[check.port] = listener
-            let page = StatusPage { [self] in answer(port: check.port) }
-            host.network.simulation.spawn("health check \(check.port)") { await page.run(listener) }
+            let server = HTTPServer(host.network.simulation) { [self] _, _ in
+                answer(port: check.port)
+            }
+            host.network.simulation.spawn("health check \(check.port)") {
+                await server.serve(listener)
+            }
         }
     }
 
-    private func answer(port: Int) -> StatusPage.Answer {
-        guard let check = state.value.checks[port] else { return .init(isWell: false, "") }
-        var answer = StatusPage.Answer(
-            isWell: check.localEndpoints > 0,
+    private func answer(port: Int) -> HTTPResponse {
+        guard let check = state.value.checks[port] else { return .health(isHealthy: false, "") }
+        var answer = HTTPResponse.health(
+            isHealthy: check.localEndpoints > 0,
             "{\n\t\"service\": {\n\t\t\"namespace\": \"\(check.namespace)\",\n\t\t\"name\": "
                 + "\"\(check.name)\"\n\t},\n\t\"localEndpoints\": \(check.localEndpoints),\n\t"
                 + "\"serviceProxyHealthy\": true\n}")
-        answer.contentType = "application/json"
-        answer.headers = [
-            "X-Content-Type-Options: nosniff",
-            "X-Load-Balancing-Endpoint-Weight: \(check.localEndpoints)",
-        ]
+        answer.headers["Content-Type"] = "application/json"
+        answer.headers["X-Content-Type-Options"] = "nosniff"
+        answer.headers["X-Load-Balancing-Endpoint-Weight"] = String(check.localEndpoints)
         return answer
     }
 }

@@ -77,13 +77,13 @@ struct BackendProxy: Sendable {
     }
 
     /// The length of a body that does not come is all that tells of it.
-    private static func headers(of response: HTTPResponse, isHead: Bool) -> API.HTTPHeaders {
+    private static func headers(of response: HTTPResponse, isHead: Bool) -> HTTPHeaders {
         var ofConnection: Set<String> = [
             "connection", "keep-alive", "transfer-encoding", "upgrade",
         ]
         if !isHead { ofConnection.insert("content-length") }
-        var headers = API.HTTPHeaders()
-        for (name, value) in response.headers.entries
+        var headers = HTTPHeaders()
+        for (name, value) in response.headers.fields
         where !ofConnection.contains(name.lowercased()) {
             headers.append(name, value)
         }

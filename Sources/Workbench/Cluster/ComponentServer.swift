@@ -91,7 +91,7 @@ struct ComponentServer: Sendable {
 
     private func refuse(_ status: Status) -> APIResponse {
         APIResponse(
-            status: status.code, headers: API.HTTPHeaders([("Content-Type", MediaType.json)]),
+            status: status.code, headers: HTTPHeaders([("Content-Type", MediaType.json)]),
             body: .bytes(JSONWriter.compact(status.value)))
     }
 

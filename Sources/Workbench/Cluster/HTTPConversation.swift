@@ -26,7 +26,7 @@ struct HTTPConversation: Sendable {
         let (path, query) = URLQuery.split(request.target)
         var result = APIRequest(
             method: request.method, path: path, query: query, peer: peer)
-        for (name, value) in request.headers.entries {
+        for (name, value) in request.headers.fields {
             // Value trees do not leave the process; a client cannot ask for them.
             if name.lowercased() == "accept", value.contains(MediaType.valueTree) { continue }
             result.headers.append(name, value)

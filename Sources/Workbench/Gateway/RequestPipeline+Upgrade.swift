@@ -134,7 +134,7 @@ extension RequestPipeline {
     private func refuse(_ refusal: WebSocketHandshake.Refusal, _ channel: ResponseChannel) {
         let response = APIResponse(
             status: refusal.status,
-            headers: API.HTTPHeaders([
+            headers: Encoding.HTTPHeaders([
                 ("Content-Type", "text/plain; charset=utf-8"), ("Sec-WebSocket-Version", "13"),
             ]), body: .bytes([]))
         var head = RequestTranslation.head(response, date: CivilTime(simulation.now).httpDate)
@@ -143,7 +143,7 @@ extension RequestPipeline {
 
     private func refuse(_ refusal: Status, _ channel: ResponseChannel) {
         let response = APIResponse(
-            status: refusal.code, headers: API.HTTPHeaders([("Content-Type", MediaType.json)]),
+            status: refusal.code, headers: Encoding.HTTPHeaders([("Content-Type", MediaType.json)]),
             body: .bytes([]))
         var head = RequestTranslation.head(response, date: CivilTime(simulation.now).httpDate)
         send(JSONWriter.compact(refusal.value.withKindFirst) + [0x0a], &head, channel)

@@ -47,7 +47,7 @@ final class ResponseChannel: Sendable {
         channel.eventLoop.execute { [self] in
             var head = head
             var bytes = body
-            if let packed = Gzip.compress(body) {
+            if let packed = Gzip.compress(body, level: Defaults.gzipLevel) {
                 bytes = packed
                 head.headers.replaceOrAdd(name: "Content-Encoding", value: "gzip")
                 head.headers.add(name: "Vary", value: "Accept-Encoding")
@@ -149,5 +149,14 @@ final class ResponseChannel: Sendable {
         }
         resumeIfWritable()
         action?()
+    }
+}
+
+extension Gzip {
+    /// Whether an `Accept-Encoding` header names gzip, read as simply as upstream does.
+    static func isAccepted(by header: String?) -> Bool {
+        (header ?? "").split(separator: ",").contains {
+            $0.drop { $0 == " " }.prefix { $0 != " " } == "gzip"
+        }
     }
 }

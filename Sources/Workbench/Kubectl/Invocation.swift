@@ -139,8 +139,8 @@ final class Invocation: Sendable {
         case "client", "unchanged": return .client
         case "server": return .server
         case let other?:
-            if FlagValues.truth(other) == true { return .client }
-            if FlagValues.truth(other) == false { return .none }
+            if GoText.bool(other) == true { return .client }
+            if GoText.bool(other) == false { return .none }
             throw .message(
                 "Invalid dry-run value (\(other)). Must be \"none\", \"server\", or \"client\".")
         }

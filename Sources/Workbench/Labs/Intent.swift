@@ -192,70 +192,17 @@ package struct Intent: Hashable, Sendable {
 
     // MARK: - etcdctl
 
-    private static let etcdctlValued: Set<String> = [
-        "-w", "--write-out", "--endpoints", "--cacert", "--cert", "--key", "--limit", "--rev",
-    ]
-
     /// The operands, wherever the flags stand.
     private static func etcdctl(_ arguments: [String]) -> [String] {
-        var operands: [String] = []
-        var isValue = false
-        for word in arguments {
-            if !isValue, !word.hasPrefix("-") { operands.append(word) }
-            isValue = !isValue && etcdctlValued.contains(word)
-        }
-        return operands
+        EtcdctlCommand.operands(of: arguments) ?? arguments
     }
 
     // MARK: - curl
 
-    private static let curlValued: Set<Character> = [
-        "H", "X", "d", "o", "w", "u", "A", "e", "b", "c", "F", "T", "m", "E",
-    ]
-    private static let curlValuedLong: Set<String> = [
-        "--header", "--request", "--data", "--data-binary", "--data-raw", "--output", "--write-out",
-        "--cacert", "--cert", "--key", "--resolve", "--connect-to", "--user", "--user-agent",
-        "--max-time", "--upload-file", "--capath", "--connect-timeout", "--retry",
-    ]
-
     /// Method and path of a request.
     private static func curl(_ arguments: [String]) -> [String] {
-        var method = "GET"
-        var paths: [String] = []
-        var index = 0
-        while index < arguments.count {
-            let word = arguments[index]
-            index += 1
-            var flag = word
-            var value: String?
-            if word.hasPrefix("--"), let (name, text) = word.splitOnce("=") {
-                (flag, value) = (name, text)
-            } else if !word.hasPrefix("--"), word.hasPrefix("-"), word.count > 1 {
-                let letters = Array(word.dropFirst())
-                if let place = letters.firstIndex(where: { curlValued.contains($0) }) {
-                    flag = "-\(letters[place])"
-                    if place + 1 < letters.count { value = String(letters[(place + 1)...]) }
-                }
-            } else if !word.hasPrefix("-") {
-                paths.append(path(word))
-                continue
-            }
-            let last = flag.last ?? "-"
-            let takesValue =
-                curlValuedLong.contains(flag) || flag.count == 2 && curlValued.contains(last)
-            if takesValue, value == nil, index < arguments.count {
-                value = arguments[index]
-                index += 1
-            }
-            switch flag {
-            case "-X", "--request": method = value ?? method
-            case "-d", "--data", "--data-binary", "--data-raw":
-                if method == "GET" { method = "POST" }
-            case "-T", "--upload-file": if method == "GET" { method = "PUT" }
-            default: break
-            }
-        }
-        return [method] + paths
+        guard let options = try? CurlOptions(arguments) else { return arguments }
+        return [options.requestMethod] + options.urls.map(path)
     }
 
     private static func path(_ url: String) -> String {

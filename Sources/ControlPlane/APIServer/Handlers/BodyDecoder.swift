@@ -90,11 +90,7 @@ struct BodyDecoder: Sendable {
             let text = String(decoding: bytes.prefix(limit), as: UTF8.self)
             return bytes.count > limit ? text + " ..." : text
         }
-        var text = ""
-        for byte in bytes.prefix(limit) {
-            let digits = String(byte, radix: 16)
-            text += digits.count == 1 ? "0" + digits : digits
-        }
+        let text = Hex.text(bytes.prefix(limit))
         return bytes.count > limit ? text + " ..." : text
     }
 

@@ -142,7 +142,7 @@ package struct UnreachableKubelet: Error {
     }
 
     private func url(_ path: String, _ query: [(name: String, value: String)]) -> String {
-        let pairs = query.map { "\($0.name)=\(GoText.queryEscaped($0.value))" }
+        let pairs = query.map { "\($0.name)=\(URLQuery.encode($0.value, spaceAsPlus: true))" }
         let end = pairs.isEmpty ? "" : "?" + pairs.joined(separator: "&")
         return GoText.quoted("https://\(host)/\(path)\(end)")
     }

@@ -115,7 +115,7 @@ struct Negotiation: Sendable {
     /// People at curl, wget and browsers get lines; programs get one.
     private static func wantsPretty(_ request: APIRequest) -> Bool {
         if let asked = request.parameter("pretty"), !asked.isEmpty {
-            return ["1", "t", "T", "true", "TRUE", "True"].contains(asked)
+            return GoText.bool(asked) == true
         }
         let agent = request.headers["User-Agent"] ?? ""
         return ["curl", "Wget", "Mozilla/5.0"].contains { agent.hasPrefix($0) }

@@ -60,12 +60,11 @@ struct RequestOptions: Sendable {
             && !["\"", "\\"].contains(scalar)
         {
             let place = manager.utf8.distance(from: manager.startIndex, to: index)
-            let code = String(scalar.value, radix: 16, uppercase: true)
-            let padding = String(repeating: "0", count: max(0, 4 - code.count))
+            let code = Hex.text(scalar.value, width: 4).uppercased()
             errors.append(
                 .invalid(
                     "fieldManager", .string(manager),
-                    "invalid character U+\(padding)\(code) (at position \(place))"))
+                    "invalid character U+\(code) (at position \(place))"))
         }
         return errors
     }

@@ -1,26 +1,21 @@
-import API
+import Encoding
 import Simulation
 
 /// The addresses of one CIDR, such as `10.96.0.0/12`.
 struct AddressRange: Hashable, Sendable {
-    let network: UInt32
-    /// **Unit**: bits.
-    let prefixLength: Int
+    private let block: IPv4Block
 
     /// Nil for anything but a network of IPv4 with room for services.
     init?(cidr: String) {
-        let parts = cidr.split(separator: "/")
-        guard parts.count == 2, let address = NetworkAddress(String(parts[0]))?.number,
-            let length = Int(parts[1]), (8...30).contains(length)
-        else { return nil }
-        prefixLength = length
-        network = address & (UInt32.max << UInt32(32 - length))
+        guard let block = IPv4Block(cidr), (8...30).contains(block.prefixLength) else { return nil }
+        self.block = block
     }
 
-    private var size: UInt32 { 1 << UInt32(32 - prefixLength) }
+    private var network: UInt32 { block.base.bits }
+    private var size: UInt32 { UInt32(block.count) }
 
     /// The first address: in the cluster's first range the API server's own.
-    var first: String { NetworkAddress(number: network + 1).text }
+    var first: String { block[1].description }
 
     func contains(_ address: UInt32) -> Bool { address > network && address < network + size - 1 }
 
@@ -46,7 +41,7 @@ struct AddressRange: Hashable, Sendable {
 
 extension NetworkAddress {
     init(number: UInt32) {
-        self.init(bytes: [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: number >> $0) })
+        self.init(bytes: IPv4Address(bits: number).bytes)
     }
 
     /// An address of IPv4 as a number; nil for one of IPv6.

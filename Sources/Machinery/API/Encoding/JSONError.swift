@@ -35,8 +35,7 @@ package struct JSONError: Error, Hashable, CustomStringConvertible {
         case 0x0D: return #"'\r'"#
         case 0x20..<0x7F: return "'\(Character(Unicode.Scalar(byte)))'"
         default:
-            let digits = String(byte, radix: 16)
-            return "'\\x" + (digits.utf8.count < 2 ? "0" : "") + digits + "'"
+            return "'\\x" + Hex.text(byte, width: 2) + "'"
         }
     }
 }

@@ -130,9 +130,7 @@ package struct JSONWriter: ~Copyable {
     }
 
     private mutating func writeCode(_ code: UInt32) {
-        let digits = String(code, radix: 16)
         output.append(#"\u"#)
-        output.append(UInt8(ascii: "0"), times: 4 - digits.utf8.count)
-        output.append(digits)
+        output.append(Hex.text(code, width: 4))
     }
 }

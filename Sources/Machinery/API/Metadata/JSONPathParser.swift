@@ -267,8 +267,7 @@ extension JSONPathParser {
     /// Go's `%#U`: `U+0026 '&'`.
     private static func described(_ character: Character) -> String {
         let code = character.unicodeScalars.first?.value ?? 0
-        let hex = String(code, radix: 16, uppercase: true)
-        return "U+" + String(repeating: "0", count: max(4 - hex.count, 0)) + hex + " '\(character)'"
+        return "U+" + Hex.text(code, width: 4).uppercased() + " '\(character)'"
     }
 }
 

@@ -35,7 +35,6 @@ package enum URLQuery {
 
     /// All but letters, digits and `-._~` as `%XX`.
     package static func encode(_ text: String, spaceAsPlus: Bool = false) -> String {
-        let digits = Array("0123456789ABCDEF".utf8)
         var bytes: [UInt8] = []
         for byte in text.utf8 {
             if isUnreserved(byte) {
@@ -43,7 +42,7 @@ package enum URLQuery {
             } else if byte == 0x20, spaceAsPlus {
                 bytes.append(UInt8(ascii: "+"))
             } else {
-                bytes += [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
+                bytes += ("%" + Hex.text(byte, width: 2).uppercased()).utf8
             }
         }
         return String(decoding: bytes, as: UTF8.self)

@@ -93,12 +93,10 @@ extension FunctionTable {
 
     private static func bool(_ value: CELValue) throws(CELError) -> CELValue {
         guard case .string(let text) = value else { return value }
-        switch text {
-        case "1", "t", "T", "true", "TRUE", "True": return .bool(true)
-        case "0", "f", "F", "false", "FALSE", "False": return .bool(false)
-        default:
+        guard let truth = GoText.bool(text) else {
             throw CELError("strconv.ParseBool: parsing \(GoText.quoted(text)): invalid syntax")
         }
+        return .bool(truth)
     }
 
     private static func bytes(_ value: CELValue) throws(CELError) -> CELValue {

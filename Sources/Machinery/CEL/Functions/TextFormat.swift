@@ -69,8 +69,8 @@ enum TextFormat {
     }
 
     private static func hex(_ byte: UInt8, _ isUpper: Bool) -> String {
-        let text = String(byte, radix: 16, uppercase: isUpper)
-        return byte < 16 ? "0" + text : text
+        let text = Hex.text(byte, width: 2)
+        return isUpper ? text.uppercased() : text
     }
 
     private static func double(_ value: CELValue) -> Double? {

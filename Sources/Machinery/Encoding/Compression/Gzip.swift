@@ -1,3 +1,5 @@
+import CZlib
+
 /// gzip's file format: a head, a DEFLATE stream, a checksum, a length.
 ///
 /// Source: RFC 1952.
@@ -29,6 +31,27 @@ package enum Gzip {
         let length = UInt32(truncatingIfNeeded: bytes.count)
         return head + Deflate.compress(bytes) + littleEndian(CRC32(bytes).value)
             + littleEndian(length)
+    }
+
+    /// A gzip file made by zlib at `level` (1 to 9); nil if zlib has no memory for it.
+    ///
+    /// The bytes depend on zlib's version, so this is for real sockets only.
+    package static func compress(_ bytes: [UInt8], level: Int32) -> [UInt8]? {
+        var stream = z_stream()
+        guard czlib_begin_gzip(&stream, level) == Z_OK else { return nil }
+        defer { deflateEnd(&stream) }
+        let bound = Int(deflateBound(&stream, UInt(bytes.count)))
+        var input = bytes
+        let packed = [UInt8](unsafeUninitializedCapacity: bound) { output, count in
+            input.withUnsafeMutableBufferPointer { input in
+                stream.next_in = input.baseAddress
+                stream.avail_in = UInt32(clamping: input.count)
+                stream.next_out = output.baseAddress
+                stream.avail_out = UInt32(clamping: bound)
+                if deflate(&stream, Z_FINISH) == Z_STREAM_END { count = Int(stream.total_out) }
+            }
+        }
+        return packed.isEmpty ? nil : packed
     }
 
     /// What a gzip file holds; several files in a row are one.

@@ -40,21 +40,9 @@ package struct Image: Sendable {
         (self.reference, self.sizeBytes) = (reference, sizeBytes)
         (self.config, self.files) = (config, files)
         var generator = SeededGenerator(seed: 0, stream: reference.description)
-        digest = reference.digest ?? "sha256:" + hexText(generator.bytes(32))
+        digest = reference.digest ?? "sha256:" + Hex.text(generator.bytes(32))
     }
 
     /// As a container's status names it: `docker.io/library/busybox@sha256:...`.
     package var repositoryDigest: String { "\(reference.repository)@\(digest)" }
-}
-
-/// `bytes` in lower-case hexadecimal.
-func hexText(_ bytes: [UInt8]) -> String {
-    let digits = Array("0123456789abcdef".utf8)
-    var text: [UInt8] = []
-    text.reserveCapacity(bytes.count * 2)
-    for byte in bytes {
-        text.append(digits[Int(byte >> 4)])
-        text.append(digits[Int(byte & 15)])
-    }
-    return String(decoding: text, as: UTF8.self)
 }

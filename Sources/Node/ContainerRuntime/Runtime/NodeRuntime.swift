@@ -82,7 +82,7 @@ package final class NodeRuntime: RuntimeService, Sendable {
 
     package var networkFailure: String? { configuration.plugin.failure }
 
-    func newID() -> String { hexText(random.bytes(32)) }
+    func newID() -> String { Hex.text(random.bytes(32)) }
 
     // MARK: - Sandboxes
 

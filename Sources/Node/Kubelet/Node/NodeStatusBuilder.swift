@@ -81,10 +81,7 @@ struct NodeStatusBuilder: Sendable {
     private static func nodeInfo(_ configuration: KubeletConfiguration) -> Value {
         var generator = SeededGenerator(seed: 0, stream: configuration.nodeName)
         func hex(_ count: Int) -> String {
-            generator.bytes(count).map { byte in
-                let text = String(byte, radix: 16)
-                return text.count == 1 ? "0" + text : text
-            }.joined()
+            Hex.text(generator.bytes(count))
         }
         func uuid() -> String { "\(hex(4))-\(hex(2))-\(hex(2))-\(hex(2))-\(hex(6))" }
         let (machine, system) = (hex(16), uuid())

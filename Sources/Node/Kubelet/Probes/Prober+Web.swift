@@ -18,7 +18,7 @@ extension Prober {
         }
         let path = get.path.hasPrefix("/") ? get.path : "/" + get.path
         let url = "\(get.scheme.lowercased())://\(target)\(path)"
-        var headers = ContainerRuntime.HTTPHeaders([
+        var headers = HTTPHeaders([
             ("User-Agent", "kube-probe/1.36"), ("Accept", "*/*"),
         ])
         for header in get.httpHeaders { headers[header.name] = header.content }

@@ -86,30 +86,10 @@ private func match(_ word: String, among names: [String]) -> String? {
 }
 
 private func unknown(_ word: String, among names: [String]) -> Exit {
-    let near = names.filter { name in
-        name.lowercased().hasPrefix(word.lowercased()) || distance(word, name) <= 2
-    }
-    var text = "Error: unknown command \(goQuoted(word)) for \"etcdctl\"\n"
+    let near = Suggestion.near(word, among: names)
+    var text = "Error: unknown command \(GoText.quoted(word)) for \"etcdctl\"\n"
     if !near.isEmpty {
         text += "\nDid you mean this?\n" + near.map { "\t\($0)\n" }.joined() + "\n"
     }
     return Exit(.error, lines: text + "Run 'etcdctl --help' for usage.\n")
-}
-
-/// How many letters must be added, dropped or changed to turn one word into the other.
-private func distance(_ left: String, _ right: String) -> Int {
-    let (left, right) = (Array(left.lowercased()), Array(right.lowercased()))
-    // A word much longer than every command is near to none; so the table stays small.
-    guard left.count <= 32 else { return .max }
-    var row = Array(0...right.count)
-    for (line, letter) in left.enumerated() {
-        var diagonal = row[0]
-        row[0] = line + 1
-        for (column, other) in right.enumerated() {
-            let changed = diagonal + (letter == other ? 0 : 1)
-            diagonal = row[column + 1]
-            row[column + 1] = min(changed, row[column] + 1, row[column + 1] + 1)
-        }
-    }
-    return row[right.count]
 }

@@ -131,7 +131,7 @@ private struct Invocation: Sendable {
             do { try flags.setFromEnvironment(flag, value) } catch {
                 throw Exit(
                     .badArguments,
-                    "invalid value \(goQuoted(value)) for \(variable): \(error.text)")
+                    "invalid value \(GoText.quoted(value)) for \(variable): \(error.text)")
             }
         }
     }

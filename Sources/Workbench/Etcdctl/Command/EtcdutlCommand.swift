@@ -88,7 +88,7 @@ package enum EtcdutlCommand {
                 + "  etcdutl defrag --data-dir <directory>\n"
         case let word?:
             throw Exit(
-                .error, lines: "Error: unknown command \(goQuoted(word)) for \"etcdutl\"\n")
+                .error, lines: "Error: unknown command \(GoText.quoted(word)) for \"etcdutl\"\n")
         }
     }
 
@@ -118,7 +118,7 @@ package enum EtcdutlCommand {
         do { status = try SnapshotStatus(of: file) } catch {
             throw Exit(.error, error.description)
         }
-        let hash = hexadecimal(UInt64(status.hash), width: 1)
+        let hash = Hex.text(UInt64(status.hash), width: 1)
         let size = humanBytes(status.totalSize)
         switch format {
         case "simple":
@@ -138,7 +138,7 @@ package enum EtcdutlCommand {
         case "fields":
             return "\"Hash\" : \(status.hash)\n\"Revision\" : \(status.revision)\n"
                 + "\"Keys\" : \(status.totalKeys)\n\"Size\" : \(status.totalSize)\n"
-                + "\"Version\" : \(goQuoted(status.version))\n"
+                + "\"Version\" : \(GoText.quoted(status.version))\n"
         default: throw Exit(.badFeature, "unsupported output format")
         }
     }

@@ -39,4 +39,12 @@ let groupSummaries: [String: String] = [
 extension EtcdctlCommand {
     /// The commands that do something, as typed: `lease grant`.
     package static let commandPaths: [String] = commandTree.filter { $0.verb != nil }.map(\.path)
+
+    /// The command and its arguments without the flags; nil if etcdctl would not run the line.
+    package static func operands(of words: [String]) -> [String]? {
+        guard case .command(let command, let rest)? = try? CommandLineTarget(words),
+            let parsed = try? ParsedFlags(rest, flags: globalFlags + command.flags)
+        else { return nil }
+        return command.path.split(separator: " ").map(String.init) + parsed.arguments
+    }
 }

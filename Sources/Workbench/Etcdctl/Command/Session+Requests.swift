@@ -100,7 +100,7 @@ extension Session {
     }
 
     func lastError(_ reason: String) -> String {
-        "latest balancer error: connection error: desc = \(goQuoted(reason))"
+        "latest balancer error: connection error: desc = \(GoText.quoted(reason))"
     }
 
     /// The same service with the token that the user's password is good for.

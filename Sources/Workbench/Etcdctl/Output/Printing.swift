@@ -33,11 +33,11 @@ extension KeyValue {
 
     /// Lines `"PrevKey" : "a"`, with `prefix` before each name.
     func fields(prefix: String = "") -> String {
-        "\"\(prefix)Key\" : \(goQuoted(key.bytes))\n"
+        "\"\(prefix)Key\" : \(GoText.quoted(key.bytes))\n"
             + "\"\(prefix)CreateRevision\" : \(createRevision)\n"
             + "\"\(prefix)ModRevision\" : \(modRevision)\n"
             + "\"\(prefix)Version\" : \(version)\n"
-            + "\"\(prefix)Value\" : \(goQuoted(value.bytes))\n"
+            + "\"\(prefix)Value\" : \(GoText.quoted(value.bytes))\n"
             + "\"\(prefix)Lease\" : \(lease)\n"
     }
 
@@ -50,7 +50,7 @@ extension KeyValue {
 
 /// `\x61\x31`: what `--hex` makes of bytes.
 private func escaped(_ bytes: [UInt8]) -> [UInt8] {
-    bytes.flatMap { Array("\\x\(hexadecimal(UInt64($0), width: 2))".utf8) }
+    bytes.flatMap { Array("\\x\(Hex.text(UInt64($0), width: 2))".utf8) }
 }
 
 /// An object of the members that are not nil, in the given order.
@@ -75,7 +75,7 @@ func jsonString(_ text: String) -> String {
         case "\r": quoted += "\\r"
         case "\t": quoted += "\\t"
         case _ where scalar.value < 0x20:
-            quoted += "\\u" + hexadecimal(UInt64(scalar.value), width: 4)
+            quoted += "\\u" + Hex.text(UInt64(scalar.value), width: 4)
         default: quoted.unicodeScalars.append(scalar)
         }
     }

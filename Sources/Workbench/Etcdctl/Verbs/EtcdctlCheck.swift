@@ -55,7 +55,7 @@ private func checkIsEmpty(_ prefix: String, _ store: any EtcdService) async thro
     guard found.keyValues.isEmpty else {
         throw Exit(
             .invalidInput,
-            "prefix \(goQuoted(prefix)) has keys. Delete with `etcdctl del --prefix \(prefix)` "
+            "prefix \(GoText.quoted(prefix)) has keys. Delete with `etcdctl del --prefix \(prefix)` "
                 + "first")
     }
 }
@@ -179,9 +179,9 @@ private func cleanUp(
     }
     if session.flags.bool("auto-defrag") {
         for endpoint in session.endpoints {
-            try? await session.print("Defragmenting \(goQuoted(endpoint.address))")
+            try? await session.print("Defragmenting \(GoText.quoted(endpoint.address))")
             try await store.defragment()
-            try? await session.print("Defragmented \(goQuoted(endpoint.address))")
+            try? await session.print("Defragmented \(GoText.quoted(endpoint.address))")
         }
     }
 }

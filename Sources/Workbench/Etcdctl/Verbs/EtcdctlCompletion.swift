@@ -24,7 +24,7 @@ func printCompletion(_ session: Session) async throws(Exit) {
     case "powershell":
         throw Exit(.error, "etcdctl completion powershell is not supported by Kubarium")
     case let other:
-        throw Exit(.error, "invalid argument \(goQuoted(other)) for \"etcdctl completion\"")
+        throw Exit(.error, "invalid argument \(GoText.quoted(other)) for \"etcdctl completion\"")
     }
 }
 

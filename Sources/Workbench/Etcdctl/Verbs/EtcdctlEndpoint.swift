@@ -135,9 +135,9 @@ private func show(_ probes: [HealthProbe], _ session: Session) async throws(Exit
     case .fields:
         for probe in probes {
             try await session.print(
-                "\"Endpoint\" : \(goQuoted(probe.endpoint.address))\n"
+                "\"Endpoint\" : \(GoText.quoted(probe.endpoint.address))\n"
                     + "\"Health\" : \(probe.isHealthy)\n\"Took\" : \(probe.took)\n"
-                    + "\"Error\" : \(probe.isHealthy ? "" : goQuoted(probe.error))\n")
+                    + "\"Error\" : \(probe.isHealthy ? "" : GoText.quoted(probe.error))\n")
         }
     case .table:
         let cells = probes.map {
@@ -222,7 +222,7 @@ func endpointHashKeyValues(_ session: Session) async throws(Exit) {
     case .fields:
         for (endpoint, hash) in found {
             try await session.print(
-                hash.header.fields + "\"Endpoint\" : \(goQuoted(endpoint.address))\n"
+                hash.header.fields + "\"Endpoint\" : \(GoText.quoted(endpoint.address))\n"
                     + "\"Hash\" : \(hash.hash)\n\"HashRevision\" : \(hash.hashRevision)\n")
         }
     case .table:
@@ -250,7 +250,7 @@ private struct EndpointRow {
         let unused = max(0, total - status.databaseSizeInUse)
         let percentage = total > 0 ? (unused * 100 + total - 1) / total : 0
         return [
-            endpoint.address, hexadecimal(status.memberID, width: 1), status.version,
+            endpoint.address, Hex.text(status.memberID, width: 1), status.version,
             status.storageVersion, humanBytes(total), humanBytes(status.databaseSizeInUse),
             "\(percentage)%", humanBytes(status.databaseQuota),
             "\(status.leader == status.memberID)", "\(status.isLearner)", "\(status.raftTerm)",
@@ -276,17 +276,17 @@ private struct EndpointRow {
     }
 
     var fields: String {
-        let errors = status.errors.map { goQuoted($0) }.joined(separator: " ")
+        let errors = status.errors.map { GoText.quoted($0) }.joined(separator: " ")
         var text = status.header.fields
-        text += "\"Version\" : \(goQuoted(status.version))\n"
-        text += "\"StorageVersion\" : \(goQuoted(status.storageVersion))\n"
+        text += "\"Version\" : \(GoText.quoted(status.version))\n"
+        text += "\"StorageVersion\" : \(GoText.quoted(status.storageVersion))\n"
         text += "\"DBSize\" : \(status.databaseSize)\n"
         text += "\"DBSizeInUse\" : \(status.databaseSizeInUse)\n"
         text += "\"DBSizeQuota\" : \(status.databaseQuota)\n"
         text += "\"Leader\" : \(status.leader)\n\"IsLearner\" : \(status.isLearner)\n"
         text += "\"RaftIndex\" : \(status.raftIndex)\n\"RaftTerm\" : \(status.raftTerm)\n"
         text += "\"RaftAppliedIndex\" : \(status.raftAppliedIndex)\n\"Errors\" : [\(errors)]\n"
-        text += "\"Endpoint\" : \(goQuoted(endpoint.address))\n"
+        text += "\"Endpoint\" : \(GoText.quoted(endpoint.address))\n"
         return text
     }
 }

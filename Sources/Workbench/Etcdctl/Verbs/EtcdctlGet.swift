@@ -35,7 +35,7 @@ func getRequest(_ flags: ParsedFlags) throws(Exit) -> RangeRequest {
     switch flags.string("consistency") {
     case "l": break
     case "s": request.isSerializable = true
-    case let other: throw Exit(.badFeature, "unknown consistency flag \(goQuoted(other))")
+    case let other: throw Exit(.badFeature, "unknown consistency flag \(GoText.quoted(other))")
     }
     request.revision = flags.integer("rev")
     request.limit = Int(flags.integer("limit"))

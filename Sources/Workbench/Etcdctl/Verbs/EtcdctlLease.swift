@@ -9,7 +9,7 @@ func leaseGrant(_ session: Session) async throws(Exit) {
     guard session.arguments.count == 1 else {
         throw Exit(.badArguments, "lease grant command needs TTL argument")
     }
-    let parsed = goInteger(session.arguments[0], base: 10)
+    let parsed = GoText.integer(session.arguments[0], base: 10)
     guard case .success(let seconds) = parsed else {
         throw Exit(.badArguments, "bad TTL (\(parsed.failureText))")
     }
@@ -79,7 +79,7 @@ func leaseTimeToLive(_ session: Session) async throws(Exit) {
     case .fields:
         var text = lease.header.fields
         text += "\"ID\" : \(id)\n\"TTL\" : \(lease.remaining)\n\"GrantedTTL\" : \(lease.granted)\n"
-        text += lease.keys.map { "\"Key\" : \(goQuoted($0.bytes))\n" }.joined()
+        text += lease.keys.map { "\"Key\" : \(GoText.quoted($0.bytes))\n" }.joined()
         try await session.print(Array(text.utf8))
     case .table: throw session.unsupportedFormat()
     case .protobuf: try await session.print(lease)
@@ -170,7 +170,7 @@ extension Session {
 private let firstRenewalMax = Duration.seconds(5)
 
 private func leaseID(_ text: String) throws(Exit) -> Int64 {
-    let parsed = goInteger(text, base: 16)
+    let parsed = GoText.integer(text, base: 16)
     guard case .success(let id) = parsed else {
         throw Exit(.badArguments, "bad lease ID arg (\(parsed.failureText)), expecting ID in Hex")
     }
@@ -179,5 +179,5 @@ private func leaseID(_ text: String) throws(Exit) -> Int64 {
 
 private func hexadecimalID(_ id: Int64) -> String {
     id < 0
-        ? "-" + hexadecimal(id.magnitude, width: 15) : hexadecimal(id.magnitude, width: 16)
+        ? "-" + Hex.text(id.magnitude, width: 15) : Hex.text(id.magnitude, width: 16)
 }

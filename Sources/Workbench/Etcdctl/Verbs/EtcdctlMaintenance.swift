@@ -17,7 +17,7 @@ func compact(_ session: Session) async throws(Exit) {
     guard session.arguments.count == 1 else {
         throw Exit(.badArguments, "compaction command needs 1 argument")
     }
-    let parsed = goInteger(session.arguments[0], base: 10)
+    let parsed = GoText.integer(session.arguments[0], base: 10)
     guard case .success(let revision) = parsed else { throw Exit(.error, parsed.failureText) }
     _ = try await session.call("KV/Compact") { store throws(EtcdError) in
         try await store.compact(to: revision)
@@ -108,7 +108,7 @@ func moveLeader(_ session: Session) async throws(Exit) {
     guard let target = UInt64(session.arguments[0], radix: 16) else {
         throw Exit(
             .badArguments,
-            "strconv.ParseUint: parsing \(goQuoted(session.arguments[0])): invalid syntax")
+            "strconv.ParseUint: parsing \(GoText.quoted(session.arguments[0])): invalid syntax")
     }
     for endpoint in session.endpoints {
         let outcome = try await session.attempt(at: endpoint) { store throws(EtcdError) in

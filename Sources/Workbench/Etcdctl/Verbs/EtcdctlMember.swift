@@ -9,7 +9,7 @@ func memberList(_ session: Session) async throws(Exit) {
     }
     let consistency = session.flags.string("consistency")
     guard ["l", "s"].contains(consistency) else {
-        throw Exit(.badFeature, "unknown consistency flag \(goQuoted(consistency))")
+        throw Exit(.badFeature, "unknown consistency flag \(GoText.quoted(consistency))")
     }
     let list = try await session.call("Cluster/MemberList") { store throws(EtcdError) in
         try await store.members(isLinearizable: consistency == "l")
@@ -47,9 +47,9 @@ func memberAdd(_ session: Session) async throws(Exit) {
     let cluster = list.members.flatMap { member in
         member.peerURLs.map { "\(member.id == id ? name : member.name)=\($0)" }
     }
-    try await session.print("\nETCD_NAME=\(goQuoted(name))")
-    try await session.print("ETCD_INITIAL_CLUSTER=\(goQuoted(cluster.joined(separator: ",")))")
-    let advertised = goQuoted(peerURLs.joined(separator: ","))
+    try await session.print("\nETCD_NAME=\(GoText.quoted(name))")
+    try await session.print("ETCD_INITIAL_CLUSTER=\(GoText.quoted(cluster.joined(separator: ",")))")
+    let advertised = GoText.quoted(peerURLs.joined(separator: ","))
     try await session.print("ETCD_INITIAL_ADVERTISE_PEER_URLS=\(advertised)")
     try await session.print("ETCD_INITIAL_CLUSTER_STATE=\"existing\"")
 }
@@ -109,7 +109,7 @@ private func memberID(_ session: Session) throws(Exit) -> UInt64 {
     guard let id = UInt64(text, radix: 16) else {
         throw Exit(
             .badArguments,
-            "bad member ID arg (strconv.ParseUint: parsing \(goQuoted(text)): invalid syntax), "
+            "bad member ID arg (strconv.ParseUint: parsing \(GoText.quoted(text)): invalid syntax), "
                 + "expecting ID in Hex")
     }
     return id
@@ -122,7 +122,7 @@ private func checkedPeerURLs(_ session: Session) throws(Exit) -> [String] {
     for url in urls {
         let (scheme, rest) = url.cut(at: "://")
         guard let rest, !scheme.isEmpty else {
-            throw Exit(.error, "parse \(goQuoted(url)): missing protocol scheme")
+            throw Exit(.error, "parse \(GoText.quoted(url)): missing protocol scheme")
         }
         guard ["http", "https"].contains(scheme) else {
             throw Exit(.error, "URL scheme must be http, https, unix, or unixs: \(url)")
@@ -147,7 +147,7 @@ extension MemberList {
 extension StoreMember {
     fileprivate var cells: [String] {
         [
-            hexadecimal(id, width: 1), name.isEmpty ? "unstarted" : "started", name,
+            Hex.text(id, width: 1), name.isEmpty ? "unstarted" : "started", name,
             peerURLs.joined(separator: ","), clientURLs.joined(separator: ","), "\(isLearner)",
         ]
     }
@@ -162,9 +162,9 @@ extension StoreMember {
     }
 
     fileprivate var fields: String {
-        "\"ID\" : \(id)\n\"Name\" : \(goQuoted(name))\n"
-            + peerURLs.map { "\"PeerURL\" : \(goQuoted($0))\n" }.joined()
-            + clientURLs.map { "\"ClientURL\" : \(goQuoted($0))\n" }.joined()
+        "\"ID\" : \(id)\n\"Name\" : \(GoText.quoted(name))\n"
+            + peerURLs.map { "\"PeerURL\" : \(GoText.quoted($0))\n" }.joined()
+            + clientURLs.map { "\"ClientURL\" : \(GoText.quoted($0))\n" }.joined()
             + "\"IsLearner\" : \(isLearner)\n\n"
     }
 }

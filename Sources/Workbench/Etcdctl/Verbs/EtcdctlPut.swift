@@ -28,7 +28,7 @@ func put(_ session: Session) async throws(Exit) {
 func putRequest(
     _ flags: ParsedFlags, input: (any ByteSource)?
 ) async throws(Exit) -> PutRequest {
-    let lease = goInteger(flags.string("lease"), base: 16)
+    let lease = GoText.integer(flags.string("lease"), base: 16)
     guard case .success(let leaseID) = lease else {
         throw Exit(.badArguments, "bad lease ID (\(lease.failureText)), expecting ID in Hex")
     }
@@ -59,7 +59,7 @@ func putRequest(
     return request
 }
 
-extension Result where Success == Int64, Failure == GoNumberError {
+extension Result where Success == Int64, Failure == GoText.NumberError {
     /// Why it is not a number.
     var failureText: String { if case .failure(let error) = self { error.text } else { "" } }
 }

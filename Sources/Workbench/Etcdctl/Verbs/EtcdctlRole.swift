@@ -42,7 +42,7 @@ func roleList(_ session: Session) async throws(Exit) {
     case .simple: for name in roles.names { try await session.print(name) }
     case .json: try await session.print(roles.json(as: "roles"))
     case .fields:
-        let names = roles.names.map { " " + goQuoted($0) }.joined()
+        let names = roles.names.map { " " + GoText.quoted($0) }.joined()
         try await session.print(roles.header.fields + "\"Roles\" :" + names)
     case .table: throw session.unsupportedFormat()
     case .protobuf: try await session.print(roles)
@@ -150,8 +150,8 @@ extension RolePermissions {
         header.fields
             + permissions.map { permission in
                 let (key, end) = permission.range.keyAndEnd
-                return "\"PermType\" :  \(permission.kind.name)\n\"Key\" : \(goQuoted(key))\n"
-                    + "\"RangeEnd\" : \(goQuoted(end))\n"
+                return "\"PermType\" :  \(permission.kind.name)\n\"Key\" : \(GoText.quoted(key))\n"
+                    + "\"RangeEnd\" : \(GoText.quoted(end))\n"
             }.joined()
     }
 }

@@ -89,10 +89,10 @@ private func run(
     let variables = [
         ("ETCD_WATCH_REVISION", "\(revision)"),
         ("ETCD_WATCH_EVENT_TYPE", event.kind == .put ? "\"PUT\"" : "\"DELETE\""),
-        ("ETCD_WATCH_KEY", goQuoted(event.keyValue.key.bytes)),
-        ("ETCD_WATCH_VALUE", goQuoted(event.keyValue.value.bytes)),
+        ("ETCD_WATCH_KEY", GoText.quoted(event.keyValue.key.bytes)),
+        ("ETCD_WATCH_VALUE", GoText.quoted(event.keyValue.value.bytes)),
     ]
-    let words = "[" + command.map { goQuoted($0) }.joined(separator: " ") + "]"
+    let words = "[" + command.map { GoText.quoted($0) }.joined(separator: " ") + "]"
     let reason: String
     do throws(Exit) {
         let code = try await session.execute(command, variables)

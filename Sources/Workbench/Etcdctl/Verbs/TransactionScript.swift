@@ -81,7 +81,7 @@ private func parseCompare(_ line: String) throws(Exit) -> TransactionRequest.Com
     }
     if ["val", "value"].contains(target) { return .value(key, relation, Array(words[1].utf8)) }
     let invalid = Exit(.invalidInput, "invalid txn compare request: \(line)")
-    guard case .success(let number) = goInteger(words[1], base: target == "lease" ? 16 : 10)
+    guard case .success(let number) = GoText.integer(words[1], base: target == "lease" ? 16 : 10)
     else { throw invalid }
     switch target {
     case "ver", "version": return .version(key, relation, number)

@@ -184,7 +184,7 @@ enum KubectlConfigEntries {
             text = Base64.encode(Array(text.utf8))
         }
         let isSwitch = words[0].hasSuffix(".insecure-skip-tls-verify")
-        let value = isSwitch ? FlagValues.truth(text).map(Value.bool) : .string(text)
+        let value = isSwitch ? GoText.bool(text).map(Value.bool) : .string(text)
         try change(property: words[0], to: value, invocation)
         try await invocation.print("Property \"\(words[0])\" set.\n")
     }

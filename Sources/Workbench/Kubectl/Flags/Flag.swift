@@ -1,7 +1,7 @@
-import Simulation
+import GoCommandLine
 
 /// One flag that a command understands.
-struct Flag: Sendable {
+struct Flag: FlagDefinition {
     enum Kind: Sendable {
         case bool
         case string
@@ -78,7 +78,7 @@ struct Flag: Sendable {
     func refusal(of text: String) -> String? {
         guard case .refused(let reason, let standard) = treatment else { return nil }
         var text = text
-        if case .bool = kind, let truth = FlagValues.truth(text) { text = String(truth) }
+        if case .bool = kind, let truth = GoText.bool(text) { text = String(truth) }
         return text == standard ? nil : "--\(name) is not supported here: \(reason)"
     }
 
@@ -91,28 +91,13 @@ struct Flag: Sendable {
         }
     }
 
-    /// As an error names it: `-o, --output` or `--watch`.
-    var displayName: String { shorthand.map { "-\($0), --\(name)" } ?? "--\(name)" }
-
-    /// Nil if `text` is a value for this flag, else what Go says of it.
-    func complaint(about text: String) -> String? {
+    var syntax: FlagSyntax {
         switch kind {
-        case .bool:
-            FlagValues.truth(text) == nil
-                ? "strconv.ParseBool: parsing \"\(text)\": invalid syntax" : nil
-        case .int:
-            Int32(text) == nil
-                ? "strconv.ParseInt: parsing \"\(text)\": \(Self.intComplaint(text))" : nil
-        case .duration:
-            GoDuration.parse(text) == nil ? "time: invalid duration \"\(text)\"" : nil
-        default: nil
+        case .bool: .bool
+        case .int: .int32
+        case .duration: .duration
+        default: .text
         }
-    }
-
-    private static func intComplaint(_ text: String) -> String {
-        let digits = text.hasPrefix("-") || text.hasPrefix("+") ? text.dropFirst() : text[...]
-        let isNumber = !digits.isEmpty && digits.utf8.allSatisfy { $0 >= 48 && $0 <= 57 }
-        return isNumber ? "value out of range" : "invalid syntax"
     }
 }
 

@@ -46,11 +46,11 @@ struct FlagValues: Sendable {
     /// The flag's text; nil if it was not given.
     func string(_ name: String) -> String? { self[name]?.last }
 
-    func bool(_ name: String) -> Bool { string(name).flatMap(Self.truth) ?? false }
+    func bool(_ name: String) -> Bool { string(name).flatMap(GoText.bool) ?? false }
 
     /// A switch that is on unless it was turned off.
     func bool(_ name: String, default fallback: Bool) -> Bool {
-        string(name).flatMap(Self.truth) ?? fallback
+        string(name).flatMap(GoText.bool) ?? fallback
     }
 
     func int(_ name: String) -> Int? { string(name).flatMap { Int($0) } }
@@ -58,13 +58,4 @@ struct FlagValues: Sendable {
     func duration(_ name: String) -> Duration? { string(name).flatMap(GoDuration.parse) }
 
     func list(_ name: String) -> [String] { self[name] ?? [] }
-
-    /// Upstream: Go strconv.ParseBool.
-    static func truth(_ text: String) -> Bool? {
-        switch text {
-        case "1", "t", "T", "true", "TRUE", "True": true
-        case "0", "f", "F", "false", "FALSE", "False": false
-        default: nil
-        }
-    }
 }

@@ -118,7 +118,7 @@ struct RESTClient: Sendable {
         for extra in other.extra {
             let parts = extra.split(separator: "=", maxSplits: 1).map(String.init)
             guard let key = parts.first, parts.count == 2 else { continue }
-            headers.append("Impersonate-Extra-\(GoText.queryEscaped(key))", parts[1])
+            headers.append("Impersonate-Extra-\(URLQuery.encode(key, spaceAsPlus: true))", parts[1])
         }
     }
 

@@ -174,9 +174,7 @@ struct YAMLScalarEmitter {
         default:
             let (letter, width) =
                 scalar.value < 0x100 ? ("x", 2) : scalar.value < 0x10000 ? ("u", 4) : ("U", 8)
-            let digits = String(scalar.value, radix: 16, uppercase: true)
-            let zeros = String(repeating: "0", count: max(0, width - digits.utf8.count))
-            return "\\" + letter + zeros + digits
+            return "\\" + letter + Hex.text(scalar.value, width: width).uppercased()
         }
     }
 

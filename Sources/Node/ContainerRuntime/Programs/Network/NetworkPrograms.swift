@@ -187,9 +187,7 @@ enum NetworkPrograms {
 
     /// A locally administered address made of the IP address, as container networks do.
     private static func hardwareAddress(_ address: IPv4Address) -> String {
-        let octets = address.description.split(separator: ".").map { Int($0) ?? 0 }
-        let bytes = [0x02, 0x42] + octets
-        return bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined(separator: ":")
+        ([0x02, 0x42] + address.bytes).map { Hex.text($0, width: 2) }.joined(separator: ":")
     }
 
     private static func prefixLength(_ call: Call) -> Int {

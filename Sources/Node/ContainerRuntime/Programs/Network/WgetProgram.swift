@@ -123,7 +123,7 @@ struct WgetProgram: Applet {
 
     private func show(_ call: Call, _ response: HTTPResponse) async throws {
         var lines = "  \(response.version) \(response.status) \(response.reason)\n"
-        for (name, value) in response.headers.entries { lines += "  \(name): \(value)\n" }
+        for (name, value) in response.headers.fields { lines += "  \(name): \(value)\n" }
         try await call.process.error.write(lines + "\n")
     }
 

@@ -35,11 +35,6 @@ enum EncodingPrograms {
         return 0
     }
 
-    private static func hex(_ value: Int, _ width: Int) -> String {
-        let digits = String(value, radix: 16)
-        return String(repeating: "0", count: max(0, width - digits.count)) + digits
-    }
-
     private static func printable(_ bytes: ArraySlice<UInt8>) -> String {
         bytes.map { $0.isPrintable ? text([$0]) : "." }.joined()
     }
@@ -52,11 +47,11 @@ enum EncodingPrograms {
         for start in stride(from: 0, to: bytes.count, by: 16) {
             let row = bytes[start..<min(start + 16, bytes.count)]
             if options.has("C") {
-                let cells = row.map { hex(Int($0), 2) }
+                let cells = row.map { Hex.text(Int($0), width: 2) }
                 let left = cells.prefix(8).joined(separator: " ")
                 let right = cells.dropFirst(8).joined(separator: " ")
                 try await call.print(
-                    "\(hex(start, 8))  \((left + "  " + right).leftAligned(49)) |\(printable(row))|"
+                    "\(Hex.text(start, width: 8))  \((left + "  " + right).leftAligned(49)) |\(printable(row))|"
                 )
             } else {
                 let pairs = stride(from: row.startIndex, to: row.endIndex, by: 2).map { index in
@@ -64,7 +59,7 @@ enum EncodingPrograms {
                         Int(row[index]) | (index + 1 < row.endIndex ? Int(row[index + 1]) << 8 : 0),
                         4)
                 }
-                try await call.print("\(hex(start, 7)) \(pairs.joined(separator: " "))")
+                try await call.print("\(Hex.text(start, width: 7)) \(pairs.joined(separator: " "))")
             }
         }
         if !bytes.isEmpty { try await call.print(hex(bytes.count, options.has("C") ? 8 : 7)) }
@@ -79,17 +74,18 @@ enum EncodingPrograms {
         if options.has("p") {
             for start in stride(from: 0, to: content.count, by: 30) {
                 let row = content[start..<min(start + 30, content.count)]
-                try await call.print(row.map { hex(Int($0), 2) }.joined())
+                try await call.print(row.map { Hex.text(Int($0), width: 2) }.joined())
             }
             return 0
         }
         for start in stride(from: 0, to: content.count, by: 16) {
             let row = content[start..<min(start + 16, content.count)]
             let pairs = stride(from: row.startIndex, to: row.endIndex, by: 2).map { index in
-                row[index..<min(index + 2, row.endIndex)].map { hex(Int($0), 2) }.joined()
+                row[index..<min(index + 2, row.endIndex)].map { Hex.text(Int($0), width: 2) }
+                    .joined()
             }
             let cells = pairs.joined(separator: " ").leftAligned(39)
-            try await call.print("\(hex(start, 8)): \(cells)  \(printable(row))")
+            try await call.print("\(Hex.text(start, width: 8)): \(cells)  \(printable(row))")
         }
         return 0
     }
@@ -115,12 +111,13 @@ enum EncodingPrograms {
                     line += name.rightAligned(4)
                 }
             } else if isHex || options.has("b") {
-                line += row.map { " " + (isHex ? hex(Int($0), 2) : octal(Int($0), 3)) }.joined()
+                line += row.map { " " + (isHex ? Hex.text(Int($0), width: 2) : octal(Int($0), 3)) }
+                    .joined()
             } else {
                 for index in stride(from: row.startIndex, to: row.endIndex, by: 2) {
                     let value =
                         Int(row[index]) | (index + 1 < row.endIndex ? Int(row[index + 1]) << 8 : 0)
-                    line += " " + (options.has("x") ? hex(value, 4) : octal(value, 6))
+                    line += " " + (options.has("x") ? Hex.text(value, width: 4) : octal(value, 6))
                 }
             }
             try await call.print(line)

@@ -71,7 +71,7 @@ struct GreetingServer: Program {
             + [
                 "RemoteAddr: \(visit.connection.remote)",
                 "\(request.method) \(request.target) \(request.version)",
-            ] + request.headers.entries.map { "\($0.name): \($0.value)" }
+            ] + request.headers.fields.map { "\($0.name): \($0.value)" }
         return lines.joined(separator: "\n") + "\n\n"
     }
 }

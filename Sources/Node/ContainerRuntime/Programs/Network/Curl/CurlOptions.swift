@@ -1,6 +1,7 @@
 /// curl's command line.
-struct CurlOptions: Sendable {
-    var urls: [String] = []
+package struct CurlOptions: Sendable {
+    /// The addresses to request.
+    package var urls: [String] = []
     var isInsecure = false
     var isSilent = false
     var showsErrors = false
@@ -15,7 +16,6 @@ struct CurlOptions: Sendable {
     var showsNoProgress = false
     var usesRemoteName = false
     var createsDirectories = false
-    var isBuffered = true
     var method: String?
     var headers: [String] = []
     var data: [Data] = []
@@ -49,7 +49,7 @@ struct CurlOptions: Sendable {
     }
 
     /// Options that this curl does not know, or that lack their value.
-    enum Failure: Error {
+    package enum Failure: Error {
         case unknown(String)
         case needsParameter(String)
         case unsupported(String)
@@ -101,7 +101,13 @@ struct CurlOptions: Sendable {
         "output-dir",
     ]
 
-    init(_ arguments: [String]) throws(Failure) {
+    /// The method of the first request.
+    package var requestMethod: String {
+        method ?? (!sendsDataInURL && !data.isEmpty ? "POST" : isHead ? "HEAD" : "GET")
+    }
+
+    /// Reads the words after `curl`.
+    package init(_ arguments: [String]) throws(Failure) {
         var rest = arguments[...]
         while let word = rest.popFirst() {
             if word.hasPrefix("--"), word.utf8.count > 2 {

@@ -1,3 +1,4 @@
+import API
 import Encoding
 import PKI
 import PodNetwork
@@ -144,15 +145,12 @@ struct CurlProgram: Applet {
             if index > 0 { body.append(UInt8(ascii: "&")) }
             body += try await data(call, item)
         }
-        var method = options.isHead ? "HEAD" : "GET"
         if options.sendsDataInURL {
             if !body.isEmpty { url.target += (url.target.contains("?") ? "&" : "?") + text(body) }
             body = []
-        } else if !options.data.isEmpty {
-            method = "POST"
         }
         var request = HTTPRequest(
-            method: options.method ?? method, target: url.target, body: body)
+            method: options.requestMethod, target: url.target, body: body)
         request.headers.append("Host", url.hostHeader)
         if let user = options.user ?? url.user {
             request.headers.append("Authorization", "Basic \(Base64.encode(user.bytes))")
@@ -201,11 +199,11 @@ struct CurlProgram: Applet {
             return try await file(call, String(value.dropFirst()))
         case .urlEncoded(let value):
             guard let sign = value.firstIndex(of: "=") else {
-                return Self.percentEncoded(value).bytes
+                return URLQuery.encode(value).bytes
             }
             let name = value[..<sign]
             let content = String(value[value.index(after: sign)...])
-            return ((name.isEmpty ? "" : name + "=") + Self.percentEncoded(content)).bytes
+            return ((name.isEmpty ? "" : name + "=") + URLQuery.encode(content)).bytes
         }
     }
 
@@ -213,14 +211,6 @@ struct CurlProgram: Applet {
         do { return try await call.content(path) } catch is AppletFailure {
             throw CurlFailure(26, "Failed to open \(path)")
         }
-    }
-
-    private static func percentEncoded(_ value: String) -> String {
-        value.utf8.map { byte in
-            byte.isAlphanumeric || "-._~".utf8.contains(byte)
-                ? text([byte])
-                : "%" + (byte < 16 ? "0" : "") + String(byte, radix: 16, uppercase: true)
-        }.joined()
     }
 
     // MARK: - The answer

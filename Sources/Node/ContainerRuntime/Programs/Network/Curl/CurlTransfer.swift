@@ -252,7 +252,7 @@ struct CurlTransfer {
     func exchange(_ opened: Opened, _ request: HTTPRequest) async throws -> HTTPResponse {
         let shown = showsHTTP2 ? "HTTP/2" : "HTTP/1.1"
         try await note("> \(request.method) \(request.target) \(shown)")
-        for (name, value) in request.headers.entries { try await note("> \(name): \(value)") }
+        for (name, value) in request.headers.fields { try await note("> \(name): \(value)") }
         try await note("> ")
         do throws(WriteError) { try await HTTP1.writeRequest(request, to: opened.connection) } catch
         {
@@ -273,7 +273,7 @@ struct CurlTransfer {
                 ? "HTTP/2 \(response.status) "
                 : "\(response.version) \(response.status) \(response.reason)"
         ]
-        for (name, value) in response.headers.entries
+        for (name, value) in response.headers.fields
         where !(showsHTTP2 && ["transfer-encoding", "connection"].contains(name.lowercased())) {
             lines.append("\(showsHTTP2 ? name.lowercased() : name): \(value)")
         }

@@ -1,4 +1,4 @@
-// zlib, with the one macro that Swift cannot call as a function.
+// zlib, with the macros that Swift cannot call as functions.
 #pragma once
 #include <zlib.h>
 
@@ -7,5 +7,5 @@ static inline int czlib_begin_gzip(z_stream *stream, int level) {
     return deflateInit2(stream, level, Z_DEFLATED, 15 + 16, 8, Z_DEFAULT_STRATEGY);
 }
 
-// Begins to read a gzip stream.
-static inline int czlib_begin_gunzip(z_stream *stream) { return inflateInit2(stream, 15 + 16); }
+// Begins to read a DEFLATE stream without header and checksum.
+static inline int czlib_begin_inflate(z_stream *stream) { return inflateInit2(stream, -15); }

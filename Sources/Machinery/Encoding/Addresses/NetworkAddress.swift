@@ -6,7 +6,8 @@ package struct NetworkAddress: Hashable, Sendable {
     package init(bytes: [UInt8]) { self.bytes = bytes }
 
     package init?(_ text: String) {
-        guard let bytes = text.contains(":") ? Self.longBytes(text) : Self.shortBytes(text) else {
+        guard let bytes = text.contains(":") ? Self.longBytes(text) : IPv4Address(text)?.bytes
+        else {
             return nil
         }
         self.bytes = bytes
@@ -16,17 +17,6 @@ package struct NetworkAddress: Hashable, Sendable {
     /// An address of IPv4 written as one of IPv6, which Kubernetes' library refuses.
     package var isMapped: Bool {
         isLong && bytes.prefix(10).allSatisfy { $0 == 0 } && bytes[10] == 0xff && bytes[11] == 0xff
-    }
-
-    private static func shortBytes(_ text: String) -> [UInt8]? {
-        let parts = text.split(separator: ".", omittingEmptySubsequences: false)
-        let bytes = parts.compactMap { part -> UInt8? in
-            guard part.utf8.allSatisfy({ (0x30...0x39).contains($0) }),
-                part.utf8.count == 1 || part.first != "0"
-            else { return nil }
-            return UInt8(part)
-        }
-        return parts.count == 4 && bytes.count == 4 ? bytes : nil
     }
 
     private static func longBytes(_ text: String) -> [UInt8]? {
@@ -43,7 +33,7 @@ package struct NetworkAddress: Hashable, Sendable {
                 }
                 guard gap == nil else { return nil }
                 gap = groups.count
-            } else if index == parts.count - 1, let short = shortBytes(String(part)) {
+            } else if index == parts.count - 1, let short = IPv4Address(String(part))?.bytes {
                 groups += [Array(short[..<2]), Array(short[2...])]
             } else {
                 guard part.utf8.count <= 4, !part.hasPrefix("+"), !part.hasPrefix("-"),

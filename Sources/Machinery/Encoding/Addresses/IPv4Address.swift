@@ -24,6 +24,9 @@ package struct IPv4Address: Hashable, Comparable, Sendable, CustomStringConverti
     /// As the address to listen on: every address of the namespace.
     package static let any = IPv4Address(0, 0, 0, 0)
 
+    /// The four bytes, in network order.
+    package var bytes: [UInt8] { [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: bits >> $0) } }
+
     package var isLoopback: Bool { bits >> 24 == 127 }
 
     package var description: String {
@@ -70,57 +73,5 @@ package struct IPv4Block: Hashable, Sendable, CustomStringConvertible {
 
     private static func mask(_ length: Int) -> UInt32 {
         length == 0 ? 0 : ~UInt32(0) << UInt32(32 - length)
-    }
-}
-
-/// An address and a port: `10.96.0.1:443`.
-package struct Endpoint: Hashable, Comparable, Sendable, CustomStringConvertible {
-    package var address: IPv4Address
-    /// 1 to 65535; 0 to let the system choose when listening.
-    package var port: Int
-
-    package init(_ address: IPv4Address, _ port: Int) {
-        self.address = address
-        self.port = port
-    }
-
-    package var description: String { "\(address):\(port)" }
-
-    package static func < (left: Endpoint, right: Endpoint) -> Bool {
-        (left.address, left.port) < (right.address, right.port)
-    }
-}
-
-/// Why a socket call failed, as Linux tells it.
-package enum SocketError: Error, Hashable, Sendable {
-    /// ECONNREFUSED: the host is there, but nobody listens.
-    case refused
-    /// EHOSTUNREACH: no such host on the network.
-    case hostUnreachable
-    /// ENETUNREACH: no route.
-    case networkUnreachable
-    /// ETIMEDOUT: packets vanish (a partition, a dropping rule).
-    case timedOut
-    /// EADDRINUSE.
-    case addressInUse
-    /// EADDRNOTAVAIL: the address is not one of this namespace's.
-    case addressNotAvailable
-    /// ECONNRESET: the other end died.
-    case reset
-    /// The calling task was cancelled.
-    case cancelled
-
-    /// `strerror`'s text.
-    package var text: String {
-        switch self {
-        case .refused: "Connection refused"
-        case .hostUnreachable: "No route to host"
-        case .networkUnreachable: "Network is unreachable"
-        case .timedOut: "Connection timed out"
-        case .addressInUse: "Address already in use"
-        case .addressNotAvailable: "Cannot assign requested address"
-        case .reset: "Connection reset by peer"
-        case .cancelled: "Interrupted system call"
-        }
     }
 }

@@ -23,11 +23,11 @@ package enum HTTP1 {
         /// A line without its CRLF; nil at the end of the stream.
         func line() async throws(HTTPError) -> String? {
             while true {
-                if let end = buffer.value.firstIndex(of: .newline) {
+                if let end = buffer.value.firstIndex(of: UInt8(ascii: "\n")) {
                     var line = Array(buffer.value[..<end])
                     buffer.value.removeFirst(end + 1)
-                    if line.last == .carriageReturn { line.removeLast() }
-                    return text(line)
+                    if line.last == UInt8(ascii: "\r") { line.removeLast() }
+                    return String(decoding: line, as: UTF8.self)
                 }
                 guard buffer.value.count < HTTP1.headLimit else { throw .tooLarge }
                 guard let more = try await more(.max) else {
@@ -53,7 +53,7 @@ package enum HTTP1 {
         func headers() async throws(HTTPError) -> HTTPHeaders {
             var headers = HTTPHeaders()
             while let line = try await line(), !line.isEmpty {
-                guard let colon = line.firstIndex(of: ":"), headers.entries.count < 200 else {
+                guard let colon = line.firstIndex(of: ":"), headers.fields.count < 200 else {
                     throw .malformed(line)
                 }
                 let value = line[line.index(after: colon)...]
@@ -64,9 +64,9 @@ package enum HTTP1 {
 
         private func trimmed(_ value: Substring) -> String {
             var bytes = Array(value.utf8)[...]
-            while let first = bytes.first, first.isBlank { bytes.removeFirst() }
-            while let last = bytes.last, last.isBlank { bytes.removeLast() }
-            return text(bytes)
+            while let first = bytes.first, " \t".utf8.contains(first) { bytes.removeFirst() }
+            while let last = bytes.last, " \t".utf8.contains(last) { bytes.removeLast() }
+            return String(decoding: bytes, as: UTF8.self)
         }
     }
 
@@ -120,11 +120,12 @@ package enum HTTP1 {
         _ bytes: [UInt8], to sink: any ByteSink
     ) async throws(WriteError) {
         guard !bytes.isEmpty else { return }
-        try await sink.write((String(bytes.count, radix: 16) + "\r\n").bytes + bytes + "\r\n".bytes)
+        try await sink.write(
+            Array("\(String(bytes.count, radix: 16))\r\n".utf8) + bytes + Array("\r\n".utf8))
     }
 
     package static func endChunked(_ sink: any ByteSink) async throws(WriteError) {
-        try await sink.write("0\r\n\r\n".bytes)
+        try await sink.write("0\r\n\r\n")
     }
 
     private static func head(_ response: HTTPResponse) -> [UInt8] {
@@ -133,8 +134,8 @@ package enum HTTP1 {
 
     private static func fields(_ first: String, _ headers: HTTPHeaders) -> [UInt8] {
         var text = first + "\r\n"
-        for (name, value) in headers.entries { text += "\(name): \(value)\r\n" }
-        return (text + "\r\n").bytes
+        for (name, value) in headers.fields { text += "\(name): \(value)\r\n" }
+        return Array((text + "\r\n").utf8)
     }
 
     // MARK: - Client

@@ -1,7 +1,6 @@
-package import PodNetwork
 package import Simulation
 
-/// A server that answers each request of each connection, for the programs of images.
+/// A server that answers each request of each connection.
 package struct HTTPServer: Sendable {
     /// Answers one request.
     package typealias Handler =
@@ -57,7 +56,7 @@ package struct HTTPServer: Sendable {
                         headers: HTTPHeaders([
                             ("Content-Type", "text/plain; charset=utf-8"), ("Connection", "close"),
                         ]),
-                        body: "400 Bad Request".bytes)
+                        body: Array("400 Bad Request".utf8))
                     try? await HTTP1.writeResponse(refusal, to: connection)
                 }
                 return

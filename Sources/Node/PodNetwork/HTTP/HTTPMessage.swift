@@ -1,29 +1,5 @@
 import Simulation
 
-/// Header fields of an HTTP message, in their order; names compare without case.
-package struct HTTPHeaders: Sendable {
-    package var entries: [(name: String, value: String)]
-
-    package init(_ entries: [(name: String, value: String)] = []) { self.entries = entries }
-
-    /// The first field of a name; setting replaces all of that name.
-    package subscript(name: String) -> String? {
-        get {
-            let wanted = name.lowercased()
-            return entries.first { $0.name.lowercased() == wanted }?.value
-        }
-        set {
-            let wanted = name.lowercased()
-            let place = entries.firstIndex { $0.name.lowercased() == wanted }
-            entries.removeAll { $0.name.lowercased() == wanted }
-            guard let newValue else { return }
-            entries.insert((name, newValue), at: min(place ?? entries.count, entries.count))
-        }
-    }
-
-    package mutating func append(_ name: String, _ value: String) { entries.append((name, value)) }
-}
-
 /// A request of HTTP/1.1.
 package struct HTTPRequest: Sendable {
     package var method: String
@@ -63,6 +39,15 @@ package struct HTTPResponse: Sendable {
         (self.status, self.headers, self.body) = (status, headers, body)
         self.reason = reason ?? Self.reason(for: status)
         self.version = version
+    }
+
+    /// The answer of a health endpoint: 200 or 503, after which the connection is closed.
+    package static func health(isHealthy: Bool, _ body: String) -> HTTPResponse {
+        let headers = HTTPHeaders([
+            ("Content-Type", "text/plain; charset=utf-8"),
+            ("Content-Length", String(body.utf8.count)), ("Connection", "close"),
+        ])
+        return HTTPResponse(status: isHealthy ? 200 : 503, headers: headers, body: Array(body.utf8))
     }
 
     /// The usual words for a status. Source: RFC 9110, section 15.

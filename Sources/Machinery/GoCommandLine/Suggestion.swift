@@ -1,0 +1,27 @@
+/// Commands that somebody may have meant.
+package enum Suggestion {
+    /// Those within two changes of `word`, or beginning with it; sorted.
+    package static func near(_ word: String, among names: [String]) -> [String] {
+        names.filter { distance(word.lowercased(), $0) <= 2 || $0.hasPrefix(word.lowercased()) }
+            .sorted()
+    }
+
+    /// How many characters must be inserted, dropped or changed (Levenshtein).
+    package static func distance(_ left: String, _ right: String) -> Int {
+        let right = Array(right)
+        guard !right.isEmpty else { return left.count }
+        var row = Array(0...right.count)
+        for (line, character) in left.prefix(64).enumerated() {
+            var diagonal = row[0]
+            row[0] = line + 1
+            for column in 1...right.count {
+                let cost =
+                    character == right[column - 1]
+                    ? diagonal : 1 + min(diagonal, row[column], row[column - 1])
+                diagonal = row[column]
+                row[column] = cost
+            }
+        }
+        return row[right.count]
+    }
+}

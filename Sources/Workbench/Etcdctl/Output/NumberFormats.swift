@@ -1,0 +1,18 @@
+/// Go's `%16x`, as etcdctl writes ids of members and clusters in sentences.
+func paddedID(_ id: UInt64) -> String {
+    let digits = String(id, radix: 16)
+    return String(repeating: " ", count: max(0, 16 - digits.count)) + digits
+}
+
+/// Bytes for people, in powers of a thousand: `7.1 MB`, `25 kB`.
+///
+/// Upstream: dustin/go-humanize `Bytes`.
+func humanBytes(_ count: Int64) -> String {
+    guard count >= 10 else { return "\(count) B" }
+    var (value, unit) = (Double(count), 0)
+    while value >= 1000, unit < 5 { (value, unit) = (value / 1000, unit + 1) }
+    let name = ["B", "kB", "MB", "GB", "TB", "PB"][unit]
+    let tenths = Int((value * 10 + 0.5).rounded(.down))
+    if tenths < 100 { return "\(tenths / 10).\(tenths % 10) \(name)" }
+    return "\(Int((Double(tenths) / 10).rounded(.toNearestOrEven))) \(name)"
+}
