@@ -16,7 +16,7 @@ struct Draft {
         let kind = GroupVersionKind(
             apiVersion: manifest["apiVersion"].string ?? "", kind: manifest["kind"].string ?? "")
         let resource = try #require(ResourceCatalog.shared.resource(of: kind))
-        let strategy = Kinds.strategy(for: resource.groupVersionResource)
+        let strategy = ServedResources.strategy(for: resource.groupVersionResource)
         let decoded = try Schema.shared.decode(manifest, as: kind)
         var object = decoded.value
         strategy.setDefaults(&object)
@@ -39,7 +39,7 @@ struct Draft {
         let kind = GroupVersionKind(
             apiVersion: object["apiVersion"].string ?? "", kind: object["kind"].string ?? "")
         let resource = try #require(ResourceCatalog.shared.resource(of: kind))
-        let strategy = Kinds.strategy(for: resource.groupVersionResource)
+        let strategy = ServedResources.strategy(for: resource.groupVersionResource)
         var context = Self.context(resource.groupVersionResource)
         context.subresource = subresource
         strategy.setDefaults(&object)

@@ -378,7 +378,7 @@ struct KindRulesTests {
             ["metadata": [:], "spec": ["containers": [1, [:]], "template": [:], "ports": [[:]]]],
         ]
         for resource in ResourceCatalog.shared.resources {
-            let strategy = Kinds.strategy(for: resource.groupVersionResource)
+            let strategy = ServedResources.strategy(for: resource.groupVersionResource)
             for var object in hostile {
                 strategy.setDefaults(&object)
                 strategy.setDefaults(&object)

@@ -61,13 +61,8 @@ package final class APIServerProcess: APITransport {
     private let writer: ResponseWriter
     private let service: KubernetesService
     private let customResources: CustomResources
-    private let apiServices: LocalAPIServices
     private let aggregator: Aggregator
-    private let availability: APIServiceAvailability
-    private let policyTypes: PolicyTypeChecking
-    private let danglingSchemas: DanglingSchemas
-    private let serviceRanges: ServiceRanges
-    private let clusterIPs: ClusterIPs
+    private let controllers: [any ServerController]
     private let identityLease: IdentityLease
     /// What happened to the last requests of people.
     package let traces: TraceRecorder
@@ -91,20 +86,14 @@ package final class APIServerProcess: APITransport {
 
         customResources = CustomResources(registry, webhooks: webhooks)
         customResources.follow()
-        apiServices = LocalAPIServices(registry)
-        apiServices.follow()
         aggregator = Aggregator(registry, connection: kubelets)
         aggregator.follow()
-        availability = APIServiceAvailability(registry, aggregator: aggregator)
-        availability.follow()
-        policyTypes = PolicyTypeChecking(registry)
-        policyTypes.follow()
-        danglingSchemas = DanglingSchemas(registry)
-        danglingSchemas.follow()
-        serviceRanges = ServiceRanges(registry, cidr: configuration.serviceCIDR)
-        serviceRanges.follow()
-        clusterIPs = ClusterIPs(registry)
-        clusterIPs.follow()
+        controllers = [
+            LocalAPIServices(registry), APIServiceAvailability(registry, aggregator: aggregator),
+            PolicyTypeChecking(registry), DanglingSchemas(registry),
+            ServiceRanges(registry, cidr: configuration.serviceCIDR), ClusterIPs(registry),
+        ]
+        for controller in controllers { controller.follow() }
         identityLease = IdentityLease(registry, hostname: configuration.hostname)
 
         let index = RBACIndex(registry)
@@ -177,12 +166,7 @@ package final class APIServerProcess: APITransport {
                 await self.bootstrap()
                 await withTaskGroup(of: Void.self) { group in
                     group.addTask { await self.service.run() }
-                    group.addTask { await self.apiServices.run() }
-                    group.addTask { await self.availability.run() }
-                    group.addTask { await self.policyTypes.run() }
-                    group.addTask { await self.danglingSchemas.run() }
-                    group.addTask { await self.serviceRanges.run() }
-                    group.addTask { await self.clusterIPs.run() }
+                    for controller in self.controllers { group.addTask { await controller.run() } }
                     group.addTask { await self.identityLease.run() }
                     group.addTask { await self.identityLease.collectExpired() }
                 }

@@ -50,7 +50,7 @@ struct Priority: AdmissionPlugin {
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.isFor("priorityclasses", group: "scheduling.k8s.io") else { return }
-        if request.operation == .delete, BootstrapPolicy.systemPriorities[request.name] != nil {
+        if request.operation == .delete, SystemPriorities.byName[request.name] != nil {
             // Upstream's registry of these classes refuses it.
             throw request.forbidden("this is a system priority class and cannot be deleted")
         }

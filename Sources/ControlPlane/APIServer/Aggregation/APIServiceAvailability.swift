@@ -9,7 +9,7 @@ import Simulation
 /// What they list joins this server's own discovery.
 ///
 /// Upstream: kubernetes kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go.
-final class APIServiceAvailability: Sendable {
+final class APIServiceAvailability: ServerController {
     private let registry: Registry
     private let aggregator: Aggregator
     private let follower: Follower

@@ -21,4 +21,19 @@ package struct UserInfo: Hashable, Sendable {
     /// The API server itself, when it writes objects of its own.
     package static let apiServer = UserInfo(
         username: "system:apiserver", groups: ["system:masters", "system:authenticated"])
+
+    /// The user as reviews and certificate requests carry it.
+    package var value: Value {
+        var object = Object()
+        object["username"] = .string(username)
+        if !uid.isEmpty { object["uid"] = .string(uid) }
+        if !groups.isEmpty { object["groups"] = .array(groups.map(Value.string)) }
+        if !extra.isEmpty {
+            object["extra"] = .object(
+                Object(
+                    extra.sorted { $0.key < $1.key }
+                        .map { ($0.key, .array($0.value.map(Value.string))) }))
+        }
+        return .object(object)
+    }
 }

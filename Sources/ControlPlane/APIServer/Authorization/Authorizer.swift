@@ -1,5 +1,3 @@
-package import API
-
 /// One question to the authorizers: may this user do that?
 ///
 /// Upstream: kubernetes apiserver/pkg/authorization/authorizer/interfaces.go Attributes.
@@ -62,23 +60,4 @@ package struct AccessDecision: Sendable {
 /// Decides who may do what.
 package protocol Authorizer: Sendable {
     func decide(_ request: AccessRequest) -> AccessDecision
-}
-
-/// Several authorizers: the first that has an opinion decides.
-package struct AuthorizerUnion: Authorizer {
-    package var authorizers: [any Authorizer]
-
-    package init(_ authorizers: [any Authorizer]) { self.authorizers = authorizers }
-
-    package func decide(_ request: AccessRequest) -> AccessDecision {
-        // The group that needs no permission, so that a cluster cannot lock its owner out.
-        if request.user.groups.contains("system:masters") { return AccessDecision(.allow) }
-        var reasons: [String] = []
-        for authorizer in authorizers {
-            let decision = authorizer.decide(request)
-            if decision.verdict != .noOpinion { return decision }
-            if !decision.reason.isEmpty { reasons.append(decision.reason) }
-        }
-        return AccessDecision(.noOpinion, reasons.joined(separator: "\n"))
-    }
 }

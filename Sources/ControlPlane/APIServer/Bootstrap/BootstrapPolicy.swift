@@ -32,11 +32,6 @@ package enum BootstrapPolicy {
         BootstrapPolicyParser.parse(BootstrapRBACData.text, marksDefaults: true)
         + BootstrapPolicyParser.parse(KubeadmPolicyData.text, marksDefaults: false)
 
-    /// What the cluster's own pods have, by the names of their classes.
-    static let systemPriorities = [
-        "system-node-critical": 2_000_001_000, "system-cluster-critical": 2_000_000_000,
-    ]
-
     private static let priorityClasses: [Value] = [
         priorityClass(
             "system-node-critical",
@@ -51,7 +46,7 @@ package enum BootstrapPolicy {
         [
             "kind": "PriorityClass", "apiVersion": "scheduling.k8s.io/v1",
             "metadata": ["name": .string(name), "generation": 1],
-            "value": .int(Int64(systemPriorities[name] ?? 0)), "description": .string(text),
+            "value": .int(Int64(SystemPriorities.byName[name] ?? 0)), "description": .string(text),
             "preemptionPolicy": "PreemptLowerPriority",
         ]
     }

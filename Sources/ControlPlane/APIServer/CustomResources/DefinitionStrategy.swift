@@ -77,6 +77,13 @@ struct DefinitionStrategy: Strategy {
             now: now)
     }
 
+    /// The first delete sets only the timestamp, without a grace period.
+    func markDeleted(_ object: inout Value, at timestamp: String) -> Bool {
+        guard object["metadata"]["deletionTimestamp"] == nil else { return false }
+        object["metadata"]["deletionTimestamp"] = .string(timestamp)
+        return true
+    }
+
     func validate(_ object: Value, _ context: StrategyContext) -> [FieldError] {
         let definition = CustomDefinition(object)
         return DefinitionValidation.nameProblems(definition)

@@ -34,7 +34,7 @@ struct Representer: Sendable {
                 [value],
                 listMetadata: ["resourceVersion": value["metadata"]["resourceVersion"] ?? ""],
                 version: version, noHeaders: false)
-        case .metadata(let version): return Self.metadataOnly(value, version: version)
+        case .metadata(let version): return TablePrinter.metadataOnly(value, version: version)
         }
     }
 
@@ -58,7 +58,7 @@ struct Representer: Sendable {
             return [
                 "kind": "PartialObjectMetadataList",
                 "apiVersion": .string("meta.k8s.io/\(version)"), "metadata": metadata,
-                "items": .array(items.map { Self.metadataOnly($0, version: version) }),
+                "items": .array(items.map { TablePrinter.metadataOnly($0, version: version) }),
             ]
         }
     }
@@ -71,7 +71,7 @@ struct Representer: Sendable {
             let resource = resource
             return { Self.shown($0, resource) }
         case .metadata(let version), .metadataList(let version):
-            return { Self.metadataOnly($0, version: version) }
+            return { TablePrinter.metadataOnly($0, version: version) }
         case .table(let version):
             let isFirst = Confined(simulation, true)
             return { value in
@@ -119,13 +119,6 @@ struct Representer: Sendable {
             "apiVersion": .string(custom.resource.groupVersion.description),
             "items": .array(items.map(\.sortedThroughout)), "kind": .string(custom.listKind),
             "metadata": metadata.sortedThroughout,
-        ]
-    }
-
-    static func metadataOnly(_ value: Value, version: String) -> Value {
-        [
-            "kind": "PartialObjectMetadata", "apiVersion": .string("meta.k8s.io/\(version)"),
-            "metadata": value["metadata"] ?? .object(Object()),
         ]
     }
 }

@@ -28,11 +28,9 @@ struct ResourceHandler: Sendable {
         let isCollection = info.parts.count == 1
         let subresource = info.parts.count > 2 ? info.parts[2] : ""
         try checkMethod(context.request.method, info, resource, isCollection, subresource)
-        if info.group.isEmpty, info.resource == "endpoints" {
+        if let deprecation = resource.traits.deprecation {
             registry.metrics.askedDeprecated(info)
-            context.warnings.add([
-                "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"
-            ])
+            context.warnings.add([deprecation])
         }
         if let custom = resource.custom { warn(context, of: custom) }
         if let response = try await reviews.handle(context, resource: resource) { return response }
@@ -276,12 +274,8 @@ struct ResourceHandler: Sendable {
     ) throws(Status) -> DeleteOptions {
         var options = try DeleteOptions(request: context.request)
         (options.trace, options.warnings) = (context.trace, context.warnings)
-        if options.propagation == nil, target.resource.kind == "Job" {
-            context.warnings.add([
-                "child pods are preserved by default when jobs are deleted; set "
-                    + "propagationPolicy=Background to remove them or set propagationPolicy=Orphan "
-                    + "to suppress this warning"
-            ])
+        if options.propagation == nil, let warning = target.resource.traits.orphanWarning {
+            context.warnings.add([warning])
         }
         return options
     }

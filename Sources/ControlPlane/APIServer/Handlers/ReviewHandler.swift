@@ -43,7 +43,7 @@ struct ReviewHandler: Sendable {
         case "SelfSubjectReview":
             review["metadata"]["creationTimestamp"] =
                 .string(CivilTime(simulation.now).rfc3339)
-            review["status"] = ["userInfo": Self.userInfo(context.user)]
+            review["status"] = ["userInfo": context.user.value]
         case "TokenReview":
             guard review["spec"]["token"].string ?? "" != "" else {
                 throw .badRequest("token is required for TokenReview in authentication")
@@ -182,22 +182,8 @@ struct ReviewHandler: Sendable {
                     + "audiences \(list(audiences))]")
         }
         return [
-            "authenticated": true, "user": Self.userInfo(user),
+            "authenticated": true, "user": user.value,
             "audiences": .array(audiences.filter { named.contains($0) }.map(Value.string)),
         ]
-    }
-
-    static func userInfo(_ user: UserInfo) -> Value {
-        var object = Object()
-        object["username"] = .string(user.username)
-        if !user.uid.isEmpty { object["uid"] = .string(user.uid) }
-        if !user.groups.isEmpty { object["groups"] = .array(user.groups.map(Value.string)) }
-        if !user.extra.isEmpty {
-            object["extra"] = .object(
-                Object(
-                    user.extra.sorted { $0.key < $1.key }
-                        .map { ($0.key, .array($0.value.map(Value.string))) }))
-        }
-        return .object(object)
     }
 }

@@ -108,7 +108,7 @@ enum AdmissionPolicyKinds {
 
     @Sendable private static func mutatingPolicy(_ object: Value) -> [FieldError] {
         let (spec, path) = (object["spec"], FieldPath("spec"))
-        let (declared, _) = CompiledPolicy.variables(spec)
+        let (declared, _) = AdmissionExpressions.variables(ofPolicy: spec)
         var errors = commonPolicy(spec, path, declared)
         let mutations = spec["mutations"].array ?? []
         if mutations.isEmpty {
@@ -151,7 +151,7 @@ enum AdmissionPolicyKinds {
 
     @Sendable private static func policy(_ object: Value) -> [FieldError] {
         let (spec, path) = (object["spec"], FieldPath("spec"))
-        let (declared, _) = CompiledPolicy.variables(spec)
+        let (declared, _) = AdmissionExpressions.variables(ofPolicy: spec)
         var errors = commonPolicy(spec, path, declared)
         let validations = spec["validations"].array ?? []
         let annotations = spec["auditAnnotations"].array ?? []
@@ -208,7 +208,7 @@ enum AdmissionPolicyKinds {
             known["paramKind"] = spec["paramKind"]
             errors += expression(
                 item["expression"].string ?? "", place.child("expression"), [],
-                CompiledPolicy.variables(known).declared)
+                AdmissionExpressions.variables(ofPolicy: known).declared)
             before.append(item)
         }
         return errors

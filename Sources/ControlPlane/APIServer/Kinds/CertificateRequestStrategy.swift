@@ -32,7 +32,7 @@ struct CertificateRequestStrategy: Strategy {
         object["spec"]["uid"] = user.uid.isEmpty ? nil : .string(user.uid)
         object["spec"]["groups"] = .array(user.groups.map(Value.string))
         object["spec"]["extra"] =
-            user.extra.isEmpty ? nil : ReviewHandler.userInfo(user)["extra"]
+            user.extra.isEmpty ? nil : user.value["extra"]
         object["status"] = [:]
     }
 

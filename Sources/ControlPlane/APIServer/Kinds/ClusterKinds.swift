@@ -14,6 +14,16 @@ struct NamespaceStrategy: Strategy {
         Names.dns1123Label(NamePrefix.masked(name, isPrefix: isPrefix))
     }
 
+    func isHeld(_ object: Value) -> Bool { !(object["spec"]["finalizers"].array ?? []).isEmpty }
+
+    func markDeleted(_ object: inout Value, at timestamp: String) -> Bool {
+        if object["metadata"]["deletionTimestamp"].string == nil {
+            object["metadata"]["deletionTimestamp"] = .string(timestamp)
+            object["status"]["phase"] = "Terminating"
+        }
+        return true
+    }
+
     func setDefaults(_ object: inout Value) {
         object.editObject { namespace in
             Self.namespace.fill(&namespace)

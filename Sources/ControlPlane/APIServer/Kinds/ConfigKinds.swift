@@ -242,7 +242,7 @@ enum ConfigKinds {
         let policy = Field(object)["preemptionPolicy"].mustBeOneOf("PreemptLowerPriority", "Never")
         if !policy.isEmpty { return policy }
         if name.hasPrefix("system-") {
-            return BootstrapPolicy.systemPriorities[name] == value
+            return SystemPriorities.byName[name] == value
                 ? []
                 : [
                     .forbidden(
@@ -263,4 +263,12 @@ enum ConfigKinds {
             ? [] : [.forbidden("value", "may not be changed in an update.")])
             + Field(new)["preemptionPolicy"].mustNotChange(from: old["preemptionPolicy"])
     }
+}
+
+/// The priority classes that every cluster has. No other class may begin with `system-`.
+package enum SystemPriorities {
+    /// The value of each class.
+    package static let byName = [
+        "system-node-critical": 2_000_001_000, "system-cluster-critical": 2_000_000_000,
+    ]
 }

@@ -4,12 +4,17 @@ package import API
 ///
 /// Each family has a file: `WorkloadKinds`, `BatchKinds`, `ConfigKinds`, ... A kind that is missing
 /// from them is served by the general rules alone.
-package enum Kinds {
+package enum BuiltInKinds {
     /// The rules for objects served at `resource`.
     package static func strategy(for resource: GroupVersionResource) -> any Strategy {
         let name = resource.groupResource
         if let known = known["\(name)"] { return known }
         return withSpecGeneration.contains("\(name)") ? specGeneration : general
+    }
+
+    /// Validates the body of a request to a namespace's subresource `finalize`.
+    package static func finalizeProblems(_ namespace: Value) -> [FieldError] {
+        NamespaceStrategy.finalizerProblems(Field(namespace)["spec"]["finalizers"])
     }
 
     private static let known: [String: any Strategy] = {

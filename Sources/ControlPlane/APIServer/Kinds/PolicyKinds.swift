@@ -15,7 +15,6 @@ enum PolicyKinds {
             generationMembers: ["spec"], allowsUnconditionalUpdate: false,
             nameRule: { Names.pathSegment($0) }, validation: budget,
             statusValidation: WorkloadStatusValidation.budget),
-        "customresourcedefinitions.apiextensions.k8s.io": DefinitionStrategy(),
         "apiservices.apiregistration.k8s.io": APIServiceStrategy(),
         "certificatesigningrequests.certificates.k8s.io": CertificateRequestStrategy(),
     ]

@@ -69,7 +69,15 @@ package enum TablePrinter {
         switch options.includeObject {
         case .none: .null
         case .object: object
-        case .metadata: Representer.metadataOnly(object, version: options.version)
+        case .metadata: TablePrinter.metadataOnly(object, version: options.version)
         }
+    }
+
+    /// The object as a `PartialObjectMetadata`.
+    package static func metadataOnly(_ value: Value, version: String) -> Value {
+        [
+            "kind": "PartialObjectMetadata", "apiVersion": .string("meta.k8s.io/\(version)"),
+            "metadata": value["metadata"] ?? .object(Object()),
+        ]
     }
 }

@@ -79,14 +79,12 @@ enum Deletion {
     }
 
     /// Whether an update leaves an object whose time has come and that nobody holds.
-    static func isFinished(_ object: Value, old: Value, resource: ServedResource) -> Bool {
+    static func isFinished(_ object: Value, old: Value, strategy: any Strategy) -> Bool {
         let metadata = object["metadata"]
         guard metadata["deletionTimestamp"].string != nil,
             (metadata["finalizers"].array ?? []).isEmpty
         else { return false }
-        if resource.kind == "Namespace", resource.resource.group.isEmpty {
-            return (object["spec"]["finalizers"].array ?? []).isEmpty
-        }
+        if strategy.isHeld(object) { return false }
         // A pod in its grace period is ended by its kubelet, not by an update.
         return old["metadata"]["deletionGracePeriodSeconds"].int ?? 0 == 0
     }

@@ -9,18 +9,6 @@ extension ResourceStore {
         case success(Status.Details)
     }
 
-    /// Kinds whose last state a delete answers with.
-    ///
-    /// Upstream: kubernetes pkg/registry, `ReturnDeletedObject`.
-    private static let shown: Set<String> = [
-        "pods", "podtemplates", "services", "serviceaccounts", "persistentvolumes",
-        "persistentvolumeclaims", "resourcequotas", "csidrivers.storage.k8s.io",
-        "csinodes.storage.k8s.io", "storageclasses.storage.k8s.io",
-        "volumeattachments.storage.k8s.io", "volumeattributesclasses.storage.k8s.io",
-        "deviceclasses.resource.k8s.io", "resourceclaims.resource.k8s.io",
-        "resourceclaimtemplates.resource.k8s.io", "resourceslices.resource.k8s.io",
-    ]
-
     /// Deletes an object, or marks it for those who must do something before.
     ///
     /// **Throws** 404, 409 when a precondition does not hold, and what admission refuses.
@@ -58,7 +46,6 @@ extension ResourceStore {
         _ current: Current, key: String, name: String, options: DeleteOptions
     ) async throws(Status) -> DeleteResult? {
         var object = current.object
-        let isNamespace = resource.kind == "Namespace" && resource.resource.group.isEmpty
         let grace = Deletion.mark(
             &object, options: options, strategy: strategy, now: simulation.now)
         if case .pending = grace { return .object(object) }
@@ -70,25 +57,13 @@ extension ResourceStore {
             object["metadata"]["finalizers"] =
                 finalizers.isEmpty ? nil : .array(finalizers.map(Value.string))
         }
-        let isHeldByNamespace =
-            isNamespace && !(object["spec"]["finalizers"].array ?? []).isEmpty
-        if case .none = grace, !finalizers.isEmpty || isHeldByNamespace {
-            if isNamespace {
-                markNamespace(&object)
-            } else if resource.kind == "CustomResourceDefinition",
-                object["metadata"]["deletionTimestamp"] == nil
-            {
-                // At first it goes by rules of its own, which know no grace.
-                object["metadata"]["deletionTimestamp"] = .string(timestamp)
-            } else {
-                Deletion.markAsDeleting(&object, now: simulation.now)
-            }
+        let isHeld = !finalizers.isEmpty || strategy.isHeld(object)
+        if case .none = grace, isHeld, !strategy.markDeleted(&object, at: timestamp) {
+            Deletion.markAsDeleting(&object, now: simulation.now)
         }
         object = arranged(object, like: current.object)
         var revision = current.revision
-        let mustWait =
-            !finalizers.isEmpty || isHeldByNamespace
-            || object["metadata"]["deletionGracePeriodSeconds"].int ?? 0 > 0
+        let mustWait = isHeld || object["metadata"]["deletionGracePeriodSeconds"].int ?? 0 > 0
         if object != current.object, mustWait || isMarked(grace) {
             if options.isDryRun { return .object(object) }
             guard let written = try await replace(object, key: key, revision: revision) else {
@@ -115,7 +90,7 @@ extension ResourceStore {
             note(nil, old: object, key: key, options.trace, revision: removed)
             object = StoredObject.served(object, revision: removed)
         }
-        if Self.shown.contains(resource.groupResource.description) {
+        if resource.traits.returnsDeletedObject {
             return .object(object)
         }
         return .success(
@@ -123,13 +98,6 @@ extension ResourceStore {
                 name: object["metadata"]["name"].string,
                 group: resource.resource.group.isEmpty ? nil : resource.resource.group,
                 kind: resource.resource.resource, uid: object["metadata"]["uid"].string))
-    }
-
-    /// A namespace shows by its phase that it is going.
-    private func markNamespace(_ object: inout Value) {
-        guard object["metadata"]["deletionTimestamp"].string == nil else { return }
-        object["metadata"]["deletionTimestamp"] = .string(timestamp)
-        object["status"]["phase"] = "Terminating"
     }
 
     private func checkPreconditions(

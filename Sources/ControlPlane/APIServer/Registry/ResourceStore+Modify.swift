@@ -26,7 +26,7 @@ extension ResourceStore {
                 throw modified(name)
             }
             if options.isDryRun { return object }
-            if Deletion.isFinished(object, old: current.object, resource: resource) {
+            if Deletion.isFinished(object, old: current.object, strategy: strategy) {
                 if try await remove(key: key, revision: current.revision) != nil { return object }
                 continue
             }

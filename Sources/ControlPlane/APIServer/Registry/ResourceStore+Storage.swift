@@ -120,7 +120,7 @@ extension ResourceStore {
 
     /// Events end by themselves after an hour; nothing else does.
     private func lease() async throws(Status) -> Int64 {
-        guard resource.keyPrefix == "/registry/events/" else { return 0 }
+        guard resource.traits.expires else { return 0 }
         return try await eventLease.next()
     }
 }

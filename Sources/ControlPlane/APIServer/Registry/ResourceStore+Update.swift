@@ -110,7 +110,7 @@ extension ResourceStore {
         _ object: Value, current: Current, key: String, options: WriteOptions
     ) async throws(Status) -> WriteResult? {
         let (old, isDryRun) = (current.object, options.isDryRun)
-        if Deletion.isFinished(object, old: old, resource: resource) {
+        if Deletion.isFinished(object, old: old, strategy: strategy) {
             if isDryRun { return WriteResult(object: object) }
             guard try await remove(key: key, revision: current.revision) != nil else { return nil }
             return WriteResult(object: object)

@@ -14,6 +14,7 @@ package struct ServedResource: Sendable {
     package var keyPrefix: String
     /// What an object of the kind is before anything is set: only what is always written.
     let emptyObject: Value
+    let traits: ResourceTraits
     /// The strategy's `unmanagedMembers`.
     var unmanagedMembers: [String] = []
     /// The schema of a custom resource, for server-side apply; nil for a built-in kind.
@@ -34,7 +35,8 @@ package struct ServedResource: Sendable {
         self.mergeType = mergeType
         let type = GroupVersionKind(resource.groupVersion, kind: kind)
         emptyObject = (try? Schema.shared.decode([:], as: type))?.value ?? [:]
-        keyPrefix = "/registry/\(StoragePrefix.path(of: resource.groupResource))/"
+        traits = ResourceTraits(resource.groupResource)
+        keyPrefix = "/registry/\(traits.storagePath)/"
     }
 
     package var groupVersionKind: GroupVersionKind {
@@ -66,34 +68,5 @@ package struct ServedSubresource: Sendable {
 
     package init(kind: GroupVersionKind, verbs: [String]) {
         (self.kind, self.verbs) = (kind, verbs)
-    }
-}
-
-/// Where the objects of a resource lie under `/registry`.
-///
-/// Most lie under their plural; these are the names that history has left.
-/// Source: `truth/50-etcdctl.txt`. Upstream: kubernetes pkg/kubeapiserver/default_storage_factory_builder.go.
-enum StoragePrefix {
-    private static let exceptions: [GroupResource: String] = [
-        GroupResource(group: "", resource: "nodes"): "minions",
-        GroupResource(group: "", resource: "services"): "services/specs",
-        GroupResource(group: "", resource: "endpoints"): "services/endpoints",
-        GroupResource(group: "", resource: "replicationcontrollers"): "controllers",
-        GroupResource(group: "events.k8s.io", resource: "events"): "events",
-        GroupResource(group: "networking.k8s.io", resource: "ingresses"): "ingress",
-    ]
-    /// Groups whose name is part of the key; so it is for every custom resource.
-    private static let builtInGroups: Set<String> = [
-        "", "apps", "batch", "autoscaling", "policy", "events.k8s.io", "rbac.authorization.k8s.io",
-        "networking.k8s.io", "storage.k8s.io", "coordination.k8s.io", "discovery.k8s.io",
-        "node.k8s.io", "scheduling.k8s.io", "certificates.k8s.io", "admissionregistration.k8s.io",
-        "flowcontrol.apiserver.k8s.io", "resource.k8s.io", "internal.apiserver.k8s.io",
-        "storagemigration.k8s.io", "authentication.k8s.io", "authorization.k8s.io",
-    ]
-
-    static func path(of resource: GroupResource) -> String {
-        if let path = exceptions[resource] { return path }
-        return builtInGroups.contains(resource.group)
-            ? resource.resource : "\(resource.group)/\(resource.resource)"
     }
 }

@@ -8,8 +8,14 @@ enum ServedResources {
     static func register(in registry: Registry) {
         for entry in ResourceCatalog.shared.resources {
             let resource = ServedResource(entry)
-            registry.add(resource, strategy: Kinds.strategy(for: entry.groupVersionResource))
+            registry.add(resource, strategy: strategy(for: entry.groupVersionResource))
         }
+    }
+
+    /// Definitions are validated with the machinery of custom resources, which is part of this server.
+    static func strategy(for resource: GroupVersionResource) -> any Strategy {
+        resource.group == "apiextensions.k8s.io"
+            ? DefinitionStrategy() : BuiltInKinds.strategy(for: resource)
     }
 
     static var bootstrapObjects: [Value] { BootstrapPolicy.objects }
@@ -24,18 +30,6 @@ extension ServedResource {
         self.init(
             resource: entry.groupVersionResource, kind: entry.kind,
             isNamespaced: entry.isNamespaced, verbs: entry.verbs, subresources: subresources,
-            storageVersion: Self.storageVersion(of: entry))
-    }
-
-    /// Where a resource is served in several versions or groups, the one that is stored.
-    ///
-    /// Upstream: kubernetes pkg/kubeapiserver/default_storage_factory_builder.go.
-    private static func storageVersion(of entry: APIResource) -> GroupVersion {
-        switch (entry.group, entry.name) {
-        case ("events.k8s.io", "events"): GroupVersion(group: "", version: "v1")
-        case ("autoscaling", "horizontalpodautoscalers"):
-            GroupVersion(group: "autoscaling", version: "v2")
-        default: GroupVersion(group: entry.group, version: entry.version)
-        }
+            storageVersion: KindConversion(serving: entry.groupVersionResource)?.storageVersion)
     }
 }

@@ -70,6 +70,12 @@ package protocol Strategy: Sendable {
     /// The last change of an object that is asked to go; a finalizer that it sets keeps it.
     func prepareForDelete(_ object: inout Value, now: SimulatedInstant)
 
+    /// Whether something other than `metadata.finalizers` keeps a deleted object.
+    func isHeld(_ object: Value) -> Bool
+
+    /// Marks an object that finalizers keep. Returns false to leave that to the general rule.
+    func markDeleted(_ object: inout Value, at timestamp: String) -> Bool
+
     /// Seconds between the request to delete `object` and its end; nil where it ends at once.
     /// `requested` is `gracePeriodSeconds` of the delete options.
     func gracePeriodSeconds(for object: Value, requested: Int?) -> Int?
@@ -136,24 +142,13 @@ extension Strategy {
     }
     package func prepareForDelete(_ object: inout Value, now: SimulatedInstant) {}
     package func gracePeriodSeconds(for object: Value, requested: Int?) -> Int? { nil }
+    package func isHeld(_ object: Value) -> Bool { false }
+    package func markDeleted(_ object: inout Value, at timestamp: String) -> Bool { false }
     package var orphansByDefault: Bool { false }
     package var selectableFields: [String] { [] }
     package func selectableField(_ field: String, of object: Value) -> String {
         var value: Value? = object
         for step in field.split(separator: ".") { value = value[String(step)] }
         return value.string ?? ""
-    }
-}
-
-/// The rules for a kind that nothing more is known of.
-package struct GenericStrategy: Strategy {
-    package let hasStatus: Bool
-    package let generationMembers: [String]
-
-    /// `hasStatus` when the resource serves a `status` subresource; such kinds have a generation
-    /// that counts changes of their `spec`.
-    package init(hasStatus: Bool = false, generationMembers: [String] = []) {
-        self.hasStatus = hasStatus
-        self.generationMembers = generationMembers
     }
 }

@@ -10,8 +10,7 @@ struct VersionConversion: Sendable {
     private enum Rule: Sendable {
         case same
         case rename(served: GroupVersion, stored: GroupVersion)
-        case event(served: GroupVersion)
-        case autoscaler
+        case builtIn(KindConversion)
         case custom(CustomKind, stored: GroupVersion)
     }
     private let rule: Rule
@@ -28,10 +27,8 @@ struct VersionConversion: Sendable {
             rule = .custom(custom, stored: resource.storageVersion)
         } else if served == resource.storageVersion {
             rule = .same
-        } else if resource.resource.resource == "events" {
-            rule = .event(served: served)
-        } else if resource.kind == "HorizontalPodAutoscaler" {
-            rule = .autoscaler
+        } else if let conversion = KindConversion(serving: resource.resource) {
+            rule = .builtIn(conversion)
         } else {
             rule = .rename(served: served, stored: resource.storageVersion)
         }
@@ -40,10 +37,8 @@ struct VersionConversion: Sendable {
     func toServed(_ object: Value) -> Value {
         switch rule {
         case .same: return object
-        case .rename(let served, _): return Self.renamed(object, to: served)
-        case .event(let served):
-            return Self.mapEvent(object, EventFields.coreToNew, to: served)
-        case .autoscaler: return AutoscalerConversion.toV1(object)
+        case .rename(let served, _): return KindConversion.renamed(object, to: served)
+        case .builtIn(let conversion): return conversion.toServed(object)
         case .custom(let kind, _): return kind.served(object)
         }
     }
@@ -85,47 +80,9 @@ struct VersionConversion: Sendable {
     private func toStored(_ object: Value) -> Value {
         switch rule {
         case .same: return object
-        case .rename(_, let stored), .custom(_, let stored): return Self.renamed(object, to: stored)
-        case .autoscaler:
-            var object = AutoscalerConversion.toV2(object)
-            // What the annotations did not say has the defaults of the fields.
-            let resource = GroupVersionResource(
-                group: stored.group, version: stored.version, resource: "horizontalpodautoscalers")
-            Kinds.strategy(for: resource).setDefaults(&object)
-            return object
-        case .event:
-            return Self.mapEvent(
-                object, EventFields.newToCore, to: GroupVersion(group: "", version: "v1"))
+        case .rename(_, let stored), .custom(_, let stored):
+            return KindConversion.renamed(object, to: stored)
+        case .builtIn(let conversion): return conversion.toStored(object)
         }
     }
-
-    private static func renamed(_ object: Value, to version: GroupVersion) -> Value {
-        guard object["apiVersion"] != nil else { return object }
-        var object = object
-        object["apiVersion"] = .string(version.description)
-        return object
-    }
-
-    /// An event as the other group has it, which also writes other fields when they are empty.
-    private static func mapEvent(
-        _ event: Value, _ names: [String: String], to version: GroupVersion
-    ) -> Value {
-        guard let object = event.object else { return event }
-        let members = object.map { (name: names[$0.name] ?? $0.name, value: $0.value) }
-        let mapped = Value.object(Object(uniqueMembers: members))
-        let decoded = try? Schema.shared.decode(
-            mapped, as: GroupVersionKind(version, kind: "Event"))
-        return renamed(decoded?.value ?? mapped, to: version)
-    }
-}
-
-/// How the members of an event are called in the two groups that serve them.
-private enum EventFields {
-    static let coreToNew = [
-        "involvedObject": "regarding", "message": "note", "source": "deprecatedSource",
-        "firstTimestamp": "deprecatedFirstTimestamp", "lastTimestamp": "deprecatedLastTimestamp",
-        "count": "deprecatedCount", "reportingComponent": "reportingController",
-    ]
-    static let newToCore = Dictionary(
-        coreToNew.map { ($0.value, $0.key) }, uniquingKeysWith: { first, _ in first })
 }

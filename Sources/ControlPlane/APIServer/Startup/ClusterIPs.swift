@@ -7,7 +7,7 @@ import Simulation
 /// service default/web, clusterIP 10.96.7.1  ─▶  IPAddress 10.96.7.1, parentRef services/default/web
 /// ```
 /// Upstream: kubernetes pkg/registry/core/service/ipallocator/controller/repairip.go.
-final class ClusterIPs: Sendable {
+final class ClusterIPs: ServerController {
     private let registry: Registry
     private let follower: Follower
     /// Addresses that may have come, gone or changed hands since the last look.

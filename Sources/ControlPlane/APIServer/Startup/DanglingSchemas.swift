@@ -4,7 +4,7 @@ import Simulation
 /// Tells in the status of each FlowSchema whether the priority level that it names is there.
 ///
 /// Upstream: kubernetes apiserver/pkg/util/flowcontrol/apf_controller.go digestFlowSchemasLocked.
-final class DanglingSchemas: Sendable {
+final class DanglingSchemas: ServerController {
     private let registry: Registry
     private let follower: Follower
 

@@ -34,3 +34,11 @@ final class Follower: Sendable {
         }
     }
 }
+
+/// A control loop that runs inside the API server.
+protocol ServerController: Sendable {
+    /// Subscribes to the caches. **Order**: before they are filled.
+    func follow()
+    /// Works until the task is cancelled. **Order**: after the bootstrap objects exist.
+    func run() async
+}

@@ -8,7 +8,7 @@ import Simulation
 ///
 /// Upstream: kubernetes pkg/controlplane/apiserver/aggregator.go and
 /// kube-aggregator/pkg/controllers/autoregister.
-final class LocalAPIServices: Sendable {
+final class LocalAPIServices: ServerController {
     private let registry: Registry
     private let follower: Follower
 

@@ -6,7 +6,7 @@ import Simulation
 ///
 /// Upstream: kubernetes pkg/controlplane/controller/defaultservicecidr and
 /// pkg/controller/servicecidrs.
-final class ServiceRanges: Sendable {
+final class ServiceRanges: ServerController {
     private let registry: Registry
     private let cidr: String
     private let follower: Follower

@@ -54,7 +54,8 @@ enum AdmissionExpressions {
         ObjectType(name: name) { field in fields[field].map { .init(name: field, type: $0) } }
     }
 
-    private static let requestType: ObjectType = {
+    /// The type of the variable `request`.
+    package static let requestType: ObjectType = {
         let kind = type(
             "kubernetes.GroupVersionKind", ["group": .string, "version": .string, "kind": .string])
         let resource = type(
@@ -75,30 +76,6 @@ enum AdmissionExpressions {
                 "operation": .string, "userInfo": .object(user), "dryRun": .bool, "options": .dyn,
             ])
     }()
-
-    /// The variables' values for one request.
-    static func bindings(
-        _ request: AdmissionRequest, namespace: Value?, authorizer: any Authorizer
-    ) -> [String: CELValue] {
-        var asked =
-            AdmissionReview.question(request, original: request, uid: "")["request"] ?? .null
-        asked["object"] = nil
-        asked["oldObject"] = nil
-        asked["uid"] = nil
-        let resource = AccessRequest(
-            user: request.user, verb: "", group: request.resource.group,
-            version: request.resource.version, resource: request.resource.resource,
-            subresource: request.subresource, namespace: request.namespace, name: request.name)
-        return [
-            "object": request.object.map { CELValue($0) } ?? .null,
-            "oldObject": request.oldObject.map { CELValue($0) } ?? .null,
-            "namespaceObject": namespace.map { CELValue($0) } ?? .null,
-            "request": CELValue(asked, as: .object(requestType)),
-            "authorizer": .opaque(AuthorizerValue(authorizer: authorizer, user: request.user)),
-            "authorizer.requestResource": .opaque(
-                ResourceCheckValue(authorizer: authorizer, question: resource)),
-        ]
-    }
 
     /// Whether `source` can be asked, and comes to one of `types`; none stand for any.
     static func problems(
@@ -137,5 +114,34 @@ enum AdmissionExpressions {
         case .timestamp: "google.protobuf.Timestamp"
         default: type.description
         }
+    }
+
+    /// What the expressions of a policy may use: each variable sees those before it.
+    static func variables(
+        ofPolicy spec: Value?, object: CELType = .dyn, parameter: CELType = .dyn
+    ) -> (declared: [String: CELType], programs: [String: Program]) {
+        var declared = variables()
+        (declared["object"], declared["oldObject"]) = (object, object)
+        if spec["paramKind"] != nil { declared["params"] = parameter }
+        var fields: [String: CELType] = [:]
+        var programs: [String: Program] = [:]
+        func type() -> CELType {
+            let known = fields
+            return .object(
+                ObjectType(name: "kubernetes.variables") { name in
+                    known[name].map { .init(name: name, type: $0) }
+                })
+        }
+        for item in spec["variables"].array ?? [] {
+            declared["variables"] = type()
+            let name = item["name"].string ?? ""
+            let program = try? Program(
+                item["expression"].string ?? "", variables: declared,
+                functions: functions)
+            fields[name] = program?.type ?? .dyn
+            programs[name] = program
+        }
+        if spec["variables"] != nil { declared["variables"] = type() }
+        return (declared, programs)
     }
 }

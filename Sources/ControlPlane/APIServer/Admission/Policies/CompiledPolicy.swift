@@ -19,7 +19,7 @@ struct CompiledPolicy: Sendable {
         self.value = value
         name = value["metadata"]["name"].string ?? ""
         let spec = value["spec"]
-        (declared, variables) = Self.variables(spec)
+        (declared, variables) = AdmissionExpressions.variables(ofPolicy: spec)
         conditions = MatchConditions(spec["matchConditions"].array ?? [], variables: declared)
     }
 
@@ -28,35 +28,6 @@ struct CompiledPolicy: Sendable {
         _ source: String?, _ functions: FunctionTable = AdmissionExpressions.functions
     ) -> Program? {
         source.flatMap { try? Program($0, variables: declared, functions: functions) }
-    }
-
-    /// What the expressions of a policy may use: each variable sees those before it.
-    static func variables(
-        _ spec: Value?, object: CELType = .dyn, parameter: CELType = .dyn
-    ) -> (declared: [String: CELType], programs: [String: Program]) {
-        var declared = AdmissionExpressions.variables()
-        (declared["object"], declared["oldObject"]) = (object, object)
-        if spec["paramKind"] != nil { declared["params"] = parameter }
-        var fields: [String: CELType] = [:]
-        var programs: [String: Program] = [:]
-        func type() -> CELType {
-            let known = fields
-            return .object(
-                ObjectType(name: "kubernetes.variables") { name in
-                    known[name].map { .init(name: name, type: $0) }
-                })
-        }
-        for item in spec["variables"].array ?? [] {
-            declared["variables"] = type()
-            let name = item["name"].string ?? ""
-            let program = try? Program(
-                item["expression"].string ?? "", variables: declared,
-                functions: AdmissionExpressions.functions)
-            fields[name] = program?.type ?? .dyn
-            programs[name] = program
-        }
-        if spec["variables"] != nil { declared["variables"] = type() }
-        return (declared, programs)
     }
 
     /// The variables' values, each found when it is first asked for and then kept.

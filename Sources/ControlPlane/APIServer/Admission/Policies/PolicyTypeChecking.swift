@@ -9,7 +9,7 @@ import CEL
 /// Differs: upstream's controller manager does it.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/validating/typechecking.go.
-final class PolicyTypeChecking: Sendable {
+final class PolicyTypeChecking: ServerController {
     private let registry: Registry
     private let follower: Follower
 
@@ -64,8 +64,8 @@ final class PolicyTypeChecking: Sendable {
         }
         return expressions.compactMap { place, source in
             let found = kinds.compactMap { kind -> String? in
-                let (declared, _) = CompiledPolicy.variables(
-                    policy["spec"], object: type(of: kind),
+                let (declared, _) = AdmissionExpressions.variables(
+                    ofPolicy: policy["spec"], object: type(of: kind),
                     parameter: parameter.map(type) ?? .dyn)
                 do throws(CompileIssues) {
                     _ = try Program(

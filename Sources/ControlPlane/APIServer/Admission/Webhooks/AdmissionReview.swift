@@ -21,7 +21,7 @@ enum AdmissionReview {
         if !request.name.isEmpty { question["name"] = .string(request.name) }
         if !request.namespace.isEmpty { question["namespace"] = .string(request.namespace) }
         question["operation"] = .string(request.operation.rawValue)
-        question["userInfo"] = ReviewHandler.userInfo(request.user)
+        question["userInfo"] = request.user.value
         question["object"] = request.object ?? .null
         question["oldObject"] = request.oldObject ?? .null
         question["dryRun"] = .bool(request.isDryRun)

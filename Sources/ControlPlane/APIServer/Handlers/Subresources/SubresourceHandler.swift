@@ -93,7 +93,7 @@ struct SubresourceHandler: Sendable {
             body: body, old: old, options: options)
         let finalizers = body["spec"]["finalizers"]
         try target.store.throwIfInvalid(
-            NamespaceStrategy.finalizerProblems(Field(body)["spec"]["finalizers"]),
+            BuiltInKinds.finalizeProblems(body),
             body)
         let version = body["metadata"]["resourceVersion"]
         let result = try await target.store.modify(

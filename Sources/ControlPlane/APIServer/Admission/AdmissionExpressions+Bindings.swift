@@ -1,0 +1,28 @@
+import API
+import CEL
+
+extension AdmissionExpressions {
+    /// The variables' values for one request.
+    static func bindings(
+        _ request: AdmissionRequest, namespace: Value?, authorizer: any Authorizer
+    ) -> [String: CELValue] {
+        var asked =
+            AdmissionReview.question(request, original: request, uid: "")["request"] ?? .null
+        asked["object"] = nil
+        asked["oldObject"] = nil
+        asked["uid"] = nil
+        let resource = AccessRequest(
+            user: request.user, verb: "", group: request.resource.group,
+            version: request.resource.version, resource: request.resource.resource,
+            subresource: request.subresource, namespace: request.namespace, name: request.name)
+        return [
+            "object": request.object.map { CELValue($0) } ?? .null,
+            "oldObject": request.oldObject.map { CELValue($0) } ?? .null,
+            "namespaceObject": namespace.map { CELValue($0) } ?? .null,
+            "request": CELValue(asked, as: .object(requestType)),
+            "authorizer": .opaque(AuthorizerValue(authorizer: authorizer, user: request.user)),
+            "authorizer.requestResource": .opaque(
+                ResourceCheckValue(authorizer: authorizer, question: resource)),
+        ]
+    }
+}

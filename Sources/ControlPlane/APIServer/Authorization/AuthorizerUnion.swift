@@ -1,0 +1,20 @@
+package import API
+
+/// Several authorizers: the first that has an opinion decides.
+package struct AuthorizerUnion: Authorizer {
+    package var authorizers: [any Authorizer]
+
+    package init(_ authorizers: [any Authorizer]) { self.authorizers = authorizers }
+
+    package func decide(_ request: AccessRequest) -> AccessDecision {
+        // The group that needs no permission, so that a cluster cannot lock its owner out.
+        if request.user.groups.contains("system:masters") { return AccessDecision(.allow) }
+        var reasons: [String] = []
+        for authorizer in authorizers {
+            let decision = authorizer.decide(request)
+            if decision.verdict != .noOpinion { return decision }
+            if !decision.reason.isEmpty { reasons.append(decision.reason) }
+        }
+        return AccessDecision(.noOpinion, reasons.joined(separator: "\n"))
+    }
+}
