@@ -90,6 +90,9 @@ let controlPlane: [Target] =
             exclude: ["README.md"], swiftSettings: settings),
     ]
     + component(
+        "Kinds", in: "ControlPlane", imports: ["API", "CEL", "Encoding", "PKI", "Simulation"],
+        tests: nil)
+    + component(
         "APIServer", in: "ControlPlane",
         imports: ["API", "CEL", "Encoding", "Etcd", "PKI", "Simulation"],
         tests: ["RequestFuzz", "TestSupport"], testdata: ["testdata"])
