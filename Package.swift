@@ -110,9 +110,14 @@ let controlPlane: [Target] =
 
 let node: [Target] =
     component("PodNetwork", in: "Node", imports: ["Simulation"])
+    + component("Machine", in: "Node", imports: ["PodNetwork", "Simulation"])
+    + component(
+        "Userland", in: "Node",
+        imports: ["API", "Encoding", "Machine", "PKI", "PodNetwork", "Simulation"],
+        testdata: ["testdata"])
     + component(
         "ContainerRuntime", in: "Node",
-        imports: ["API", "Encoding", "PodNetwork", "PKI", "Simulation"], testdata: ["testdata"])
+        imports: ["Encoding", "Machine", "PKI", "PodNetwork", "Simulation", "Userland"])
     + component(
         "Kubelet", in: "Node",
         imports: [

@@ -35,7 +35,7 @@ struct OutsideWorldTests {
         let master = cluster.controlPlane
         try master.files.makeDirectory("/bin", withParents: true)
         try master.files.write("/bin/curl", Array("#!program curl\n".utf8), mode: 0o755)
-        let machine = Machine(
+        let machine = SimulatedMachine(
             simulation: simulation, files: master.files, network: master.network,
             hostname: "server4-master", programs: StandardPrograms.catalog)
         func curl(_ url: String) throws -> String {

@@ -7,7 +7,7 @@ import Transcript
 /// Looks at the cluster to tell whether a state holds.
 struct ConditionChecker: Sendable {
     let client: KubeClient
-    let machine: Machine
+    let machine: SimulatedMachine
 
     func check(_ condition: StateCondition) async -> ConditionOutcome {
         let test = await filled(condition.test)

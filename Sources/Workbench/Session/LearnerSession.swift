@@ -9,7 +9,7 @@ package import Simulation
 /// time give the same screens.
 package final class LearnerSession {
     package let cluster: Cluster
-    package let master: Machine
+    package let master: SimulatedMachine
     package let control: SessionControl
     package let editor: SessionEditor
     /// Where the cluster stood when the learner sat down.

@@ -32,7 +32,7 @@ struct MasterHost {
     }
 
     /// The machine, with `extra` programs besides the host's own.
-    func machine(with extra: [String: any Program]) throws(ClusterError) -> Machine {
+    func machine(with extra: [String: any Program]) throws(ClusterError) -> SimulatedMachine {
         var catalog = StandardPrograms.catalog
         var own: [String: any Program] = [
             "kubectl": KubectlProgram(cluster: cluster),
@@ -57,7 +57,7 @@ struct MasterHost {
         do throws(FileError) {
             try layOut(own.keys.sorted(), in: node.files)
         } catch { throw ClusterError("cannot lay out the master's programs: \(error.text)") }
-        return Machine(
+        return SimulatedMachine(
             simulation: cluster.simulation, files: node.files, network: node.network,
             hostname: cluster.topology.controlPlane.name, programs: catalog,
             secondsFromUTC: cluster.topology.hostSecondsFromUTC)

@@ -23,7 +23,8 @@ package struct Image: Sendable {
         package var stopSignal: Signal
 
         package init(
-            environment: Environment = ["PATH": Machine.defaultPath], entrypoint: [String] = [],
+            environment: Environment = ["PATH": SimulatedMachine.defaultPath],
+            entrypoint: [String] = [],
             command: [String] = [], workingDirectory: String = "", user: String = "",
             labels: [String: String] = [:], stopSignal: Signal = .terminate
         ) {

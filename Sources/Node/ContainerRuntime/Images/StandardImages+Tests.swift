@@ -19,7 +19,9 @@ extension StandardImages {
             config: .init(entrypoint: ["/agnhost"], command: ["pause"]),
             tags: (32...70).flatMap { ["2.\($0)", "2.\($0).0"] }, in: registry)
         let nginx = Image.Config(
-            environment: ["PATH": Machine.defaultPath, "NGINX_VERSION": Self.nginxVersion],
+            environment: [
+                "PATH": SimulatedMachine.defaultPath, "NGINX_VERSION": SiteProgram.nginxVersion,
+            ],
             entrypoint: ["/docker-entrypoint.sh"], command: ["nginx", "-g", "daemon off;"])
         try register(
             nginxImage(), Self.project + "nginx", size: 48_000_000, config: nginx,

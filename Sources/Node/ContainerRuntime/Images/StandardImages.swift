@@ -3,8 +3,6 @@
 ///
 /// Differs: sizes and digests are plausible, not those of the real images.
 package struct StandardImages {
-    /// What the image says in its environment and its server in each answer.
-    static let nginxVersion = "1.29.3"
 
     let bases: BaseImages
 
@@ -25,7 +23,9 @@ package struct StandardImages {
             curlImage(), "curlimages/curl", size: 9_361_224, config: curl,
             tags: ["8.17.0", "8.16.0", "8.1.2"], in: registry)
         let nginx = Image.Config(
-            environment: ["PATH": Machine.defaultPath, "NGINX_VERSION": Self.nginxVersion],
+            environment: [
+                "PATH": SimulatedMachine.defaultPath, "NGINX_VERSION": SiteProgram.nginxVersion,
+            ],
             entrypoint: ["/docker-entrypoint.sh"], command: ["nginx", "-g", "daemon off;"])
         try register(
             nginxImage(), "nginx", size: 59_772_801, config: nginx,

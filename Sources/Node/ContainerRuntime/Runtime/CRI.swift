@@ -101,7 +101,7 @@ package enum CRI {
         package var supplementalGroups: [Int] = []
         /// The groups that the image's `/etc/group` gives the user count, too.
         package var mergesGroups = true
-        package var privileges = Machine.Privileges()
+        package var privileges = SimulatedMachine.Privileges()
         package var resources = Resources()
         package var hasTerminal = false
         package var hasInput = false
@@ -158,7 +158,7 @@ package enum CRI {
         package var imageID: String
         package var resources = Resources()
         /// Who it runs as; nil for one that was found dead.
-        package var user: Machine.User?
+        package var user: SimulatedMachine.User?
     }
 
     /// Something that happened to a container; the kubelet's PLEG listens.

@@ -17,7 +17,7 @@ extension NodeRuntime {
         }
         do {
             let program = try machine.executable(
-                for: command, path: environment["PATH", default: Machine.defaultPath],
+                for: command, path: environment["PATH", default: SimulatedMachine.defaultPath],
                 workingDirectory: container.workingDirectory)
             return machine.processes.start(
                 program.program, arguments: program.arguments, environment: environment,

@@ -15,7 +15,7 @@ extension NodeRuntime {
                 .unknown, "failed to generate container spec: failed to mount: \(error.text)")
         }
         let users = UserDatabase(files)
-        var user: Machine.User
+        var user: SimulatedMachine.User
         if let id = config.userID {
             user = users.user(id: id, groupID: config.groupID)
         } else if let named = users.user(container.image.config.user) {
@@ -52,7 +52,7 @@ extension NodeRuntime {
             let limit = containerStatus(id)?.resources.memoryLimit ?? 0
             return limit == 0 ? hardware.memoryBytes : limit
         }
-        container.machine = Machine(
+        container.machine = SimulatedMachine(
             simulation: simulation, files: files, network: network,
             hostname: sandbox.status.config.hostname, programs: configuration.programs, user: user,
             hardware: hardware, privileges: config.privileges, processes: sandbox.processes,
@@ -78,7 +78,7 @@ extension NodeRuntime {
         _ config: CRI.ContainerConfig, _ image: Image.Config, hostname: String, home: String
     ) -> Environment {
         var environment = image.environment
-        if environment["PATH"] == nil { environment["PATH"] = Machine.defaultPath }
+        if environment["PATH"] == nil { environment["PATH"] = SimulatedMachine.defaultPath }
         environment["HOSTNAME"] = hostname
         if config.hasTerminal { environment["TERM"] = "xterm" }
         for (name, value) in config.environment { environment[name] = value }
@@ -156,7 +156,7 @@ struct DeviceFiles: Sendable {
     let devices: FileSystem
     let sys: FileSystem
 
-    init(_ simulation: Simulation, _ hardware: Machine.Hardware) {
+    init(_ simulation: Simulation, _ hardware: SimulatedMachine.Hardware) {
         proc = FileSystem(simulation)
         devices = FileSystem(simulation)
         sys = FileSystem(simulation)
@@ -210,7 +210,7 @@ struct UserDatabase {
     }
 
     /// The user that an image's `USER` names: `""`, `name`, `12` or `12:34`; nil if unknown.
-    func user(_ text: String) -> Machine.User? {
+    func user(_ text: String) -> SimulatedMachine.User? {
         if text.isEmpty || text == "root" { return .root }
         let parts = text.split(separator: ":", maxSplits: 1)
         let name = parts.first ?? ""
@@ -223,11 +223,11 @@ struct UserDatabase {
     }
 
     /// The user with this number, whether `/etc/passwd` knows it or not.
-    func user(id: Int, groupID: Int?) -> Machine.User {
+    func user(id: Int, groupID: Int?) -> SimulatedMachine.User {
         let entry = users.first { Int($0[2]) == id }
         let group = groupID ?? entry.flatMap { Int($0[3]) } ?? 0
         let groupName = groups.first { Int($0[2]) == group }.map { String($0[0]) } ?? ""
-        return Machine.User(
+        return SimulatedMachine.User(
             name: entry.map { String($0[0]) } ?? "", id: id, groupID: group, groupName: groupName,
             home: entry.map { String($0[5]) } ?? "/")
     }

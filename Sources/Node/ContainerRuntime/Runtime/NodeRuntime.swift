@@ -21,11 +21,12 @@ package final class NodeRuntime: RuntimeService, Sendable {
         package var plugin: any NetworkPlugin
         /// The node's own namespace, for pods on the host network.
         package var host: NetworkNamespace
-        package var hardware: Machine.Hardware
+        package var hardware: SimulatedMachine.Hardware
 
         package init(
             registry: ImageRegistry, programs: ProgramCatalog, plugin: any NetworkPlugin,
-            host: NetworkNamespace, hardware: Machine.Hardware = Machine.Hardware()
+            host: NetworkNamespace,
+            hardware: SimulatedMachine.Hardware = SimulatedMachine.Hardware()
         ) {
             (self.registry, self.programs, self.plugin) = (registry, programs, plugin)
             (self.host, self.hardware) = (host, hardware)
@@ -46,7 +47,7 @@ package final class NodeRuntime: RuntimeService, Sendable {
         var config: CRI.ContainerConfig
         var image: Image
         var console: ContainerConsole
-        var machine: Machine?
+        var machine: SimulatedMachine?
         var environment = Environment()
         var workingDirectory = "/"
         var main: RunningProcess?
@@ -222,7 +223,8 @@ package final class NodeRuntime: RuntimeService, Sendable {
         let program: Executable
         do {
             program = try machine.executable(
-                for: arguments, path: container.environment["PATH", default: Machine.defaultPath],
+                for: arguments,
+                path: container.environment["PATH", default: SimulatedMachine.defaultPath],
                 workingDirectory: container.workingDirectory)
         } catch {
             let failure = CRI.Failure(

@@ -7,7 +7,8 @@ import Simulation
 enum ProcessFiles {
     /// `usersBegin` is the number that the pod's root has on the host.
     static func add(
-        to proc: FileSystem, user: Machine.User, _ privileges: Machine.Privileges, usersBegin: Int,
+        to proc: FileSystem, user: SimulatedMachine.User, _ privileges: SimulatedMachine.Privileges,
+        usersBegin: Int,
         cpus: Int, outOfMemoryScore: @escaping @Sendable () -> Int
     ) throws(FileError) {
         func four(_ id: Int) -> String {

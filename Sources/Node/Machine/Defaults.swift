@@ -1,0 +1,15 @@
+/// Limits of files, and what work costs on the simulated clock.
+enum Defaults {
+    /// **Unit**: bytes; PATH_MAX less the final zero. Source: Linux limits.h.
+    static let pathLengthMax = 4095
+    /// How many symbolic links a path may lead through. Source: Linux path_resolution(7).
+    static let linkDepthMax = 40
+    /// **Unit**: bytes; a file of this size fills its disk.
+    static let fileSizeMaxBytes = 64 << 20
+    /// **Unit**: bytes that a process moves before a little time passes for it.
+    static let workSliceBytes = 64 << 10
+    /// What moving so much costs: some 200 MB a second, as a pipe of a small machine.
+    static let workSlice: Duration = .microseconds(320)
+    /// **Unit**: bytes that could be moved in the time of one step of sed or awk.
+    static let stepBytes = 16
+}

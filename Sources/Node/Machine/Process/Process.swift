@@ -1,0 +1,192 @@
+package import PodNetwork
+package import Simulation
+
+/// One running program with everything it can see: arguments, streams, files, network, machine.
+///
+/// A program's code is a `Program`; a process is one run of it. Killing a process cancels its task,
+/// so a program must let `CancellationError` end it.
+package final class Process: Sendable {
+    package let id: Int
+    package let arguments: [String]
+    package let machine: SimulatedMachine
+    /// Stands in the process table while the process runs.
+    package let parent: Int
+    package let streams: Streams
+    /// What it computes takes the cluster's time.
+    let work: Work
+    private let state: Confined<State>
+    private struct State {
+        var environment: Environment
+        var workingDirectory: String
+        var handlers: [Signal: @Sendable () -> Void] = [:]
+        var listeners: [Listener] = []
+        var datagramPorts: [Int] = []
+    }
+
+    /// The three standard streams, and the terminal they belong to if they do.
+    package struct Streams: Sendable {
+        package var input: any ByteSource
+        package var output: any ByteSink
+        package var error: any ByteSink
+        /// Set when `input` is a terminal: an interactive shell reads its lines here.
+        package var terminal: (any Terminal)?
+        /// Whether `output` goes to `terminal`, so that `ls` and others may format for people.
+        package var isOutputTerminal: Bool
+
+        package init(
+            input: any ByteSource, output: any ByteSink, error: any ByteSink,
+            terminal: (any Terminal)? = nil, isOutputTerminal: Bool = false
+        ) {
+            (self.input, self.output, self.error) = (input, output, error)
+            (self.terminal, self.isOutputTerminal) = (terminal, isOutputTerminal)
+        }
+
+        /// The same streams, where what is written counts as the work of one process.
+        fileprivate func counting(for work: Work) -> Streams {
+            var streams = self
+            streams.output = WorkingSink(output, work)
+            streams.error = WorkingSink(error, work)
+            return streams
+        }
+    }
+
+    package init(
+        id: Int, parent: Int, arguments: [String], environment: Environment,
+        workingDirectory: String, streams: Streams, machine: SimulatedMachine,
+        isInBackground: Bool = false
+    ) {
+        (self.id, self.parent, self.arguments) = (id, parent, arguments)
+        let work = Work(machine.simulation, isInBackground: isInBackground)
+        (self.streams, self.work, self.machine) = (streams.counting(for: work), work, machine)
+        state = Confined(
+            machine.simulation,
+            State(environment: environment, workingDirectory: workingDirectory))
+    }
+
+    /// The same process once it has executed another program: execve(2).
+    ///
+    /// It keeps its number, its directory and its sockets; how signals were handled is forgotten.
+    init(
+        _ former: Process, executing arguments: [String], environment: Environment,
+        streams: Streams
+    ) {
+        (id, parent, machine, work) = (former.id, former.parent, former.machine, former.work)
+        (self.arguments, state) = (arguments, former.state)
+        self.streams = streams.counting(for: former.work)
+        state.value.environment = environment
+        state.value.handlers = [:]
+    }
+
+    package var simulation: Simulation { machine.simulation }
+    package var files: FileSystem { machine.files }
+    package var network: NetworkNamespace { machine.network }
+    package var input: any ByteSource { streams.input }
+    package var output: any ByteSink { streams.output }
+    package var error: any ByteSink { streams.error }
+
+    package var environment: Environment {
+        get { state.value.environment }
+        set { state.value.environment = newValue }
+    }
+
+    package var workingDirectory: String {
+        get { state.value.workingDirectory }
+        set { state.value.workingDirectory = newValue }
+    }
+
+    /// Sets what the program does on a signal instead of dying of it; nil restores the default.
+    package func handle(_ signal: Signal, _ handler: (@Sendable () -> Void)?) {
+        state.value.handlers[signal] = handler
+    }
+
+    func handler(of signal: Signal) -> (@Sendable () -> Void)? { state.value.handlers[signal] }
+
+    /// Listens on a port until the process ends, however it ends: the kernel closes its sockets.
+    package func listen(
+        _ port: Int, on address: IPv4Address = .any
+    ) throws(SocketError) -> Listener {
+        let listener = try network.listen(port, on: address)
+        state.value.listeners.append(listener)
+        return listener
+    }
+
+    /// Answers UDP datagrams to a port until the process ends.
+    package func answerDatagrams(
+        to port: Int, _ handler: @escaping NetworkNamespace.DatagramHandler
+    ) throws(SocketError) {
+        try network.answerDatagrams(at: Endpoint(.any, port), handler)
+        state.value.datagramPorts.append(port)
+    }
+
+    func closeSockets() {
+        for listener in state.value.listeners { listener.close() }
+        for port in state.value.datagramPorts { network.stopAnswering(at: Endpoint(.any, port)) }
+        (state.value.listeners, state.value.datagramPorts) = ([], [])
+    }
+
+    /// `path` as an absolute one, `.` and `..` taken out.
+    package func resolve(_ path: String) -> String {
+        let joined = path.hasPrefix("/") ? path : workingDirectory + "/" + path
+        var parts: [Substring] = []
+        for part in joined.split(separator: "/") where part != "." {
+            if part == ".." { _ = parts.popLast() } else { parts.append(part) }
+        }
+        return "/" + parts.joined(separator: "/")
+    }
+}
+
+// MARK: - Children
+
+extension Process {
+    /// Starts another program on the same streams, in the same directory.
+    ///
+    /// `environment` stands in place of the process's own.
+    package func launch(
+        _ words: [String], environment: Environment? = nil
+    ) throws(LaunchError) -> RunningProcess {
+        start(try executable(for: words), environment: environment)
+    }
+
+    /// What `words` name for this process; a text file without a first line is the shell's.
+    func executable(for words: [String]) throws(LaunchError) -> Executable {
+        try machine.executable(
+            for: words, path: environment["PATH"] ?? "/usr/bin:/bin",
+            workingDirectory: workingDirectory, shell: "/bin/sh")
+    }
+
+    /// `input` stands in place of the process's own.
+    func start(
+        _ executable: Executable, environment: Environment? = nil,
+        input: (any ByteSource)? = nil
+    ) -> RunningProcess {
+        var streams = streams
+        if let input {
+            streams.input = input
+            streams.terminal = nil
+        }
+        return machine.processes.start(
+            executable.program, arguments: executable.arguments,
+            environment: environment ?? self.environment, workingDirectory: workingDirectory,
+            streams: streams, on: machine, parent: id)
+    }
+}
+
+/// The code of a program: `ls`, `curl`, the shell, an image's own server.
+package protocol Program: Sendable {
+    /// Runs to its end and gives the exit code. Cancelled when the process is killed.
+    func run(_ process: Process) async -> Int32
+}
+
+/// The programs that an image's files can name.
+package struct ProgramCatalog: Sendable {
+    private var programs: [String: any Program]
+
+    package init(_ programs: [String: any Program] = [:]) { self.programs = programs }
+
+    package subscript(name: String) -> (any Program)? {
+        get { programs[name] }
+        set { programs[name] = newValue }
+    }
+
+    package var names: [String] { programs.keys.sorted() }
+}

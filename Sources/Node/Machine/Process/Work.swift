@@ -1,0 +1,65 @@
+import Simulation
+
+/// The processor time of one process, which passes for the whole cluster.
+///
+/// The clock stands still while code runs. A program that never waits, as `cat /dev/zero`, would
+/// stop the cluster and never hear of Ctrl-C. Therefore all that a process writes goes through
+/// `WorkingSink`, and long computations call `count` themselves: after each slice of work a little
+/// time passes, and a process that was killed meanwhile ends there.
+package final class Work: Sendable {
+    private let simulation: Simulation
+    /// Nobody waits for it: the main process of a container, a job with `&`.
+    let isInBackground: Bool
+    /// What was done since time last passed. **Unit**: bytes moved.
+    private let pending: Confined<Int>
+
+    init(_ simulation: Simulation, isInBackground: Bool) {
+        (self.simulation, self.isInBackground) = (simulation, isInBackground)
+        pending = Confined(simulation, 0)
+    }
+
+    /// Lets time pass at once.
+    func pass(_ duration: Duration) async throws(CancellationError) {
+        if isInBackground {
+            try await simulation.sleep(for: duration)
+        } else {
+            try await simulation.work(for: duration)
+        }
+    }
+
+    /// Counts bytes that were moved; time passes once they make up a slice.
+    func count(bytes: Int) async throws(CancellationError) {
+        pending.value += max(1, bytes)
+        guard pending.value >= Defaults.workSliceBytes else { return }
+        pending.value = 0
+        try await pass(Defaults.workSlice)
+    }
+
+    /// Counts steps of a computation, each as long as moving `Defaults.stepBytes`.
+    func count(steps: Int) async throws(CancellationError) {
+        try await count(bytes: steps * Defaults.stepBytes)
+    }
+}
+
+/// Where a process writes: large pieces go out in slices, and each slice is work.
+struct WorkingSink: ByteSink {
+    private let sink: any ByteSink
+    private let work: Work
+
+    /// A sink that a parent has handed on counts for the new process only.
+    init(_ sink: any ByteSink, _ work: Work) {
+        (self.sink, self.work) = ((sink as? WorkingSink)?.sink ?? sink, work)
+    }
+
+    func write(_ bytes: [UInt8]) async throws(WriteError) {
+        var rest = bytes[...]
+        repeat {
+            let slice = rest.prefix(Defaults.workSliceBytes)
+            rest = rest.dropFirst(slice.count)
+            try await sink.write(slice.count == bytes.count ? bytes : Array(slice))
+            do { try await work.count(bytes: slice.count) } catch { throw .cancelled }
+        } while !rest.isEmpty
+    }
+
+    func closeWriting() { sink.closeWriting() }
+}

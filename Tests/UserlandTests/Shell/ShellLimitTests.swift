@@ -1,0 +1,108 @@
+import Simulation
+import Testing
+
+@testable import Machine
+@testable import Userland
+
+@Suite("what a learner's line may use up")
+struct ShellLimitTests {
+    @Test(
+        "an input without an end exhausts a program's memory, not the process's",
+        arguments: ["sort", "sed -n p", "wc", "tail -n 1", "sh"])
+    func endlessInput(program: String) throws {
+        let printed = try ShellMachine().transcript("yes $(seq -s, 3000) | \(program); echo $?")
+        #expect(printed.contains("out of memory"))
+    }
+
+    @Test("a file grows up to its limit, each time by what is written")
+    func endlessOutput() throws {
+        let printed = try ShellMachine().transcript("yes > /tmp/f; echo $?; ls -l /tmp/f | wc -l")
+        #expect(printed.contains("No space left on device"))
+        #expect(printed.hasSuffix("1\n1\n"))
+    }
+
+    @Test("a command substitution ends once it is longer than a word may be")
+    func endlessSubstitution() throws {
+        let machine = try ShellMachine()
+        let start = machine.simulation.now
+        let printed = try machine.transcript("for i in $(seq 1 100000000); do echo $i; done")
+        #expect(printed.contains("word too long"))
+        #expect(start.duration(to: machine.simulation.now) < .milliseconds(100))
+    }
+
+    @Test("work counts while somebody waits for it, not in the background")
+    func workTime() throws {
+        let machine = try ShellMachine()
+        _ = try machine.transcript("sleep 100")
+        #expect(machine.simulation.workTime < .milliseconds(10))
+        _ = try machine.transcript("head -c 20000000 /dev/zero > /dev/null & wait")
+        #expect(machine.simulation.workTime < .milliseconds(10))
+        _ = try machine.transcript("head -c 20000000 /dev/zero > /dev/null")
+        #expect(machine.simulation.workTime > .milliseconds(100))
+    }
+
+    @Test("whole numbers count up, down and by steps")
+    func counting() throws {
+        let printed = try ShellMachine().transcript(
+            "seq 3; seq 2 -2 -4; seq -s, 8 11; seq 5 4; seq 1 0.5 2; seq 99999 | tail -n 1")
+        #expect(printed == "1\n2\n3\n2\n0\n-2\n-4\n8,9,10,11\n1.0\n1.5\n2.0\n99999\n")
+    }
+
+    @Test(
+        "an awk program ends, whatever it reckons with or gathers",
+        arguments: [
+            ("print $(1e30) substr(\"abc\", sqrt(-1)) (2 ^ 1e30 > 1)", "abc1"),
+            ("NF = 1e30; print NF", "10000"),
+            ("printf \"%d%c.\", sqrt(-1), 1e30", "0"),
+            ("print \"left\"; exit 1e30", "left"),
+            ("s = \"a\"; while (1) s = s s", "awk: text too long"),
+            ("s = \"a\"; while (1) gsub(/a+/, \"&&\", s)", "awk: text too long"),
+            ("while (1) a[i++] = s = s \"abcdefgh\"", "awk: the program does not end"),
+        ])
+    func greedyAwk(program: String, shown: String) throws {
+        let printed = try ShellMachine().transcript("awk 'BEGIN {\(program)}'")
+        #expect(printed.contains(shown))
+    }
+
+    @Test("what fails in a pattern of awk is told as in an action")
+    func failingPattern() throws {
+        let printed = try ShellMachine().transcript("echo a | awk '1 / 0'")
+        #expect(printed.contains("awk: Division by zero"))
+    }
+
+    @Test("an expression of awk that is longer than the stack is deep is refused")
+    func longExpression() throws {
+        let sum = String(repeating: "1+", count: 60_000) + "1"
+        let printed = try ShellMachine().transcript("awk 'BEGIN {print \(sum)}'")
+        #expect(printed.contains("awk: program too long"))
+    }
+
+    @Test("bytes that are no program are refused, and end")
+    func randomBytes() throws {
+        let machine = try ShellMachine()
+        let random = machine.simulation.random("noise")
+        let letters = Array("aeo01 $\"'`(){}[]|&;<>\\\n#~!*?=-".utf8)
+        for _ in 0..<300 {
+            let noise = (0..<40).map { _ in letters[random.int(in: 0..<letters.count)] }
+            var parser = Parser(noise, dialect: .ash)
+            var commands = 0
+            do throws(SyntaxError) {
+                while try parser.nextCommand() != nil { commands += 1 }
+            } catch {}
+            #expect(commands <= noise.count)
+        }
+    }
+
+    @Test(
+        "nesting without end is refused",
+        arguments: [
+            "$(", "(", "{ ", "if ", "${x:-", "$((", "\"$(", "while ", "`\\`", "! ", "case ",
+        ])
+    func deepNesting(opening: String) throws {
+        let text = String(repeating: opening, count: 5000)
+        var parser = Parser(Array(text.utf8), dialect: .ash)
+        do throws(SyntaxError) {
+            while try parser.nextCommand() != nil {}
+        } catch {}
+    }
+}
