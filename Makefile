@@ -45,7 +45,7 @@ lint: setup
 	@Scripts/lint.sh
 
 generate:
-	@Scripts/make-schema.py
+	@python3 -B Scripts/schema/make-schema.py
 	@Scripts/make-bootstrap.py >Sources/ControlPlane/APIServer/Bootstrap/BootstrapRBACData.swift
 	@$(SWIFT) format --in-place --recursive --parallel Sources/Machinery/API
 

@@ -42,6 +42,8 @@ struct NodeTests {
             #expect(mirror.metadata.annotations["kubernetes.io/config.mirror"] != nil)
             #expect(mirror.status.phase == "Running")
             #expect(mirror.status.podIP == "192.168.2.206")
+            // An image without a tag gets the same default as in any other pod.
+            #expect(mirror.spec.containers.first?.imagePullPolicy == "Always")
             // Another text is another pod of the same name, which starts when the first has ended.
             let changed = manifest.replacing("99999", with: "88888")
             try fixture.host.write("/etc/kubernetes/manifests/etcd.yaml", Array(changed.utf8))

@@ -1,23 +1,24 @@
 import API
 
-/// Where a new field goes among those that an object has: the order of its type's schema.
+/// Fills the fields of one type that a client left out, with the defaults that the schema lists.
 ///
-/// Objects reach a strategy canonical and must leave it so, because the API server writes fields in
-/// the order in which they are stored.
-enum FieldOrder {
-    static func type(named name: String) -> TypeSchema? { Schema.shared.type(named: name) }
-}
-
-/// Fields that get a value when the client gave none.
+/// Each new field is inserted at its place in the schema's order, because the API server writes
+/// fields in the order in which they are stored.
 struct DefaultFields: Sendable {
-    /// The schema's name of the type: `core/v1.PodSpec`.
-    private let typeName: String
     private let type: TypeSchema?
     private let fields: [Object.Member]
 
-    init(_ typeName: String, _ fields: KeyValuePairs<String, Value> = [:]) {
-        self.typeName = typeName
-        type = FieldOrder.type(named: typeName)
+    /// The defaults of a type such as `core/v1.PodSpec`.
+    init(_ typeName: String) {
+        type = Schema.shared.type(named: typeName)
+        fields = (type?.fields ?? []).compactMap { field in
+            field.defaultValue.map { (name: field.name, value: $0) }
+        }
+    }
+
+    /// Defaults that apply only under a condition, in place of the schema's.
+    init(_ typeName: String, only fields: KeyValuePairs<String, Value>) {
+        type = Schema.shared.type(named: typeName)
         self.fields = fields.map { (name: $0.key, value: $0.value) }
     }
 

@@ -14,7 +14,6 @@ enum Defaults {
     /// What a neighbour's demand for a pod counts where places are compared. Upstream:
     /// InterPodAffinityArgs.
     static let hardPodAffinityWeight = 1
-    static let schedulerName = "default-scheduler"
     /// More of a resource than any node has: 4 PiB, or as many thousandths of a CPU. A pod may ask for
     /// as much as fits in a number; what it asks beyond this is cut off, so that sums stay exact.
     static let amountMax = 1 << 52

@@ -41,7 +41,8 @@ package final class SchedulerProcess: Sendable {
 
     /// `host` is the machine it runs on.
     package init(
-        client: KubeClient, schedulerName: String = "default-scheduler", host: String = "localhost"
+        client: KubeClient, schedulerName: String = PodSpec([:]).schedulerName,
+        host: String = "localhost"
     ) {
         self.client = client
         self.schedulerName = schedulerName

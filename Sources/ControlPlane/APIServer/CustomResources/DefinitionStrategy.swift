@@ -10,8 +10,7 @@ struct DefinitionStrategy: Strategy {
     var allowsPlainFinalizers: Bool { true }
     var allowsUnconditionalUpdate: Bool { false }
 
-    private static let spec = DefaultFields(
-        "apiextensions/v1.CustomResourceDefinitionSpec", ["conversion": ["strategy": "None"]])
+    private static let spec = DefaultFields("apiextensions/v1.CustomResourceDefinitionSpec")
     private static let names = DefaultFields("apiextensions/v1.CustomResourceDefinitionNames")
 
     func setDefaults(_ object: inout Value) {

@@ -63,12 +63,7 @@ struct ScalingHistory: Sendable {
     ) -> Int {
         let choice = rules["selectPolicy"].string ?? "Max"
         if choice == "Disabled" { return current }
-        let standard: [Value] =
-            sign > 0
-            ? [
-                ["type": "Pods", "value": 4, "periodSeconds": 15],
-                ["type": "Percent", "value": 100, "periodSeconds": 15],
-            ] : [["type": "Percent", "value": 100, "periodSeconds": 15]]
+        let standard = sign > 0 ? ScalingPolicies.up : ScalingPolicies.down
         let limits = (rules["policies"].array ?? standard).map { policy -> Int in
             let period = Duration.seconds(policy["periodSeconds"].int ?? 15)
             let done = changes.filter {

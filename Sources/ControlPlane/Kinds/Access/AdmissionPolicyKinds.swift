@@ -24,12 +24,10 @@ enum AdmissionPolicyKinds {
     ]
 
     private static let policyDefaults = DefaultFields(
-        "admissionregistration/v1.ValidatingAdmissionPolicySpec", ["failurePolicy": "Fail"])
-    private static let matchDefaults = DefaultFields(
-        "admissionregistration/v1.MatchResources",
-        ["matchPolicy": "Equivalent", "namespaceSelector": [:], "objectSelector": [:]])
+        "admissionregistration/v1.ValidatingAdmissionPolicySpec")
+    private static let matchDefaults = DefaultFields("admissionregistration/v1.MatchResources")
     private static let ruleDefaults = DefaultFields(
-        "admissionregistration/v1.NamedRuleWithOperations", ["scope": "*"])
+        "admissionregistration/v1.NamedRuleWithOperations")
 
     /// Both kinds of policies have the same defaults.
     @Sendable private static func fillPolicy(_ object: inout Object) {
@@ -66,7 +64,8 @@ enum AdmissionPolicyKinds {
         _ spec: Value?, _ path: FieldPath, _ declared: [String: CELType]
     ) -> [FieldError] {
         var errors: [FieldError] = []
-        errors += Field(spec, path)["failurePolicy"].mayBeOneOf("Fail", "Ignore")
+        errors += Field(spec, path)["failurePolicy"].mayBeOneOf(
+            Allowed.ValidatingAdmissionPolicySpec.failurePolicy)
         if let kind = spec["paramKind"] {
             errors += parameterKind(Field(kind, path.child("paramKind")))
         }
@@ -119,7 +118,8 @@ enum AdmissionPolicyKinds {
             errors += mutation(item, path.child("mutations").index(index), declared)
         }
         return errors
-            + Field(spec, path)["reinvocationPolicy"].mustBeOneOf("IfNeeded", "Never")
+            + Field(spec, path)["reinvocationPolicy"].mustBeOneOf(
+                Allowed.MutatingAdmissionPolicySpec.reinvocationPolicy)
     }
 
     private static func mutation(
@@ -128,7 +128,7 @@ enum AdmissionPolicyKinds {
         let type = item["patchType"].string ?? ""
         let members = ["ApplyConfiguration": "applyConfiguration", "JSONPatch": "jsonPatch"]
         guard let own = members[type] else {
-            return Field(item, path)["patchType"].mustBeOneOf("ApplyConfiguration", "JSONPatch")
+            return Field(item, path)["patchType"].mustBeOneOf(Allowed.Mutation.patchType)
         }
         let other = own == "jsonPatch" ? "applyConfiguration" : "jsonPatch"
         var errors: [FieldError] = []
@@ -265,7 +265,7 @@ enum AdmissionPolicyKinds {
         _ match: Value, _ path: FieldPath, isRequired: Bool
     ) -> [FieldError] {
         let match = Field(match, path)
-        var errors = match["matchPolicy"].mayBeOneOf("Equivalent", "Exact")
+        var errors = match["matchPolicy"].mayBeOneOf(Allowed.MatchResources.matchPolicy)
         errors += match["namespaceSelector"].mustBeSelector()
         errors += match["objectSelector"].mustBeSelector()
         if isRequired, match["resourceRules"].isEmpty {

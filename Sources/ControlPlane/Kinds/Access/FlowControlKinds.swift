@@ -20,17 +20,10 @@ enum FlowControlKinds {
             statusValidation: { level, _ in conditions(Field(level)["status"]["conditions"]) }),
     ]
 
-    private static let schemaSpec = DefaultFields(
-        "flowcontrol/v1.FlowSchemaSpec", ["matchingPrecedence": 1000])
-    private static let limited = DefaultFields(
-        "flowcontrol/v1.LimitedPriorityLevelConfiguration",
-        ["nominalConcurrencyShares": 30, "lendablePercent": 0])
-    private static let exempt = DefaultFields(
-        "flowcontrol/v1.ExemptPriorityLevelConfiguration",
-        ["nominalConcurrencyShares": 0, "lendablePercent": 0])
-    private static let queuing = DefaultFields(
-        "flowcontrol/v1.QueuingConfiguration",
-        ["queues": 64, "handSize": 8, "queueLengthLimit": 50])
+    private static let schemaSpec = DefaultFields("flowcontrol/v1.FlowSchemaSpec")
+    private static let limited = DefaultFields("flowcontrol/v1.LimitedPriorityLevelConfiguration")
+    private static let exempt = DefaultFields("flowcontrol/v1.ExemptPriorityLevelConfiguration")
+    private static let queuing = DefaultFields("flowcontrol/v1.QueuingConfiguration")
 
     @Sendable private static func levelDefaults(_ object: inout Object) {
         object.edit("spec") { spec in

@@ -9,25 +9,13 @@ enum WebhookKinds {
 
     static let rules: [String: any Strategy] = [
         "mutatingwebhookconfigurations.\(group)": configuration(
-            DefaultFields(
-                "admissionregistration/v1.MutatingWebhook",
-                [
-                    "failurePolicy": "Fail", "matchPolicy": "Equivalent", "namespaceSelector": [:],
-                    "objectSelector": [:], "reinvocationPolicy": "Never", "timeoutSeconds": 10,
-                ])),
+            DefaultFields("admissionregistration/v1.MutatingWebhook")),
         "validatingwebhookconfigurations.\(group)": configuration(
-            DefaultFields(
-                "admissionregistration/v1.ValidatingWebhook",
-                [
-                    "failurePolicy": "Fail", "matchPolicy": "Equivalent", "namespaceSelector": [:],
-                    "objectSelector": [:], "timeoutSeconds": 10,
-                ])),
+            DefaultFields("admissionregistration/v1.ValidatingWebhook")),
     ]
 
-    private static let rule = DefaultFields(
-        "admissionregistration/v1.RuleWithOperations", ["scope": "*"])
-    static let service = DefaultFields(
-        "admissionregistration/v1.ServiceReference", ["port": 443])
+    private static let rule = DefaultFields("admissionregistration/v1.RuleWithOperations")
+    static let service = DefaultFields("admissionregistration/v1.ServiceReference")
 
     private static func configuration(_ webhook: DefaultFields) -> KindRules {
         KindRules(
@@ -52,9 +40,9 @@ enum WebhookKinds {
     private static func problems(_ webhook: Field) -> [FieldError] {
         name(webhook["name"])
         for rule in webhook["rules"].items { Self.rule(rule) }
-        webhook["failurePolicy"].mayBeOneOf("Fail", "Ignore")
-        webhook["matchPolicy"].mayBeOneOf("Equivalent", "Exact")
-        webhook["reinvocationPolicy"].mayBeOneOf("IfNeeded", "Never")
+        webhook["failurePolicy"].mayBeOneOf(Allowed.ValidatingWebhook.failurePolicy)
+        webhook["matchPolicy"].mayBeOneOf(Allowed.ValidatingWebhook.matchPolicy)
+        webhook["reinvocationPolicy"].mayBeOneOf(Allowed.MutatingWebhook.reinvocationPolicy)
         let effects = webhook["sideEffects"]
         if !effects.isSet { effects.required("must specify one of None, NoneOnDryRun") }
         effects.mayBeOneOf("None", "NoneOnDryRun")
@@ -111,7 +99,7 @@ enum WebhookKinds {
         star(rule["apiVersions"], "API versions")
         for version in rule["apiVersions"].items { version.mustBeSet() }
         resources(rule["resources"])
-        rule["scope"].mayBeOneOf("*", "Cluster", "Namespaced")
+        rule["scope"].mayBeOneOf(Allowed.RuleWithOperations.scope)
     }
 
     /// Who says everything need not say more.

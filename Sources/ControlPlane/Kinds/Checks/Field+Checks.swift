@@ -28,12 +28,14 @@ extension Field {
     // MARK: - Closed sets
 
     /// One of the texts; a missing one is required, one that is not known is not supported.
-    func mustBeOneOf(_ supported: String...) -> [FieldError] {
+    func mustBeOneOf(_ supported: String...) -> [FieldError] { mustBeOneOf(supported) }
+
+    func mustBeOneOf(_ supported: [String]) -> [FieldError] {
         isEmpty ? [required()] : mayBeOneOf(supported)
     }
 
     /// The same where Go has a pointer: an empty text is given, and wrong.
-    func mustBeSetToOneOf(_ supported: String...) -> [FieldError] {
+    func mustBeSetToOneOf(_ supported: [String]) -> [FieldError] {
         isSet ? mayBeOneOf(supported) : [required()]
     }
 

@@ -14,8 +14,7 @@ struct APIServiceStrategy: Strategy {
 
     func nameProblems(_ name: String, isPrefix: Bool) -> [String] { Names.pathSegment(name) }
 
-    private static let service = DefaultFields(
-        "apiregistration/v1.ServiceReference", ["port": 443])
+    private static let service = DefaultFields("apiregistration/v1.ServiceReference")
 
     func setDefaults(_ object: inout Value) {
         object.editObject { object in

@@ -6,9 +6,9 @@ import API
 struct NamespaceStrategy: Strategy {
     var hasStatus: Bool { true }
     var selectableFields: [String] { ["status.phase"] }
-    private static let namespace = DefaultFields("core/v1.Namespace", ["spec": [:], "status": [:]])
+    private static let namespace = DefaultFields("core/v1.Namespace")
     private static let spec = DefaultFields("core/v1.NamespaceSpec")
-    private static let status = DefaultFields("core/v1.NamespaceStatus", ["phase": "Active"])
+    private static let status = DefaultFields("core/v1.NamespaceStatus")
 
     func nameProblems(_ name: String, isPrefix: Bool) -> [String] {
         Names.dns1123Label(NamePrefix.masked(name, isPrefix: isPrefix))
@@ -94,7 +94,7 @@ struct NodeStrategy: Strategy {
     /// A new node keeps the status it comes with, so it is this strategy that protects it later.
     var hasStatus: Bool { false }
     var selectableFields: [String] { ["spec.unschedulable"] }
-    private static let node = DefaultFields("core/v1.Node", ["spec": [:], "status": [:]])
+    private static let node = DefaultFields("core/v1.Node")
 
     func selectableField(_ field: String, of object: Value) -> String {
         SelectableFields.text(of: field, in: object)

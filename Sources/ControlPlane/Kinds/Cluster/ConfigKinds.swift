@@ -93,7 +93,7 @@ enum ConfigKinds {
 
     // MARK: Secret
 
-    private static let secretFields = DefaultFields("core/v1.Secret", ["type": "Opaque"])
+    private static let secretFields = DefaultFields("core/v1.Secret")
 
     /// `stringData` is only a way to write `data`.
     @Sendable private static func foldStringData(_ object: inout Object) {
@@ -233,13 +233,13 @@ enum ConfigKinds {
         spec["leaseTransitions"].mustNotBeNegative()
     }
 
-    private static let priorityClass = DefaultFields(
-        "scheduling/v1.PriorityClass", ["value": 0, "preemptionPolicy": "PreemptLowerPriority"])
+    private static let priorityClass = DefaultFields("scheduling/v1.PriorityClass")
 
     @Sendable private static func priorityClassProblems(_ object: Value) -> [FieldError] {
         let name = object["metadata"]["name"].string ?? ""
         let value = object["value"].int ?? 0
-        let policy = Field(object)["preemptionPolicy"].mustBeOneOf("PreemptLowerPriority", "Never")
+        let policy = Field(object)["preemptionPolicy"].mustBeOneOf(
+            Allowed.PriorityClass.preemptionPolicy)
         if !policy.isEmpty { return policy }
         if name.hasPrefix("system-") {
             return SystemPriorities.byName[name] == value

@@ -22,7 +22,7 @@ enum NodeValidation {
         for taint in list.items {
             taint["key"].mustObey(Names.qualifiedName)
             taint["value"].mustObey(Names.labelValue)
-            taint["effect"].mustBeOneOf("NoSchedule", "PreferNoSchedule", "NoExecute")
+            taint["effect"].mustBeOneOf(Allowed.Taint.effect)
             if !seen.insert("\(taint["key"].text):\(taint["effect"].text)").inserted {
                 FieldError(
                     .duplicate, taint.path, value: GoStruct.shown(taint.value, as: "core/v1.Taint"),

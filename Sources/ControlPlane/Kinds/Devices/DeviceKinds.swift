@@ -49,13 +49,10 @@ enum DeviceKinds {
         }
     }
 
-    private static let exact = DefaultFields(
-        "resource/v1.ExactDeviceRequest", ["allocationMode": "ExactCount"])
-    private static let alternative = DefaultFields(
-        "resource/v1.DeviceSubRequest", ["allocationMode": "ExactCount"])
+    private static let exact = DefaultFields("resource/v1.ExactDeviceRequest")
+    private static let alternative = DefaultFields("resource/v1.DeviceSubRequest")
 
-    private static let toleration = DefaultFields(
-        "resource/v1.DeviceToleration", ["operator": "Equal"])
+    private static let toleration = DefaultFields("resource/v1.DeviceToleration")
 
     /// Who does not say how many devices wants one.
     @Sendable private static func fillClaim(_ spec: inout Object) {

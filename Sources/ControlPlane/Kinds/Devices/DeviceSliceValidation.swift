@@ -167,7 +167,7 @@ enum DeviceSliceValidation {
         for taint in device["taints"].items {
             taint["key"].mustObey(Names.qualifiedName)
             taint["value"].mayObey(Names.labelValue)
-            taint["effect"].mustBeOneOf("NoExecute", "NoSchedule", "None")
+            taint["effect"].mustBeOneOf(Allowed.DeviceTaint.effect)
         }
         let sets = Seen()
         for use in device["consumesCounters"].items {

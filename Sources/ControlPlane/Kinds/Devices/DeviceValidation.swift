@@ -128,7 +128,7 @@ enum DeviceValidation {
             }
         case "ExactCount":
             if count.number ?? 0 <= 0 { count.invalid("must be greater than zero") }
-        default: mode.notSupported(["All", "ExactCount"])
+        default: mode.notSupported(Allowed.DeviceSubRequest.allocationMode)
         }
         for toleration in request["tolerations"].items { Self.toleration(toleration) }
     }
@@ -142,9 +142,9 @@ enum DeviceValidation {
                 item["value"].invalid("must be empty for operator `Exists`")
             }
         case "Equal": item["value"].mayObey(Names.labelValue)
-        default: item["operator"].notSupported(["Equal", "Exists"])
+        default: item["operator"].notSupported(Allowed.DeviceToleration.operator)
         }
-        if !item["effect"].isEmpty { item["effect"].mayBeOneOf("NoExecute", "NoSchedule", "None") }
+        if !item["effect"].isEmpty { item["effect"].mayBeOneOf(Allowed.DeviceToleration.effect) }
     }
 
     @Findings

@@ -16,7 +16,7 @@ enum EndpointValidation {
     static func slice(_ object: Value) -> [FieldError] {
         let slice = Field(object)
         let endpoints = slice["endpoints"]
-        slice["addressType"].mustBeOneOf("FQDN", "IPv4", "IPv6")
+        slice["addressType"].mustBeOneOf(Allowed.EndpointSlice.addressType)
         if endpoints.items.count > endpointsMax {
             endpoints.tooMany(endpointsMax)
         } else {
@@ -89,7 +89,7 @@ enum EndpointValidation {
         for port in ports.items {
             port["name"].mayObey(Names.dns1123Label)
             names.mustBeNew(port["name"])
-            port["protocol"].mayBeOneOf("SCTP", "TCP", "UDP")
+            port["protocol"].mayBeOneOf(Allowed.EndpointPort.protocol)
             port["appProtocol"].mustObeyIfSet(Names.qualifiedName)
         }
     }
@@ -131,7 +131,7 @@ enum EndpointValidation {
                 }
                 port["name"].mayObey(Names.dns1123Label)
                 port["port"].mustBePortNumber()
-                port["protocol"].mustBeOneOf("SCTP", "TCP", "UDP")
+                port["protocol"].mustBeOneOf(Allowed.EndpointPort.protocol)
                 port["appProtocol"].mustObeyIfSet(Names.qualifiedName)
             }
         }

@@ -77,7 +77,7 @@ enum IngressValidation {
                 }
             case "ImplementationSpecific":
                 if !path.isEmpty, !isAbsolute { path.invalid("must be an absolute path") }
-            default: type.notSupported(["Exact", "ImplementationSpecific", "Prefix"])
+            default: type.notSupported(Allowed.HTTPIngressPath.pathType)
             }
             backend(item["backend"])
         } else {

@@ -27,7 +27,7 @@ enum NetworkPolicyValidation {
     @Findings
     private static func port(_ item: Field) -> [FieldError] {
         let (port, end) = (item["port"], item["endPort"])
-        item["protocol"].mayBeOneOf("TCP", "UDP", "SCTP")
+        item["protocol"].mayBeOneOf(Allowed.NetworkPolicyPort.protocol)
         if let number = port.number {
             port.mustBePortNumber()
             if let last = end.number {

@@ -55,22 +55,19 @@ enum NetworkingKinds {
             }),
     ]
 
-    private static let endpointPort = DefaultFields("core/v1.EndpointPort", ["protocol": "TCP"])
-    private static let slicePort = DefaultFields(
-        "discovery/v1.EndpointPort", ["name": "", "protocol": "TCP"])
-    private static let sliceEndpoint = DefaultFields("discovery/v1.Endpoint", ["conditions": [:]])
+    private static let endpointPort = DefaultFields("core/v1.EndpointPort")
+    private static let slicePort = DefaultFields("discovery/v1.EndpointPort")
+    private static let sliceEndpoint = DefaultFields("discovery/v1.Endpoint")
 
     private static let classParameters = DefaultFields(
-        "networking/v1.IngressClassParametersReference", ["scope": "Cluster"])
+        "networking/v1.IngressClassParametersReference")
 
     @Sendable private static func ingressClass(_ object: inout Object) {
         object.edit("spec") { $0.edit("parameters", classParameters.fill) }
     }
 
-    private static let policySpec = DefaultFields(
-        "networking/v1.NetworkPolicySpec", ["podSelector": [:]])
-    private static let policyPort = DefaultFields(
-        "networking/v1.NetworkPolicyPort", ["protocol": "TCP"])
+    private static let policySpec = DefaultFields("networking/v1.NetworkPolicySpec")
+    private static let policyPort = DefaultFields("networking/v1.NetworkPolicyPort")
 
     /// A policy isolates ingress always, and egress if it has rules for it.
     @Sendable private static func networkPolicy(_ object: inout Object) {

@@ -45,7 +45,7 @@ enum ServiceAddressValidation {
             seen.mustBeNew(family)
         }
         let policy = spec["ipFamilyPolicy"]
-        policy.mayBeOneOf("PreferDualStack", "RequireDualStack", "SingleStack")
+        policy.mayBeOneOf(Allowed.ServiceSpec.ipFamilyPolicy)
         if policy.text == "RequireDualStack", !isFree {
             policy.invalid("this cluster is not configured for dual-stack services")
         }

@@ -58,12 +58,12 @@ struct ServiceStrategy: Strategy {
 
 /// What a Service holds after the client's part.
 enum ServiceDefaults {
-    private static let spec = DefaultFields(
-        "core/v1.ServiceSpec", ["type": "ClusterIP", "sessionAffinity": "None"])
-    private static let port = DefaultFields("core/v1.ServicePort", ["protocol": "TCP"])
-    private static let service = DefaultFields("core/v1.Service", ["spec": [:], "status": [:]])
-    private static let status = DefaultFields("core/v1.ServiceStatus", ["loadBalancer": [:]])
-    private static let ingress = DefaultFields("core/v1.LoadBalancerIngress", ["ipMode": "VIP"])
+    private static let spec = DefaultFields("core/v1.ServiceSpec")
+    private static let port = DefaultFields("core/v1.ServicePort")
+    private static let service = DefaultFields("core/v1.Service")
+    private static let status = DefaultFields("core/v1.ServiceStatus")
+    private static let ingress = DefaultFields(
+        "core/v1.LoadBalancerIngress", only: ["ipMode": "VIP"])
 
     static func fill(_ object: inout Object) {
         service.fill(&object)

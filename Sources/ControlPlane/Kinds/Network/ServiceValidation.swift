@@ -18,14 +18,14 @@ enum ServiceValidation {
         ofType(spec)
         portList(ports)
         spec["selector"].mustBeLabels()
-        spec["sessionAffinity"].mustBeOneOf("ClientIP", "None")
+        spec["sessionAffinity"].mustBeOneOf(Allowed.ServiceSpec.sessionAffinity)
         affinity(spec)
         ServiceAddressValidation.problems(spec)
         for address in spec["externalIPs"].items {
             address.mustBeAddress()
             address.mustBeReachable()
         }
-        spec["type"].mustBeOneOf("ClusterIP", "ExternalName", "LoadBalancer", "NodePort")
+        spec["type"].mustBeOneOf(Allowed.ServiceSpec.type)
         duplicates(ports, type: spec["type"].text)
         balancer(spec)
         policies(spec)
@@ -80,7 +80,7 @@ enum ServiceValidation {
                 port["name"].required()
             }
             port["port"].mustBePortNumber()
-            port["protocol"].mustBeOneOf("SCTP", "TCP", "UDP")
+            port["protocol"].mustBeOneOf(Allowed.ServicePort.protocol)
             port["targetPort"].mustBePort()
             port["appProtocol"].mustObeyIfSet(Names.qualifiedName)
         }
@@ -148,7 +148,7 @@ enum ServiceValidation {
         let external = spec["externalTrafficPolicy"]
         let type = spec["type"].text
         if ServiceDefaults.isOpen(spec.value) {
-            external.mustBeOneOf("Cluster", "Local")
+            external.mustBeOneOf(Allowed.ServiceSpec.externalTrafficPolicy)
         } else if !external.isEmpty {
             external.invalid("may only be set for externally-accessible services")
         }
@@ -162,7 +162,7 @@ enum ServiceValidation {
                         + "'Local'")
             }
         }
-        spec["internalTrafficPolicy"].mayBeOneOf("Cluster", "Local")
+        spec["internalTrafficPolicy"].mayBeOneOf(Allowed.ServiceSpec.internalTrafficPolicy)
         spec["trafficDistribution"].mayBeOneOf("PreferClose", "PreferSameZone", "PreferSameNode")
     }
 }

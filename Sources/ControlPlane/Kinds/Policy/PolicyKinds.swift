@@ -21,11 +21,10 @@ enum PolicyKinds {
 
     // MARK: HorizontalPodAutoscaler
 
-    private static let autoscalerSpec = DefaultFields(
-        "autoscaling/v2.HorizontalPodAutoscalerSpec", ["minReplicas": 1])
+    private static let autoscalerSpec = DefaultFields("autoscaling/v2.HorizontalPodAutoscalerSpec")
 
     private static let oldSpec = DefaultFields(
-        "autoscaling/v1.HorizontalPodAutoscalerSpec", ["targetCPUUtilizationPercentage": 80])
+        "autoscaling/v1.HorizontalPodAutoscalerSpec", only: ["targetCPUUtilizationPercentage": 80])
 
     /// Without metrics it aims at 80 % of the requested CPU.
     @Sendable private static func autoscaler(_ object: inout Object) {
@@ -44,26 +43,20 @@ enum PolicyKinds {
         }
     }
 
-    private static let scalingRules = DefaultFields(
-        "autoscaling/v2.HPAScalingRules", ["selectPolicy": "Max"])
-    private static let percentPolicy: Value = [
-        "type": "Percent", "value": 100, "periodSeconds": 15,
-    ]
-    private static let podsPolicy: Value = ["type": "Pods", "value": 4, "periodSeconds": 15]
+    private static let scalingRules = DefaultFields("autoscaling/v2.HPAScalingRules")
 
     /// Who says how fast it scales one way gets the usual speed for the other.
     private static func fillBehavior(_ behavior: inout Object) {
-        let members = DefaultFields(
-            "autoscaling/v2.HorizontalPodAutoscalerBehavior", ["scaleUp": [:], "scaleDown": [:]])
+        let members = DefaultFields("autoscaling/v2.HorizontalPodAutoscalerBehavior")
         members.fill(&behavior)
         behavior.edit("scaleUp") { rules in
             scalingRules.fill(&rules)
             scalingRules.setDefault("stabilizationWindowSeconds", 0, in: &rules)
-            scalingRules.setDefault("policies", [podsPolicy, percentPolicy], in: &rules)
+            scalingRules.setDefault("policies", .array(ScalingPolicies.up), in: &rules)
         }
         behavior.edit("scaleDown") { rules in
             scalingRules.fill(&rules)
-            scalingRules.setDefault("policies", [percentPolicy], in: &rules)
+            scalingRules.setDefault("policies", .array(ScalingPolicies.down), in: &rules)
         }
     }
 
@@ -82,6 +75,7 @@ enum PolicyKinds {
             spec[name].mustNotBeMoreThanAll()
         }
         spec["selector"].mustBeSelector()
-        spec["unhealthyPodEvictionPolicy"].mayBeOneOf("AlwaysAllow", "IfHealthyBudget")
+        spec["unhealthyPodEvictionPolicy"].mayBeOneOf(
+            Allowed.PodDisruptionBudgetSpec.unhealthyPodEvictionPolicy)
     }
 }

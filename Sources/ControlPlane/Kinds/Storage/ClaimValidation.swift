@@ -18,7 +18,7 @@ enum ClaimValidation {
             spec["resources"]["requests"]["storage"].value, spec["resources"].path.key("storage"))
         if size.isSet { size.mustBePositive() } else { size.required() }
         spec["storageClassName"].mayObey(Names.dns1123Subdomain)
-        spec["volumeMode"].mayBeOneOf("Block", "Filesystem")
+        spec["volumeMode"].mayBeOneOf(Allowed.PersistentVolumeClaimSpec.volumeMode)
         if spec["dataSource"].isSet { source(spec["dataSource"]) }
         if spec["dataSourceRef"].isSet { source(spec["dataSourceRef"]) }
         spec["volumeAttributesClassName"].mayObey(Names.dns1123Subdomain)

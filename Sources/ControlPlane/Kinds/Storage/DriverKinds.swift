@@ -48,13 +48,7 @@ enum DriverKinds {
             }),
     ]
 
-    private static let driverSpec = DefaultFields(
-        "storage/v1.CSIDriverSpec",
-        [
-            "attachRequired": true, "podInfoOnMount": false, "volumeLifecycleModes": ["Persistent"],
-            "storageCapacity": false, "fsGroupPolicy": "ReadWriteOnceWithFSType",
-            "requiresRepublish": false, "seLinuxMount": false,
-        ])
+    private static let driverSpec = DefaultFields("storage/v1.CSIDriverSpec")
 
     /// The generation of a driver counts its changes from nothing.
     @Sendable private static func countChanges(

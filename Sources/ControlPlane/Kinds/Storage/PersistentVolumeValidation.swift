@@ -22,7 +22,8 @@ enum PersistentVolumeValidation {
         ClaimValidation.modes(spec["accessModes"])
         capacity(spec["capacity"])
         if !spec["persistentVolumeReclaimPolicy"].isEmpty {
-            spec["persistentVolumeReclaimPolicy"].mayBeOneOf("Delete", "Recycle", "Retain")
+            spec["persistentVolumeReclaimPolicy"].mayBeOneOf(
+                Allowed.PersistentVolumeSpec.persistentVolumeReclaimPolicy)
         }
         let affinity = spec["nodeAffinity"]
         if affinity.isSet {
@@ -34,7 +35,7 @@ enum PersistentVolumeValidation {
         }
         source(spec)
         spec["storageClassName"].mayObey(Names.dns1123Subdomain)
-        spec["volumeMode"].mayBeOneOf("Block", "Filesystem")
+        spec["volumeMode"].mayBeOneOf(Allowed.PersistentVolumeSpec.volumeMode)
         let attributes = spec["volumeAttributesClassName"]
         if attributes.isSet {
             if attributes.isEmpty {

@@ -26,13 +26,9 @@ enum StorageKinds {
 
     // MARK: PersistentVolume
 
-    private static let volumeFields = DefaultFields(
-        "core/v1.PersistentVolume", ["spec": [:], "status": [:]])
-    private static let volumeSpec = DefaultFields(
-        "core/v1.PersistentVolumeSpec",
-        ["persistentVolumeReclaimPolicy": "Retain", "volumeMode": "Filesystem"])
-    private static let status = DefaultFields(
-        "core/v1.PersistentVolumeStatus", ["phase": "Pending"])
+    private static let volumeFields = DefaultFields("core/v1.PersistentVolume")
+    private static let volumeSpec = DefaultFields("core/v1.PersistentVolumeSpec")
+    private static let status = DefaultFields("core/v1.PersistentVolumeStatus")
 
     @Sendable private static func volume(_ object: inout Object) {
         volumeFields.fill(&object)
@@ -128,8 +124,7 @@ enum StorageKinds {
 
     // MARK: StorageClass
 
-    private static let storageClass = DefaultFields(
-        "storage/v1.StorageClass", ["reclaimPolicy": "Delete", "volumeBindingMode": "Immediate"])
+    private static let storageClass = DefaultFields("storage/v1.StorageClass")
 
     @Findings
     @Sendable private static func classProblems(_ object: Value) -> [FieldError] {
@@ -146,7 +141,7 @@ enum StorageKinds {
         if !storage["reclaimPolicy"].isEmpty {
             storage["reclaimPolicy"].mayBeOneOf("Delete", "Retain")
         }
-        storage["volumeBindingMode"].mustBeSetToOneOf("Immediate", "WaitForFirstConsumer")
+        storage["volumeBindingMode"].mustBeSetToOneOf(Allowed.StorageClass.volumeBindingMode)
         topologies(storage["allowedTopologies"])
     }
 

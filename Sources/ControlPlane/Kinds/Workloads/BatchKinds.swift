@@ -30,13 +30,7 @@ enum BatchKinds {
                     "spec.jobTemplate.spec.template")
         })
 
-    private static let cronSpec = DefaultFields(
-        "batch/v1.CronJobSpec",
-        [
-            "concurrencyPolicy": "Allow", "suspend": false, "jobTemplate": [:],
-            "successfulJobsHistoryLimit": 3, "failedJobsHistoryLimit": 1,
-        ])
-    private static let jobTemplate = DefaultFields(
-        "batch/v1.JobTemplateSpec", ["metadata": [:], "spec": [:]])
-    private static let jobSpec = DefaultFields("batch/v1.JobSpec", ["template": [:]])
+    private static let cronSpec = DefaultFields("batch/v1.CronJobSpec")
+    private static let jobTemplate = DefaultFields("batch/v1.JobTemplateSpec")
+    private static let jobSpec = DefaultFields("batch/v1.JobSpec", only: ["template": [:]])
 }

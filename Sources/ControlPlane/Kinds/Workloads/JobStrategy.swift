@@ -13,15 +13,9 @@ struct JobStrategy: Strategy {
         SelectableFields.text(of: field, in: object)
     }
 
-    private static let spec = DefaultFields(
-        "batch/v1.JobSpec",
-        [
-            "parallelism": 1, "template": [:], "completionMode": "NonIndexed", "suspend": false,
-            "manualSelector": false,
-        ])
+    private static let spec = DefaultFields("batch/v1.JobSpec")
 
-    private static let pattern = DefaultFields(
-        "batch/v1.PodFailurePolicyOnPodConditionsPattern", ["status": "True"])
+    private static let pattern = DefaultFields("batch/v1.PodFailurePolicyOnPodConditionsPattern")
 
     func setDefaults(_ object: inout Value) {
         object.editObject { job in

@@ -35,7 +35,7 @@ enum JobValidation {
     @Findings
     private static func completionMode(_ spec: Field) -> [FieldError] {
         let mode = spec["completionMode"]
-        mode.mayBeOneOf("NonIndexed", "Indexed")
+        mode.mayBeOneOf(Allowed.JobSpec.completionMode)
         if mode.text == "Indexed" {
             if !spec["completions"].isSet {
                 spec["completions"].required("when completion mode is Indexed")
@@ -78,7 +78,7 @@ enum JobValidation {
         if spec["podFailurePolicy"].isSet {
             if policy.isSet { policy.mayBeOneOf("Failed") }
         } else {
-            policy.mayBeOneOf("Failed", "TerminatingOrFailed")
+            policy.mayBeOneOf(Allowed.JobSpec.podReplacementPolicy)
         }
     }
 
@@ -98,7 +98,7 @@ enum JobValidation {
             if action.isEmpty {
                 action.required("valid values: [\"Count\" \"FailIndex\" \"FailJob\" \"Ignore\"]")
             } else {
-                action.mayBeOneOf("Count", "FailIndex", "FailJob", "Ignore")
+                action.mayBeOneOf(Allowed.PodFailurePolicyRule.action)
             }
             if action.text == "FailIndex", !spec["backoffLimitPerIndex"].isSet {
                 action.invalid("requires the backoffLimitPerIndex to be set")
@@ -130,7 +130,7 @@ enum JobValidation {
         if kind.isEmpty {
             kind.required("valid values: [\"In\" \"NotIn\"]")
         } else {
-            kind.mayBeOneOf("In", "NotIn")
+            kind.mayBeOneOf(Allowed.PodFailurePolicyOnExitCodesRequirement.operator)
         }
         if codes["containerName"].isSet, !containers.contains(codes["containerName"].text) {
             codes["containerName"].invalid(
@@ -250,7 +250,7 @@ enum JobValidation {
             timeZone(spec["timeZone"])
         }
         spec["startingDeadlineSeconds"].mustNotBeNegative()
-        spec["concurrencyPolicy"].mustBeOneOf("Allow", "Forbid", "Replace")
+        spec["concurrencyPolicy"].mustBeOneOf(Allowed.CronJobSpec.concurrencyPolicy)
         spec["successfulJobsHistoryLimit"].mustNotBeNegative()
         spec["failedJobsHistoryLimit"].mustNotBeNegative()
         let job = spec["jobTemplate"]["spec"]

@@ -53,16 +53,9 @@ enum WorkloadKinds {
         statusValidation: WorkloadStatusValidation.deployment,
         warningTexts: templateWarnings)
 
-    private static let deploymentSpec = DefaultFields(
-        "apps/v1.DeploymentSpec",
-        [
-            "replicas": 1, "template": [:], "strategy": [:], "revisionHistoryLimit": 10,
-            "progressDeadlineSeconds": 600,
-        ])
-    private static let strategyFields = DefaultFields(
-        "apps/v1.DeploymentStrategy", ["type": "RollingUpdate"])
-    private static let surge = DefaultFields(
-        "apps/v1.RollingUpdateDeployment", ["maxUnavailable": "25%", "maxSurge": "25%"])
+    private static let deploymentSpec = DefaultFields("apps/v1.DeploymentSpec")
+    private static let strategyFields = DefaultFields("apps/v1.DeploymentStrategy")
+    private static let surge = DefaultFields("apps/v1.RollingUpdateDeployment")
 
     // MARK: ReplicaSet, ReplicationController
 
@@ -79,8 +72,7 @@ enum WorkloadKinds {
         statusValidation: WorkloadStatusValidation.replicated,
         warningTexts: templateWarnings)
 
-    private static let replicaSetSpec = DefaultFields(
-        "apps/v1.ReplicaSetSpec", ["replicas": 1, "template": [:]])
+    private static let replicaSetSpec = DefaultFields("apps/v1.ReplicaSetSpec")
 
     /// Without a selector it takes the template's labels, and so do its own labels.
     private static let replicationController = KindRules(
@@ -100,8 +92,7 @@ enum WorkloadKinds {
         statusValidation: WorkloadStatusValidation.replicated,
         warningTexts: { $1 == nil ? templateWarnings($0, nil) : [] })
 
-    private static let controllerSpec = DefaultFields(
-        "core/v1.ReplicationControllerSpec", ["replicas": 1])
+    private static let controllerSpec = DefaultFields("core/v1.ReplicationControllerSpec")
 
     private static let podTemplate = KindRules(
         hasStatus: false, generationMembers: ["template"],
@@ -112,7 +103,7 @@ enum WorkloadKinds {
         validation: { PodValidation.template($0["template"], "template") },
         warningTexts: { template, _ in PodWarnings.problems(template["template"], "template") })
 
-    private static let podTemplateFields = DefaultFields("core/v1.PodTemplate", ["template": [:]])
+    private static let podTemplateFields = DefaultFields("core/v1.PodTemplate")
 
     // MARK: DaemonSet
 
@@ -156,15 +147,11 @@ enum WorkloadKinds {
         object["metadata"]["annotations"][templateGeneration] = .string("\(generation)")
     }
 
-    private static let daemonSetSpec = DefaultFields(
-        "apps/v1.DaemonSetSpec",
-        ["template": [:], "updateStrategy": [:], "revisionHistoryLimit": 10])
-    private static let updateStrategy = DefaultFields(
-        "apps/v1.DaemonSetUpdateStrategy", ["type": "RollingUpdate"])
-    private static let daemonSurge = DefaultFields(
-        "apps/v1.RollingUpdateDaemonSet", ["maxUnavailable": 1, "maxSurge": 0])
+    private static let daemonSetSpec = DefaultFields("apps/v1.DaemonSetSpec")
+    private static let updateStrategy = DefaultFields("apps/v1.DaemonSetUpdateStrategy")
+    private static let daemonSurge = DefaultFields("apps/v1.RollingUpdateDaemonSet")
     private static let noSurge = DefaultFields(
-        "apps/v1.RollingUpdateDaemonSet", ["maxUnavailable": 0, "maxSurge": 0])
+        "apps/v1.RollingUpdateDaemonSet", only: ["maxUnavailable": 0, "maxSurge": 0])
 
     // MARK: StatefulSet
 
@@ -206,20 +193,11 @@ enum WorkloadKinds {
             ] : []) + podWarnings(object, old)
     }
 
-    private static let statefulSetSpec = DefaultFields(
-        "apps/v1.StatefulSetSpec",
-        [
-            "replicas": 1, "template": [:], "podManagementPolicy": "OrderedReady",
-            "updateStrategy": [:], "revisionHistoryLimit": 10,
-            "persistentVolumeClaimRetentionPolicy": [:],
-        ])
-    private static let statefulStrategy = DefaultFields(
-        "apps/v1.StatefulSetUpdateStrategy", ["type": "RollingUpdate"])
-    private static let partition = DefaultFields(
-        "apps/v1.RollingUpdateStatefulSetStrategy", ["partition": 0])
+    private static let statefulSetSpec = DefaultFields("apps/v1.StatefulSetSpec")
+    private static let statefulStrategy = DefaultFields("apps/v1.StatefulSetUpdateStrategy")
+    private static let partition = DefaultFields("apps/v1.RollingUpdateStatefulSetStrategy")
     private static let retention = DefaultFields(
-        "apps/v1.StatefulSetPersistentVolumeClaimRetentionPolicy",
-        ["whenDeleted": "Retain", "whenScaled": "Retain"])
+        "apps/v1.StatefulSetPersistentVolumeClaimRetentionPolicy")
     private static let claimTemplate = DefaultFields("core/v1.PersistentVolumeClaim")
 }
 

@@ -93,7 +93,7 @@ enum WorkloadValidation {
             unavailable.mustNotBeMoreThanAll()
         default:
             strategy.notSupported(
-                ["Recreate", "RollingUpdate"],
+                Allowed.DeploymentStrategy.type,
                 showing: GoStruct.shown(strategy.value, as: "apps/v1.DeploymentStrategy"))
         }
     }
@@ -141,7 +141,7 @@ enum WorkloadValidation {
         case "RollingUpdate": daemonSurge(strategy["rollingUpdate"])
         default:
             strategy.notSupported(
-                ["RollingUpdate", "OnDelete"],
+                Allowed.DaemonSetUpdateStrategy.type,
                 showing: GoStruct.shown(strategy.value, as: "apps/v1.DaemonSetUpdateStrategy"))
         }
         spec["revisionHistoryLimit"].mustNotBeNegative()
@@ -168,7 +168,7 @@ enum WorkloadValidation {
         let policy = spec["podManagementPolicy"]
         if policy.isEmpty {
             policy.required()
-        } else if !["OrderedReady", "Parallel"].contains(policy.text) {
+        } else if !Allowed.StatefulSetSpec.podManagementPolicy.contains(policy.text) {
             policy.invalid("must be 'OrderedReady' or 'Parallel'")
         }
         statefulStrategy(spec["updateStrategy"])

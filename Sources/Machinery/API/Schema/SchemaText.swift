@@ -78,6 +78,8 @@ struct SchemaText {
         guard parts.count > 1 else { return }
         switch parts[0] {
         case "map": field.list = .map(keys: Self.parts(of: parts[1], at: ",").map(String.init))
+        case "default":
+            field.defaultValue = try? JSONParser.parse(String(word.dropFirst("default:".count)))
         case "enum":
             field.allowed = Self.parts(of: word.dropFirst("enum:".count), at: "|").map(String.init)
         case "patch":

@@ -44,6 +44,8 @@ package struct FieldSchema: Sendable {
     /// For strategic merge patch; nil replaces the field as a whole.
     package var patch: PatchRule?
     package var allowed: [String]
+    /// What the API server fills in when the field is missing.
+    package var defaultValue: Value?
     /// A map that server-side apply replaces as a whole (`map-atomic`).
     package var isAtomic: Bool
     /// Taken apart by server-side apply although its type is not elsewhere (`map-granular`).

@@ -4,9 +4,7 @@ import API
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
 enum RuleForm {
-    private static let reasons = [
-        "FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired",
-    ]
+    private static let reasons = Allowed.ValidationRule.reason
 
     static func problems(_ schema: Value, at path: FieldPath) -> [FieldError] {
         Field(schema, path)["x-kubernetes-validations"].items.flatMap { problems($0, of: schema) }

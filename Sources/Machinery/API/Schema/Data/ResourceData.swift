@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 
 /// What the API server serves, in the order of its discovery documents.
 enum ResourceData {

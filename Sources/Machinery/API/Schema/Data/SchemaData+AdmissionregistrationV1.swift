@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of admissionregistration/v1; `SchemaText` tells the format.
     static let admissionregistrationV1 = #"""
@@ -16,11 +16,11 @@ extension SchemaData {
          name 1 string zero !
          expression 2 string zero !
         MatchResources whole
-         namespaceSelector 1 meta/v1.LabelSelector
-         objectSelector 2 meta/v1.LabelSelector
+         namespaceSelector 1 meta/v1.LabelSelector default:{}
+         objectSelector 2 meta/v1.LabelSelector default:{}
          resourceRules 3 []NamedRuleWithOperations atomic
          excludeResourceRules 4 []NamedRuleWithOperations atomic
-         matchPolicy 7 string enum:Equivalent|Exact
+         matchPolicy 7 string enum:Equivalent|Exact default:"Equivalent"
         MutatingAdmissionPolicy
          kind - string omit
          apiVersion - string omit
@@ -57,14 +57,14 @@ extension SchemaData {
          name 1 string zero !
          clientConfig 2 WebhookClientConfig zero !
          rules 3 []RuleWithOperations atomic
-         failurePolicy 4 string enum:Fail|Ignore
-         namespaceSelector 5 meta/v1.LabelSelector
+         failurePolicy 4 string enum:Fail|Ignore default:"Fail"
+         namespaceSelector 5 meta/v1.LabelSelector default:{}
          sideEffects 6 string null ! enum:None|NoneOnDryRun|Some|Unknown
-         timeoutSeconds 7 int32
+         timeoutSeconds 7 int32 default:10
          admissionReviewVersions 8 []string ! atomic
-         matchPolicy 9 string enum:Equivalent|Exact
-         reinvocationPolicy 10 string enum:IfNeeded|Never
-         objectSelector 11 meta/v1.LabelSelector
+         matchPolicy 9 string enum:Equivalent|Exact default:"Equivalent"
+         reinvocationPolicy 10 string enum:IfNeeded|Never default:"Never"
+         objectSelector 11 meta/v1.LabelSelector default:{}
          matchConditions 12 []MatchCondition map:name patch:merge:name
         MutatingWebhookConfiguration
          kind - string omit
@@ -86,7 +86,7 @@ extension SchemaData {
          apiGroups 2/2/1 []string atomic
          apiVersions 2/2/2 []string atomic
          resources 2/2/3 []string atomic
-         scope 2/2/4 string enum:*|Cluster|Namespaced
+         scope 2/2/4 string enum:*|Cluster|Namespaced default:"*"
         ParamKind whole
          apiVersion 1 string omit
          kind 2 string omit
@@ -100,12 +100,12 @@ extension SchemaData {
          apiGroups 2/1 []string atomic
          apiVersions 2/2 []string atomic
          resources 2/3 []string atomic
-         scope 2/4 string enum:*|Cluster|Namespaced
+         scope 2/4 string enum:*|Cluster|Namespaced default:"*"
         ServiceReference
          namespace 1 string zero !
          name 2 string zero !
          path 3 string
-         port 4 int32
+         port 4 int32 default:443
         TypeChecking
          expressionWarnings 1 []ExpressionWarning atomic
         ValidatingAdmissionPolicy
@@ -138,7 +138,7 @@ extension SchemaData {
          paramKind 1 ParamKind
          matchConstraints 2 MatchResources
          validations 3 []Validation atomic
-         failurePolicy 4 string enum:Fail|Ignore
+         failurePolicy 4 string enum:Fail|Ignore default:"Fail"
          auditAnnotations 5 []AuditAnnotation atomic
          matchConditions 6 []MatchCondition map:name patch:merge:name
          variables 7 []Variable map:name patch:merge:name
@@ -150,13 +150,13 @@ extension SchemaData {
          name 1 string zero !
          clientConfig 2 WebhookClientConfig zero !
          rules 3 []RuleWithOperations atomic
-         failurePolicy 4 string enum:Fail|Ignore
-         namespaceSelector 5 meta/v1.LabelSelector
+         failurePolicy 4 string enum:Fail|Ignore default:"Fail"
+         namespaceSelector 5 meta/v1.LabelSelector default:{}
          sideEffects 6 string null ! enum:None|NoneOnDryRun|Some|Unknown
-         timeoutSeconds 7 int32
+         timeoutSeconds 7 int32 default:10
          admissionReviewVersions 8 []string ! atomic
-         matchPolicy 9 string enum:Equivalent|Exact
-         objectSelector 10 meta/v1.LabelSelector
+         matchPolicy 9 string enum:Equivalent|Exact default:"Equivalent"
+         objectSelector 10 meta/v1.LabelSelector default:{}
          matchConditions 11 []MatchCondition map:name patch:merge:name
         ValidatingWebhookConfiguration
          kind - string omit

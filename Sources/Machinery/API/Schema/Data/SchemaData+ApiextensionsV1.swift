@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of apiextensions/v1; `SchemaText` tells the format.
     static let apiextensionsV1 = #"""
@@ -42,7 +42,7 @@ extension SchemaData {
          names 3 CustomResourceDefinitionNames zero !
          scope 4 string zero !
          versions 7 []CustomResourceDefinitionVersion ! atomic
-         conversion 9 CustomResourceConversion
+         conversion 9 CustomResourceConversion default:{"strategy":"None"}
          preserveUnknownFields 10 bool omit
         CustomResourceDefinitionStatus
          conditions 1 []CustomResourceDefinitionCondition zero map:type

@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of apiregistration/v1; `SchemaText` tells the format.
     static let apiregistrationV1 = #"""
@@ -32,6 +32,6 @@ extension SchemaData {
         ServiceReference
          namespace 1 string omit
          name 2 string omit
-         port 3 int32
+         port 3 int32 default:443
         """#
 }

@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of apps/v1; `SchemaText` tells the format.
     static let appsV1 = #"""
@@ -32,10 +32,10 @@ extension SchemaData {
          items 2 []DaemonSet !
         DaemonSetSpec
          selector 1 meta/v1.LabelSelector !
-         template 2 core/v1.PodTemplateSpec zero !
-         updateStrategy 3 DaemonSetUpdateStrategy zero
+         template 2 core/v1.PodTemplateSpec zero ! default:{}
+         updateStrategy 3 DaemonSetUpdateStrategy zero default:{}
          minReadySeconds 4 int32 omit
-         revisionHistoryLimit 6 int32
+         revisionHistoryLimit 6 int32 default:10
         DaemonSetStatus
          currentNumberScheduled 1 int32 zero !
          numberMisscheduled 2 int32 zero !
@@ -48,7 +48,7 @@ extension SchemaData {
          collisionCount 9 int32
          conditions 10 []DaemonSetCondition map:type patch:merge:type
         DaemonSetUpdateStrategy
-         type 1 string omit enum:OnDelete|RollingUpdate
+         type 1 string omit enum:OnDelete|RollingUpdate default:"RollingUpdate"
          rollingUpdate 2 RollingUpdateDaemonSet
         Deployment
          kind - string omit
@@ -69,14 +69,14 @@ extension SchemaData {
          metadata 1 meta/v1.ListMeta zero
          items 2 []Deployment !
         DeploymentSpec
-         replicas 1 int32
+         replicas 1 int32 default:1
          selector 2 meta/v1.LabelSelector !
-         template 3 core/v1.PodTemplateSpec zero !
-         strategy 4 DeploymentStrategy zero patch:retainKeys
+         template 3 core/v1.PodTemplateSpec zero ! default:{}
+         strategy 4 DeploymentStrategy zero patch:retainKeys default:{}
          minReadySeconds 5 int32 omit
-         revisionHistoryLimit 6 int32
+         revisionHistoryLimit 6 int32 default:10
          paused 7 bool omit
-         progressDeadlineSeconds 9 int32
+         progressDeadlineSeconds 9 int32 default:600
         DeploymentStatus
          observedGeneration 1 int64 omit
          replicas 2 int32 omit
@@ -88,7 +88,7 @@ extension SchemaData {
          conditions 6 []DeploymentCondition map:type patch:merge:type
          collisionCount 8 int32
         DeploymentStrategy
-         type 1 string omit enum:Recreate|RollingUpdate
+         type 1 string omit enum:Recreate|RollingUpdate default:"RollingUpdate"
          rollingUpdate 2 RollingUpdateDeployment
         ReplicaSet
          kind - string omit
@@ -108,10 +108,10 @@ extension SchemaData {
          metadata 1 meta/v1.ListMeta zero
          items 2 []ReplicaSet !
         ReplicaSetSpec
-         replicas 1 int32
+         replicas 1 int32 default:1
          minReadySeconds 4 int32 omit
          selector 2 meta/v1.LabelSelector !
-         template 3 core/v1.PodTemplateSpec
+         template 3 core/v1.PodTemplateSpec default:{}
         ReplicaSetStatus
          replicas 1 int32 zero !
          fullyLabeledReplicas 2 int32 omit
@@ -121,13 +121,13 @@ extension SchemaData {
          observedGeneration 3 int64 omit
          conditions 6 []ReplicaSetCondition map:type patch:merge:type
         RollingUpdateDaemonSet
-         maxUnavailable 1 intOrString
-         maxSurge 2 intOrString
+         maxUnavailable 1 intOrString default:1
+         maxSurge 2 intOrString default:0
         RollingUpdateDeployment
-         maxUnavailable 1 intOrString
-         maxSurge 2 intOrString
+         maxUnavailable 1 intOrString default:"25%"
+         maxSurge 2 intOrString default:"25%"
         RollingUpdateStatefulSetStrategy
-         partition 1 int32
+         partition 1 int32 default:0
          maxUnavailable 2 intOrString
         StatefulSet
          kind - string omit
@@ -149,19 +149,19 @@ extension SchemaData {
         StatefulSetOrdinals
          start 1 int32 zero
         StatefulSetPersistentVolumeClaimRetentionPolicy
-         whenDeleted 1 string omit
-         whenScaled 2 string omit
+         whenDeleted 1 string omit default:"Retain"
+         whenScaled 2 string omit default:"Retain"
         StatefulSetSpec
-         replicas 1 int32
+         replicas 1 int32 default:1
          selector 2 meta/v1.LabelSelector !
-         template 3 core/v1.PodTemplateSpec zero !
+         template 3 core/v1.PodTemplateSpec zero ! default:{}
          volumeClaimTemplates 4 []core/v1.PersistentVolumeClaim atomic
          serviceName 5 string zero
-         podManagementPolicy 6 string omit enum:OrderedReady|Parallel
-         updateStrategy 7 StatefulSetUpdateStrategy zero
-         revisionHistoryLimit 8 int32
+         podManagementPolicy 6 string omit enum:OrderedReady|Parallel default:"OrderedReady"
+         updateStrategy 7 StatefulSetUpdateStrategy zero default:{}
+         revisionHistoryLimit 8 int32 default:10
          minReadySeconds 9 int32 omit
-         persistentVolumeClaimRetentionPolicy 10 StatefulSetPersistentVolumeClaimRetentionPolicy
+         persistentVolumeClaimRetentionPolicy 10 StatefulSetPersistentVolumeClaimRetentionPolicy default:{}
          ordinals 11 StatefulSetOrdinals
         StatefulSetStatus
          observedGeneration 1 int64 omit
@@ -175,7 +175,7 @@ extension SchemaData {
          conditions 10 []StatefulSetCondition map:type patch:merge:type
          availableReplicas 11 int32 zero
         StatefulSetUpdateStrategy
-         type 1 string omit enum:OnDelete|RollingUpdate
+         type 1 string omit enum:OnDelete|RollingUpdate default:"RollingUpdate"
          rollingUpdate 2 RollingUpdateStatefulSetStrategy
         """#
 }

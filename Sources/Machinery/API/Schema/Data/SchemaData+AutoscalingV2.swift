@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of autoscaling/v2; `SchemaText` tells the format.
     static let autoscalingV2 = #"""
@@ -25,7 +25,7 @@ extension SchemaData {
          value 2 int32 zero !
          periodSeconds 3 int32 zero !
         HPAScalingRules
-         selectPolicy 1 string
+         selectPolicy 1 string default:"Max"
          policies 2 []HPAScalingPolicy keep atomic
          stabilizationWindowSeconds 3 int32
          tolerance 4 quantity
@@ -36,8 +36,8 @@ extension SchemaData {
          spec 2 HorizontalPodAutoscalerSpec zero !
          status 3 HorizontalPodAutoscalerStatus zero
         HorizontalPodAutoscalerBehavior
-         scaleUp 1 HPAScalingRules
-         scaleDown 2 HPAScalingRules
+         scaleUp 1 HPAScalingRules default:{}
+         scaleDown 2 HPAScalingRules default:{}
         HorizontalPodAutoscalerCondition
          type 1 string zero !
          status 2 string zero !
@@ -51,7 +51,7 @@ extension SchemaData {
          items 2 []HorizontalPodAutoscaler !
         HorizontalPodAutoscalerSpec
          scaleTargetRef 1 CrossVersionObjectReference zero !
-         minReplicas 2 int32
+         minReplicas 2 int32 default:1
          maxReplicas 3 int32 zero !
          metrics 4 []MetricSpec atomic
          behavior 5 HorizontalPodAutoscalerBehavior

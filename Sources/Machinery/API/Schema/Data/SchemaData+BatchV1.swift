@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of batch/v1; `SchemaText` tells the format.
     static let batchV1 = #"""
@@ -17,11 +17,11 @@ extension SchemaData {
          schedule 1 string zero !
          timeZone 8 string
          startingDeadlineSeconds 2 int64
-         concurrencyPolicy 3 string omit enum:Allow|Forbid|Replace
-         suspend 4 bool
-         jobTemplate 5 JobTemplateSpec zero !
-         successfulJobsHistoryLimit 6 int32
-         failedJobsHistoryLimit 7 int32
+         concurrencyPolicy 3 string omit enum:Allow|Forbid|Replace default:"Allow"
+         suspend 4 bool default:false
+         jobTemplate 5 JobTemplateSpec zero ! default:{}
+         successfulJobsHistoryLimit 6 int32 default:3
+         failedJobsHistoryLimit 7 int32 default:1
         CronJobStatus
          active 1 []core/v1.ObjectReference atomic
          lastScheduleTime 4 time
@@ -45,7 +45,7 @@ extension SchemaData {
          metadata 1 meta/v1.ListMeta zero
          items 2 []Job !
         JobSpec
-         parallelism 1 int32
+         parallelism 1 int32 default:1
          completions 2 int32
          activeDeadlineSeconds 3 int64
          podFailurePolicy 11 PodFailurePolicy
@@ -54,11 +54,11 @@ extension SchemaData {
          backoffLimitPerIndex 12 int32
          maxFailedIndexes 13 int32
          selector 4 meta/v1.LabelSelector
-         manualSelector 5 bool
-         template 6 core/v1.PodTemplateSpec zero !
+         manualSelector 5 bool default:false
+         template 6 core/v1.PodTemplateSpec zero ! default:{}
          ttlSecondsAfterFinished 8 int32
-         completionMode 9 string enum:Indexed|NonIndexed
-         suspend 10 bool
+         completionMode 9 string enum:Indexed|NonIndexed default:"NonIndexed"
+         suspend 10 bool default:false
          podReplacementPolicy 14 string enum:Failed|TerminatingOrFailed
          managedBy 15 string
         JobStatus
@@ -74,8 +74,8 @@ extension SchemaData {
          uncountedTerminatedPods 8 UncountedTerminatedPods
          ready 9 int32
         JobTemplateSpec
-         metadata 1 meta/v1.ObjectMeta zero
-         spec 2 JobSpec zero
+         metadata 1 meta/v1.ObjectMeta zero default:{}
+         spec 2 JobSpec zero default:{}
         PodFailurePolicy
          rules 1 []PodFailurePolicyRule zero ! atomic
         PodFailurePolicyOnExitCodesRequirement
@@ -84,7 +84,7 @@ extension SchemaData {
          values 3 []int32 ! set
         PodFailurePolicyOnPodConditionsPattern
          type 1 string zero !
-         status 2 string omit
+         status 2 string omit default:"True"
         PodFailurePolicyRule
          action 1 string zero ! enum:Count|FailIndex|FailJob|Ignore
          onExitCodes 2 PodFailurePolicyOnExitCodesRequirement

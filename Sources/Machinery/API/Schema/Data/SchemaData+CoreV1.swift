@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of core/v1; `SchemaText` tells the format.
     static let coreV1 = #"""
@@ -20,10 +20,10 @@ extension SchemaData {
         AzureDiskVolumeSource
          diskName 1 string zero !
          diskURI 2 string zero !
-         cachingMode 3 string enum:None|ReadOnly|ReadWrite
-         fsType 4 string
-         readOnly 5 bool
-         kind 6 string enum:Dedicated|Managed|Shared
+         cachingMode 3 string enum:None|ReadOnly|ReadWrite default:"ReadWrite"
+         fsType 4 string default:"ext4"
+         readOnly 5 bool default:false
+         kind 6 string enum:Dedicated|Managed|Shared default:"Shared"
         AzureFilePersistentVolumeSource
          secretName 1 string zero !
          shareName 2 string zero !
@@ -137,7 +137,7 @@ extension SchemaData {
         ConfigMapVolumeSource
          name 1/1 string omit
          items 2 []KeyToPath atomic
-         defaultMode 3 int32
+         defaultMode 3 int32 default:420
          optional 4 bool
         Container
          name 1 string zero !
@@ -148,7 +148,7 @@ extension SchemaData {
          ports 6 []ContainerPort map:containerPort,protocol patch:merge:containerPort
          envFrom 19 []EnvFromSource atomic
          env 7 []EnvVar map:name patch:merge:name
-         resources 8 ResourceRequirements zero
+         resources 8 ResourceRequirements zero default:{}
          resizePolicy 23 []ContainerResizePolicy atomic
          restartPolicy 24 string
          restartPolicyRules 25 []ContainerRestartRule atomic
@@ -158,8 +158,8 @@ extension SchemaData {
          readinessProbe 11 Probe
          startupProbe 22 Probe
          lifecycle 12 Lifecycle
-         terminationMessagePath 13 string omit
-         terminationMessagePolicy 20 string omit enum:FallbackToLogsOnError|File
+         terminationMessagePath 13 string omit default:"/dev/termination-log"
+         terminationMessagePolicy 20 string omit enum:FallbackToLogsOnError|File default:"File"
          imagePullPolicy 14 string omit enum:Always|IfNotPresent|Never
          securityContext 15 SecurityContext
          stdin 16 bool omit
@@ -176,7 +176,7 @@ extension SchemaData {
          name 1 string omit
          hostPort 2 int32 omit
          containerPort 3 int32 zero !
-         protocol 4 string omit enum:SCTP|TCP|UDP
+         protocol 4 string omit enum:SCTP|TCP|UDP default:"TCP"
          hostIP 5 string omit
         ContainerResizePolicy
          resourceName 1 string zero !
@@ -233,7 +233,7 @@ extension SchemaData {
          mode 4 int32
         DownwardAPIVolumeSource
          items 1 []DownwardAPIVolumeFile atomic
-         defaultMode 2 int32
+         defaultMode 2 int32 default:420
         EmptyDirVolumeSource
          medium 1 string omit
          sizeLimit 2 quantity
@@ -245,7 +245,7 @@ extension SchemaData {
         EndpointPort whole
          name 1 string omit
          port 2 int32 zero !
-         protocol 3 string omit enum:SCTP|TCP|UDP
+         protocol 3 string omit enum:SCTP|TCP|UDP default:"TCP"
          appProtocol 4 string
         EndpointSubset
          addresses 1 []EndpointAddress atomic
@@ -368,7 +368,7 @@ extension SchemaData {
          readOnly 4 bool omit
         GRPCAction
          port 1 int32 zero !
-         service 2 string
+         service 2 string default:""
         GitRepoVolumeSource
          repository 1 string zero !
          revision 2 string omit
@@ -383,10 +383,10 @@ extension SchemaData {
          path 2 string zero !
          readOnly 3 bool omit
         HTTPGetAction
-         path 1 string omit
+         path 1 string omit default:"/"
          port 2 intOrString !
          host 3 string omit
-         scheme 4 string omit enum:HTTP|HTTPS
+         scheme 4 string omit enum:HTTP|HTTPS default:"HTTP"
          httpHeaders 5 []HTTPHeader atomic
         HTTPHeader
          name 1 string zero !
@@ -398,7 +398,7 @@ extension SchemaData {
          ip 1 string zero !
         HostPathVolumeSource
          path 1 string zero !
-         type 2 string enum:|BlockDevice|CharDevice|Directory|DirectoryOrCreate|File|FileOrCreate|Socket
+         type 2 string enum:|BlockDevice|CharDevice|Directory|DirectoryOrCreate|File|FileOrCreate|Socket default:""
         ISCSIPersistentVolumeSource
          targetPortal 1 string zero !
          iqn 2 string zero !
@@ -415,7 +415,7 @@ extension SchemaData {
          targetPortal 1 string zero !
          iqn 2 string zero !
          lun 3 int32 zero !
-         iscsiInterface 4 string omit
+         iscsiInterface 4 string omit default:"default"
          fsType 5 string omit
          readOnly 6 bool omit
          portals 7 []string atomic
@@ -487,8 +487,8 @@ extension SchemaData {
          kind - string omit
          apiVersion - string omit
          metadata 1 meta/v1.ObjectMeta zero
-         spec 2 NamespaceSpec zero
-         status 3 NamespaceStatus zero
+         spec 2 NamespaceSpec zero default:{}
+         status 3 NamespaceStatus zero default:{}
         NamespaceCondition
          type 1 string zero !
          status 2 string zero !
@@ -503,14 +503,14 @@ extension SchemaData {
         NamespaceSpec
          finalizers 1 []string atomic
         NamespaceStatus
-         phase 1 string omit enum:Active|Terminating
+         phase 1 string omit enum:Active|Terminating default:"Active"
          conditions 2 []NamespaceCondition map:type patch:merge:type
         Node
          kind - string omit
          apiVersion - string omit
          metadata 1 meta/v1.ObjectMeta zero
-         spec 2 NodeSpec zero
-         status 3 NodeStatus zero
+         spec 2 NodeSpec zero default:{}
+         status 3 NodeStatus zero default:{}
         NodeAddress
          type 1 string zero !
          address 2 string zero !
@@ -597,7 +597,7 @@ extension SchemaData {
          architecture 10 string zero !
          swap 11 NodeSwapStatus
         ObjectFieldSelector whole
-         apiVersion 1 string omit
+         apiVersion 1 string omit default:"v1"
          fieldPath 2 string zero !
         ObjectReference whole
          kind 1 string omit
@@ -611,14 +611,14 @@ extension SchemaData {
          kind - string omit
          apiVersion - string omit
          metadata 1 meta/v1.ObjectMeta zero
-         spec 2 PersistentVolumeSpec zero
-         status 3 PersistentVolumeStatus zero
+         spec 2 PersistentVolumeSpec zero default:{}
+         status 3 PersistentVolumeStatus zero default:{}
         PersistentVolumeClaim
          kind - string omit
          apiVersion - string omit
          metadata 1 meta/v1.ObjectMeta zero
-         spec 2 PersistentVolumeClaimSpec zero
-         status 3 PersistentVolumeClaimStatus zero
+         spec 2 PersistentVolumeClaimSpec zero default:{}
+         status 3 PersistentVolumeClaimStatus zero default:{}
         PersistentVolumeClaimCondition
          type 1 string zero !
          status 2 string zero !
@@ -634,15 +634,15 @@ extension SchemaData {
         PersistentVolumeClaimSpec
          accessModes 1 []string atomic
          selector 4 meta/v1.LabelSelector
-         resources 2 VolumeResourceRequirements zero
+         resources 2 VolumeResourceRequirements zero default:{}
          volumeName 3 string omit
          storageClassName 5 string
-         volumeMode 6 string enum:Block|Filesystem
+         volumeMode 6 string enum:Block|Filesystem default:"Filesystem"
          dataSource 7 TypedLocalObjectReference
          dataSourceRef 8 TypedObjectReference
          volumeAttributesClassName 9 string
         PersistentVolumeClaimStatus
-         phase 1 string omit enum:Bound|Lost|Pending
+         phase 1 string omit enum:Bound|Lost|Pending default:"Pending"
          accessModes 2 []string atomic
          capacity 3 {}quantity
          conditions 4 []PersistentVolumeClaimCondition map:type patch:merge:type
@@ -687,14 +687,14 @@ extension SchemaData {
          csi 2/22 CSIPersistentVolumeSource
          accessModes 3 []string atomic
          claimRef 4 ObjectReference parts
-         persistentVolumeReclaimPolicy 5 string omit enum:Delete|Recycle|Retain
+         persistentVolumeReclaimPolicy 5 string omit enum:Delete|Recycle|Retain default:"Retain"
          storageClassName 6 string omit
          mountOptions 7 []string atomic
-         volumeMode 8 string enum:Block|Filesystem
+         volumeMode 8 string enum:Block|Filesystem default:"Filesystem"
          nodeAffinity 9 VolumeNodeAffinity
          volumeAttributesClassName 10 string
         PersistentVolumeStatus
-         phase 1 string omit enum:Available|Bound|Failed|Pending|Released
+         phase 1 string omit enum:Available|Bound|Failed|Pending|Released default:"Pending"
          message 2 string omit
          reason 3 string omit
          lastPhaseTransitionTime 4 time
@@ -787,10 +787,10 @@ extension SchemaData {
          initContainers 20 []Container map:name patch:merge:name
          containers 2 []Container ! map:name patch:merge:name
          ephemeralContainers 34 []EphemeralContainer map:name patch:merge:name
-         restartPolicy 3 string omit enum:Always|Never|OnFailure
-         terminationGracePeriodSeconds 4 int64
+         restartPolicy 3 string omit enum:Always|Never|OnFailure default:"Always"
+         terminationGracePeriodSeconds 4 int64 default:30
          activeDeadlineSeconds 5 int64
-         dnsPolicy 6 string omit enum:ClusterFirst|ClusterFirstWithHostNet|Default|None
+         dnsPolicy 6 string omit enum:ClusterFirst|ClusterFirstWithHostNet|Default|None default:"ClusterFirst"
          nodeSelector 7 {}string whole
          serviceAccountName 8 string omit
          serviceAccount 9 string omit
@@ -800,12 +800,12 @@ extension SchemaData {
          hostPID 12 bool omit
          hostIPC 13 bool omit
          shareProcessNamespace 27 bool
-         securityContext 14 PodSecurityContext
+         securityContext 14 PodSecurityContext default:{}
          imagePullSecrets 15 []LocalObjectReference map:name patch:merge:name
          hostname 16 string omit
          subdomain 17 string omit
          affinity 18 Affinity
-         schedulerName 19 string omit
+         schedulerName 19 string omit default:"default-scheduler"
          tolerations 22 []Toleration atomic
          hostAliases 23 []HostAlias map:ip patch:merge:ip
          priorityClassName 24 string omit
@@ -851,15 +851,15 @@ extension SchemaData {
          kind - string omit
          apiVersion - string omit
          metadata 1 meta/v1.ObjectMeta zero
-         template 2 PodTemplateSpec
+         template 2 PodTemplateSpec default:{}
         PodTemplateList
          kind - string omit
          apiVersion - string omit
          metadata 1 meta/v1.ListMeta zero
          items 2 []PodTemplate !
         PodTemplateSpec
-         metadata 1 meta/v1.ObjectMeta zero
-         spec 2 PodSpec zero
+         metadata 1 meta/v1.ObjectMeta zero default:{}
+         spec 2 PodSpec zero default:{}
         PortStatus
          port 1 int32 zero !
          protocol 2 string zero ! enum:SCTP|TCP|UDP
@@ -877,14 +877,14 @@ extension SchemaData {
          tcpSocket 1/3 TCPSocketAction
          grpc 1/4 GRPCAction
          initialDelaySeconds 2 int32 omit
-         timeoutSeconds 3 int32 omit
-         periodSeconds 4 int32 omit
-         successThreshold 5 int32 omit
-         failureThreshold 6 int32 omit
+         timeoutSeconds 3 int32 omit default:1
+         periodSeconds 4 int32 omit default:10
+         successThreshold 5 int32 omit default:1
+         failureThreshold 6 int32 omit default:3
          terminationGracePeriodSeconds 7 int64
         ProjectedVolumeSource
          sources 1 []VolumeProjection atomic
-         defaultMode 2 int32
+         defaultMode 2 int32 default:420
         QuobyteVolumeSource
          registry 1 string zero !
          volume 2 string zero !
@@ -905,9 +905,9 @@ extension SchemaData {
          monitors 1 []string ! atomic
          image 2 string zero !
          fsType 3 string omit
-         pool 4 string omit
-         user 5 string omit
-         keyring 6 string omit
+         pool 4 string omit default:"rbd"
+         user 5 string omit default:"admin"
+         keyring 6 string omit default:"/etc/ceph/keyring"
          secretRef 7 LocalObjectReference
          readOnly 8 bool omit
         ReplicationController
@@ -928,7 +928,7 @@ extension SchemaData {
          metadata 1 meta/v1.ListMeta zero
          items 2 []ReplicationController !
         ReplicationControllerSpec
-         replicas 1 int32
+         replicas 1 int32 default:1
          minReadySeconds 4 int32 omit
          selector 2 {}string whole
          template 3 PodTemplateSpec
@@ -945,7 +945,7 @@ extension SchemaData {
         ResourceFieldSelector whole
          containerName 1 string omit
          resource 2 string zero !
-         divisor 3 quantity
+         divisor 3 quantity default:"0"
         ResourceHealth
          resourceID 1 string zero !
          health 2 string omit
@@ -998,9 +998,9 @@ extension SchemaData {
          sslEnabled 4 bool omit
          protectionDomain 5 string omit
          storagePool 6 string omit
-         storageMode 7 string omit
+         storageMode 7 string omit default:"ThinProvisioned"
          volumeName 8 string omit
-         fsType 9 string omit
+         fsType 9 string omit default:"xfs"
          readOnly 10 bool omit
         ScopeSelector whole
          matchExpressions 1 []ScopedResourceSelectorRequirement atomic
@@ -1018,7 +1018,7 @@ extension SchemaData {
          immutable 5 bool
          data 2 {}bytes
          stringData 4 {}string
-         type 3 string omit
+         type 3 string omit default:"Opaque"
         SecretEnvSource
          name 1/1 string omit
          optional 2 bool
@@ -1041,7 +1041,7 @@ extension SchemaData {
         SecretVolumeSource
          secretName 1 string omit
          items 2 []KeyToPath atomic
-         defaultMode 3 int32
+         defaultMode 3 int32 default:420
          optional 4 bool
         SecurityContext
          capabilities 1 Capabilities
@@ -1060,8 +1060,8 @@ extension SchemaData {
          kind - string omit
          apiVersion - string omit
          metadata 1 meta/v1.ObjectMeta zero
-         spec 2 ServiceSpec zero
-         status 3 ServiceStatus zero
+         spec 2 ServiceSpec zero default:{}
+         status 3 ServiceStatus zero default:{}
         ServiceAccount
          kind - string omit
          apiVersion - string omit
@@ -1076,7 +1076,7 @@ extension SchemaData {
          items 2 []ServiceAccount !
         ServiceAccountTokenProjection
          audience 1 string omit
-         expirationSeconds 2 int64
+         expirationSeconds 2 int64 default:3600
          path 3 string zero !
         ServiceList
          kind - string omit
@@ -1085,7 +1085,7 @@ extension SchemaData {
          items 2 []Service !
         ServicePort
          name 1 string omit
-         protocol 2 string omit enum:SCTP|TCP|UDP
+         protocol 2 string omit enum:SCTP|TCP|UDP default:"TCP"
          appProtocol 6 string
          port 3 int32 zero !
          targetPort 4 intOrString
@@ -1095,9 +1095,9 @@ extension SchemaData {
          selector 2 {}string whole
          clusterIP 3 string omit
          clusterIPs 18 []string atomic
-         type 4 string omit enum:ClusterIP|ExternalName|LoadBalancer|NodePort
+         type 4 string omit enum:ClusterIP|ExternalName|LoadBalancer|NodePort default:"ClusterIP"
          externalIPs 5 []string atomic
-         sessionAffinity 7 string omit enum:ClientIP|None
+         sessionAffinity 7 string omit enum:ClientIP|None default:"None"
          loadBalancerIP 8 string omit
          loadBalancerSourceRanges 9 []string atomic
          externalName 10 string omit
@@ -1112,7 +1112,7 @@ extension SchemaData {
          internalTrafficPolicy 22 string enum:Cluster|Local
          trafficDistribution 23 string
         ServiceStatus
-         loadBalancer 1 LoadBalancerStatus zero
+         loadBalancer 1 LoadBalancerStatus zero default:{}
          conditions 2 []meta/v1.Condition map:type patch:merge:type
         SessionAffinityConfig
          clientIP 1 ClientIPConfig

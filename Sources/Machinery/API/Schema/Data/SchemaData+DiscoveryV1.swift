@@ -1,10 +1,10 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of discovery/v1; `SchemaText` tells the format.
     static let discoveryV1 = #"""
         Endpoint
          addresses 1 []string ! set
-         conditions 2 EndpointConditions
+         conditions 2 EndpointConditions default:{}
          hostname 3 string
          targetRef 4 core/v1.ObjectReference
          deprecatedTopology 5 {}string
@@ -19,8 +19,8 @@ extension SchemaData {
          forZones 1 []ForZone atomic
          forNodes 2 []ForNode atomic
         EndpointPort whole
-         name 1 string
-         protocol 2 string enum:SCTP|TCP|UDP
+         name 1 string default:""
+         protocol 2 string enum:SCTP|TCP|UDP default:"TCP"
          port 3 int32
          appProtocol 4 string
         EndpointSlice

@@ -1,10 +1,10 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of flowcontrol/v1; `SchemaText` tells the format.
     static let flowcontrolV1 = #"""
         ExemptPriorityLevelConfiguration
-         nominalConcurrencyShares 1 int32
-         lendablePercent 2 int32
+         nominalConcurrencyShares 1 int32 default:0
+         lendablePercent 2 int32 default:0
         FlowDistinguisherMethod
          type 1 string zero !
         FlowSchema
@@ -26,7 +26,7 @@ extension SchemaData {
          items 2 []FlowSchema !
         FlowSchemaSpec
          priorityLevelConfiguration 1 PriorityLevelConfigurationReference zero !
-         matchingPrecedence 2 int32 omit
+         matchingPrecedence 2 int32 omit default:1000
          distinguisherMethod 3 FlowDistinguisherMethod
          rules 4 []PolicyRulesWithSubjects atomic
         FlowSchemaStatus
@@ -37,9 +37,9 @@ extension SchemaData {
          type 1 string zero !
          queuing 2 QueuingConfiguration
         LimitedPriorityLevelConfiguration
-         nominalConcurrencyShares 1 int32
+         nominalConcurrencyShares 1 int32 default:30
          limitResponse 2 LimitResponse
-         lendablePercent 3 int32
+         lendablePercent 3 int32 default:0
          borrowingLimitPercent 4 int32
         NonResourcePolicyRule
          verbs 1 []string ! set
@@ -74,9 +74,9 @@ extension SchemaData {
         PriorityLevelConfigurationStatus
          conditions 1 []PriorityLevelConfigurationCondition map:type patch:merge:type
         QueuingConfiguration
-         queues 1 int32 omit
-         handSize 2 int32 omit
-         queueLengthLimit 3 int32 omit
+         queues 1 int32 omit default:64
+         handSize 2 int32 omit default:8
+         queueLengthLimit 3 int32 omit default:50
         ResourcePolicyRule
          verbs 1 []string ! set
          apiGroups 2 []string ! set

@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of networking/v1; `SchemaText` tells the format.
     static let networkingV1 = #"""
@@ -46,7 +46,7 @@ extension SchemaData {
          apiGroup 1 string
          kind 2 string zero !
          name 3 string zero !
-         scope 4 string
+         scope 4 string default:"Cluster"
          namespace 5 string
         IngressClassSpec
          controller 1 string omit
@@ -103,11 +103,11 @@ extension SchemaData {
          namespaceSelector 2 meta/v1.LabelSelector
          ipBlock 3 IPBlock
         NetworkPolicyPort
-         protocol 1 string enum:SCTP|TCP|UDP
+         protocol 1 string enum:SCTP|TCP|UDP default:"TCP"
          port 2 intOrString
          endPort 3 int32
         NetworkPolicySpec
-         podSelector 1 meta/v1.LabelSelector zero
+         podSelector 1 meta/v1.LabelSelector zero default:{}
          ingress 2 []NetworkPolicyIngressRule atomic
          egress 3 []NetworkPolicyEgressRule atomic
          policyTypes 4 []string atomic

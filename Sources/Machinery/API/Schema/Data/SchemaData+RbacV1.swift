@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of rbac/v1; `SchemaText` tells the format.
     static let rbacV1 = #"""

@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of resource/v1; `SchemaText` tells the format.
     static let resourceV1 = #"""
@@ -115,7 +115,7 @@ extension SchemaData {
          name 1 string zero !
          deviceClassName 2 string zero !
          selectors 3 []DeviceSelector atomic
-         allocationMode 4 string omit enum:All|ExactCount
+         allocationMode 4 string omit enum:All|ExactCount default:"ExactCount"
          count 5 int64 omit
          tolerations 6 []DeviceToleration atomic
          capacity 7 CapacityRequirements
@@ -126,14 +126,14 @@ extension SchemaData {
          timeAdded 4 time
         DeviceToleration
          key 1 string omit
-         operator 2 string omit enum:Equal|Exists
+         operator 2 string omit enum:Equal|Exists default:"Equal"
          value 3 string omit
          effect 4 string omit enum:NoExecute|NoSchedule|None
          tolerationSeconds 5 int64
         ExactDeviceRequest
          deviceClassName 1 string zero !
          selectors 2 []DeviceSelector atomic
-         allocationMode 3 string omit enum:All|ExactCount
+         allocationMode 3 string omit enum:All|ExactCount default:"ExactCount"
          count 4 int64 omit
          adminAccess 5 bool
          tolerations 6 []DeviceToleration atomic

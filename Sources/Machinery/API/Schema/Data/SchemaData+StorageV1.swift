@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of storage/v1; `SchemaText` tells the format.
     static let storageV1 = #"""
@@ -13,14 +13,14 @@ extension SchemaData {
          metadata 1 meta/v1.ListMeta zero
          items 2 []CSIDriver !
         CSIDriverSpec
-         attachRequired 1 bool
-         podInfoOnMount 2 bool
-         volumeLifecycleModes 3 []string set
-         storageCapacity 4 bool
-         fsGroupPolicy 5 string
+         attachRequired 1 bool default:true
+         podInfoOnMount 2 bool default:false
+         volumeLifecycleModes 3 []string set default:["Persistent"]
+         storageCapacity 4 bool default:false
+         fsGroupPolicy 5 string default:"ReadWriteOnceWithFSType"
          tokenRequests 6 []TokenRequest atomic
-         requiresRepublish 7 bool
-         seLinuxMount 8 bool
+         requiresRepublish 7 bool default:false
+         seLinuxMount 8 bool default:false
          nodeAllocatableUpdatePeriodSeconds 9 int64
          serviceAccountTokenInSecrets 10 bool
          preventPodSchedulingIfMissing 11 bool
@@ -60,10 +60,10 @@ extension SchemaData {
          metadata 1 meta/v1.ObjectMeta zero
          provisioner 2 string zero !
          parameters 3 {}string
-         reclaimPolicy 4 string enum:Delete|Recycle|Retain
+         reclaimPolicy 4 string enum:Delete|Recycle|Retain default:"Delete"
          mountOptions 5 []string atomic
          allowVolumeExpansion 6 bool
-         volumeBindingMode 7 string enum:Immediate|WaitForFirstConsumer
+         volumeBindingMode 7 string enum:Immediate|WaitForFirstConsumer default:"Immediate"
          allowedTopologies 8 []core/v1.TopologySelectorTerm atomic
         StorageClassList
          kind - string omit

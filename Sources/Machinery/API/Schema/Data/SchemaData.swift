@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 
 /// Facts about the API, read off a running API server.
 enum SchemaData {

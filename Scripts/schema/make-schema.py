@@ -17,8 +17,10 @@ import os
 import re
 import sys
 
-RECORDINGS = os.path.join(os.path.dirname(__file__), "../Tests/Recordings")
-TARGET = os.path.join(os.path.dirname(__file__), "../Sources/Machinery/API/Schema/Data")
+import views
+
+RECORDINGS = os.path.join(os.path.dirname(__file__), "../../Tests/Recordings")
+TARGET = os.path.join(os.path.dirname(__file__), "../../Sources/Machinery/API/Schema/Data")
 
 PRIMITIVES = {"string", "boolean", "int32", "int64", "number", "bytes"}
 SPECIAL = {
@@ -569,8 +571,45 @@ def write(name, text):
         file.write(text)
 
 
+def table(name):
+    """The lines of a file beside this script, by their first word."""
+    with open(os.path.join(os.path.dirname(__file__), name)) as file:
+        return dict(line.rstrip().split(" ", 1) for line in file if not line.startswith("#"))
+
+
+def write_allowed(types):
+    orders, found = table("enum-order.txt"), {}
+    for name, type_ in sorted(types.items()):
+        for field in type_["fields"]:
+            if match := re.search(r"enum\((.*)\)$", field["notes"]):
+                values = match.group(1).split("|")
+                values = sorted(values, key=(orders.pop(f"{name}.{field['name']}", "").split() + values).index)
+                known = found.setdefault(type_["name"], {}).setdefault(field["name"], values)
+                assert known == values, f"{name} differs from the type of that name in another group"
+    assert not orders, f"no such enum: {orders}"
+    text = ""
+    for name, fields in sorted(found.items()):
+        text += f"package enum {name} {{\n"
+        for field, values in fields.items():
+            text += f"package static let {views.identifier(field)} = {json.dumps(values)}\n"
+        text += "}\n"
+    write("Allowed.swift", f"""// Written by `make generate`. Do not edit.
+
+/// The values that each enum field supports, in the order in which error messages list them.
+package enum Allowed {{
+{text}}}
+""")
+
+
 def main():
     types = read_types()
+    defaults = table("defaults.txt")
+    for name, type_ in types.items():
+        for field in type_["fields"]:
+            field["default"] = defaults.pop(f"{name}.{field['name']}", None)
+    assert not defaults, f"no such field: {defaults}"
+    write_allowed(types)
+    views.write_all(types, resolve)
     pairs_seen = {}
     for body in bodies():
         observe_root(body, types, pairs_seen)
@@ -583,6 +622,8 @@ def main():
         for field in fields:
             words = [field["name"], field["number"] or "-", encode_type(field["type"], type_["group"], types)]
             words += zero_rule(name, type_, field) + encode_notes(field["notes"])
+            if field["default"]:
+                words.append("default:" + field["default"])
             lines.append(" " + " ".join(words))
     for name in ATOMIC:
         assert name in types, name
@@ -590,7 +631,7 @@ def main():
     for group, lines in sorted(groups.items()):
         identifier = re.sub(r"\W+(.)", lambda match: match.group(1).upper(), group)
         names.append((group, identifier))
-        write(f"SchemaData+{identifier[0].upper() + identifier[1:]}.swift", f"""// Written by Scripts/make-schema.py. Do not edit.
+        write(f"SchemaData+{identifier[0].upper() + identifier[1:]}.swift", f"""// Written by `make generate`. Do not edit.
 extension SchemaData {{
     /// The types of {group}; `SchemaText` tells the format.
     static let {identifier} = {swift_literal(lines)}
@@ -606,7 +647,7 @@ extension SchemaData {{
             row = ""
         row += " " + name
     rows.append(row.strip())
-    write("SchemaData.swift", f"""// Written by Scripts/make-schema.py. Do not edit.
+    write("SchemaData.swift", f"""// Written by `make generate`. Do not edit.
 
 /// Facts about the API, read off a running API server.
 enum SchemaData {{
@@ -625,7 +666,7 @@ enum SchemaData {{
     static let longFieldNames = {swift_literal(rows)}
 }}
 """)
-    write("ResourceData.swift", f"""// Written by Scripts/make-schema.py. Do not edit.
+    write("ResourceData.swift", f"""// Written by `make generate`. Do not edit.
 
 /// What the API server serves, in the order of its discovery documents.
 enum ResourceData {{
