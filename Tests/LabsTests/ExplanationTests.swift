@@ -133,8 +133,8 @@ struct ExplanationTests {
             ["NAME   READY   IP   NODE", "two    2/2     ${:ip}   server6-node2"],
             ["NAME   READY", "two    2/2"],
             says: [
-                "the column IP is missing: another form of output is wanted (-o wide, -A)",
-                "the column NODE is missing: another form of output is wanted (-o wide, -A)",
+                "the column IP is missing: use another output format (-o wide, -A)",
+                "the column NODE is missing: use another output format (-o wide, -A)",
             ]),
         Try(
             "kubectl get po -A", ["NAMESPACE   NAME   READY", "default     web    1/1"],
@@ -219,7 +219,7 @@ struct ExplanationTests {
         (
             "  name: downward", "\tname: downward",
             "error: error parsing dow.yaml: error converting YAML to JSON: yaml: line 4: found character that cannot start any token",
-            ["dow.yaml line 4 is no YAML: indent with blanks, not with a tab"]
+            ["dow.yaml line 4 is not valid YAML: indent with spaces, not with a tab"]
         ),
         ("image: busybox", "image: \"busybox\"  # the same", "", []),
     ]

@@ -113,7 +113,7 @@ struct LintTests {
         let found = try lab.findings().map(\.description)
         #expect(
             found.contains {
-                $0.hasPrefix("transcripts/90-prices.txt:4: what this word shows is not judged")
+                $0.hasPrefix("transcripts/90-prices.txt:4: this command's output is not judged")
             }, "\(found)")
     }
 
@@ -128,10 +128,10 @@ struct LintTests {
                     + "configmap/kube-root-ca.crt is there",
                 "labs/90-prices/lab.md:19: the step exercise passes by itself: "
                     + "nothing in it must be done",
-                "labs/90-prices/lab.md:19: the step exercise takes the name kube-root-ca.crt, "
-                    + "which nothing before it tells",
-                "labs/90-prices/lab.md:22: nobody sees this hint: in no state of the step is it so "
-                    + "that configmap/price is there",
+                "labs/90-prices/lab.md:19: the step exercise needs the name kube-root-ca.crt, "
+                    + "but no earlier text mentions it",
+                "labs/90-prices/lab.md:22: this hint is never shown: no state of the step meets "
+                    + "the condition configmap/price is there",
                 "labs/90-prices/lab.zh.md:19: the step exercise has other check here than in lab.md",
                 "labs/90-prices/lab.zh.md:19: the step exercise has other hint here than in lab.md",
             ])
@@ -142,8 +142,8 @@ struct LintTests {
         let lab = try ExampleLab(changing: "lab.md", "own: `prices`, in", to: "own, in")
         #expect(
             try lab.findings().map(\.description) == [
-                "labs/90-prices/lab.md:19: the step exercise takes the name prices, "
-                    + "which nothing before it tells"
+                "labs/90-prices/lab.md:19: the step exercise needs the name prices, "
+                    + "but no earlier text mentions it"
             ])
         for (line, names) in [
             ("kubectl create configmap shop --from-literal=price=10", ["shop", "price=10"]),
@@ -159,7 +159,7 @@ struct LintTests {
         let found = try lab.findings().map(\.description)
         #expect(found.count == 1)
         #expect(
-            found.first == "labs/90-prices/lab.md:19: at seed 3: not so yet: "
+            found.first == "labs/90-prices/lab.md:19: at seed 3: not met yet: "
                 + "configmap/prices has {.data.tea} = 13", "\(found)")
         let broken = try ExampleLab(changing: "shop.yaml", "kind: ConfigMap", to: "kind: ConfigMop")
         let messages = try broken.findings().map(\.description)

@@ -50,15 +50,15 @@ struct RosterTests {
         arguments: [
             (
                 "ana,3\nbert,x\n",
-                "line 2 of the roster: \"x\" is no whole number; a line is name,seed"
+                "line 2 of the roster: \"x\" is not an integer; a line is name,seed"
             ),
             ("ana,3\nbert;4\n", "line 1 of the roster: \"ana\" or \"ana,3\" can be the name"),
-            ("ana,1.84467E+14\n", "line 1 of the roster: \"1.84467E+14\" is no whole number"),
+            ("ana,1.84467E+14\n", "line 1 of the roster: \"1.84467E+14\" is not an integer"),
             ("Class 7b\nana,3\nbert,4\n", "line 1 of the roster: \"Class 7b\" is the only line"),
             ("Name,ID\nana,3\nbert,4\n", "line 1 of the roster: \"ID\" has numbers below it"),
             ("ana,3\nana,4\n", "line 2 of the roster: ana is there twice"),
             ("ana,3\n,4\n", "line 2 of the roster: \"4\" has no name"),
-            ("ana,3\n\"bert,4\n", "line 2 of the roster: the quote has no end"),
+            ("ana,3\n\"bert,4\n", "line 2 of the roster: the quote is not closed"),
             ("PK\u{3}\u{4}xl", "line 1 of the roster: this is a spreadsheet's own format"),
         ])
     func ambiguous(_ text: String, _ start: String) {

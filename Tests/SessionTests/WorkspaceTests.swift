@@ -159,7 +159,7 @@ struct WorkspaceTests {
             try put("mine", folder + "/notes")
             let workspace = try Workspace(path: folder)
             let proof = Array((RecordingText.magic + "\nend\n").utf8)
-            #expect(workspace.save(proof, as: "notes")?.contains("take another name") == true)
+            #expect(workspace.save(proof, as: "notes")?.contains("use another name") == true)
             #expect(workspace.save(proof, as: "my.proof") == nil)
             #expect(workspace.save(proof + [10], as: "my.proof") == nil)
             #expect(text(folder + "/notes") == "mine")

@@ -51,7 +51,7 @@ struct StepParser {
         } else if let rest = text.after("goal:") {
             try takeGoal(rest.trimmingBlanks, number)
         } else if let rest = text.after("missing:") {
-            guard let lastGoal else { throw error(number, "missing: stands below a goal") }
+            guard let lastGoal else { throw error(number, "missing: must follow a goal") }
             step.missing[lastGoal] = rest.trimmingBlanks
         } else if let rest = text.after("do:") {
             guard step.task.isEmpty else { throw error(number, "do is there twice") }
@@ -123,7 +123,7 @@ struct StepParser {
             back = after
             if let state = StateCondition(parsing: front) { return (state, after.trimmingBlanks) }
         }
-        throw error(number, "not a state that a hint can depend on, and a colon: \(rest)")
+        throw error(number, "not a state for a hint, followed by a colon: \(rest)")
     }
 
     /// `seen TEXT`, or a state.

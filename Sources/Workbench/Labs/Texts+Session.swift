@@ -1,7 +1,7 @@
 /// What the words of the prompt say.
 extension Texts {
     package var noHint: String {
-        pick("there is no hint for what is open now", "当前没有可用的提示")
+        pick("there is no hint for the current step", "当前没有可用的提示")
     }
     package var nothingOpen: String {
         pick("no step is open", "当前没有未完成的步骤")
@@ -25,19 +25,19 @@ extension Texts {
         pick("back at the start of lab \(lab)", "回到实验 \(lab) 的开始")
     }
     package func cannotRebuild(_ reason: String) -> String {
-        pick("the session cannot be made again: \(reason)", "无法重建会话: \(reason)")
+        pick("the session cannot be rebuilt: \(reason)", "无法重建会话: \(reason)")
     }
     package var noSolution: String {
         pick("there is no solution for the open step", "当前步骤没有参考解答")
     }
     package func solution(_ step: String, points: Int) -> String {
         pick(
-            "solution of step \(step); it brings no points now (\(points))",
+            "solution of step \(step); it earns no points now (\(points))",
             "步骤 \(step) 的参考解答; 该步骤不再计分 (\(points) 分)")
     }
     package func skipping(_ step: String, points: Int) -> String {
         pick(
-            "step \(step) is done for you; it brings no points (\(points))",
+            "step \(step) is done for you; it earns no points (\(points))",
             "代为完成步骤 \(step); 该步骤不计分 (\(points) 分)")
     }
     package func skipFailed(_ step: String) -> String {
@@ -133,11 +133,11 @@ extension Texts {
     }
     package func departs(_ command: String) -> String {
         pick(
-            "the replay departs from the proof here: \(command)",
+            "the replay differs from the proof here: \(command)",
             "重放结果从此处起与证明不符: \(command)")
     }
     package var headDeparts: String {
-        pick("the proof is not as it was written", "证明文件被改动过")
+        pick("the proof was changed after it was written", "证明文件被改动过")
     }
 
     package var help: String { pick(Self.englishHelp, Self.chineseHelp) }
@@ -149,8 +149,8 @@ extension Texts {
         task              show again what to do now
         check             what is missing from the open step
         hint              a hint for the open step; again, a clearer one
-        solution          what to type in the open step; it brings no points then
-        skip              do the open step for me; it brings no points then
+        solution          what to type in the open step; it earns no points then
+        skip              do the open step for me; it earns no points then
         undo              take back the last command, cluster included; again, the one before
         reset             back to the start of the step; reset lab: of the lab
         progress          labs, steps and points
@@ -158,12 +158,12 @@ extension Texts {
         clock             the cluster's time; clock pace instant|real|step; clock advance 1h
         partition A,B C   cut the network between groups of etcd members; heal joins it again
         crash M           kill etcd member M; restart M starts it (kubarium --etcd-members 5)
-        timeline          what the etcd members were and are; timeline --svg FILE as a picture
+        timeline          the history of each etcd member; timeline --svg FILE as a picture
         images            what pods can run; images redis for the tags of one
         terminal NAME     go to another terminal; without NAME, back to the first
-        vi FILE           write a file of the master
-        exit, Ctrl-D      leave a shell, and in the end Kubarium
-        Everything else is the master's own: kubectl, etcdctl, curl, and a shell with its tools.
+        vi FILE           edit a file on the master
+        exit, Ctrl-D      leave a shell; in the last one, quit Kubarium
+        Everything else runs on the master: kubectl, etcdctl, curl, and a shell with its tools.
 
         """
 

@@ -47,7 +47,7 @@ package struct Texts: Sendable {
     }
     package var contradicts: String {
         pick(
-            "this cannot be so together with the other times and versions of the session",
+            "this contradicts other times or versions in the session",
             "这一行与会话中其他的时间或版本相矛盾")
     }
     package var labDiffers: String {
@@ -67,11 +67,11 @@ package struct Texts: Sendable {
         case .time: hangs
         case .work:
             pick(
-                "the command computes without end and was interrupted with Ctrl-C",
+                "the command computed for too long and was interrupted with Ctrl-C",
                 "命令不停地运算, 已用 Ctrl-C 中断")
         case .output:
             pick(
-                "the command shows too much and was interrupted with Ctrl-C",
+                "the command printed too much and was interrupted with Ctrl-C",
                 "命令的输出过多, 已用 Ctrl-C 中断")
         case .commands:
             pick(
@@ -101,7 +101,7 @@ package struct Texts: Sendable {
         pick("the step \(step) is missing", "缺少步骤 \(step)")
     }
     package func notSo(_ reason: String) -> String {
-        pick("not so yet: \(reason)", "条件尚未满足: \(reason)")
+        pick("not met yet: \(reason)", "条件尚未满足: \(reason)")
     }
     /// Of a fact for which the lab has no words of its own.
     func notSeen(_ fact: Fact) -> String {
@@ -122,7 +122,7 @@ package struct Texts: Sendable {
     }
     package func redefined(_ name: String) -> String {
         pick(
-            "\(name) is given another meaning here, so what follows proves nothing",
+            "\(name) is redefined here, so later output proves nothing",
             "此处重新定义了 \(name), 之后的输出不能作为依据")
     }
     package var noLab: String {

@@ -131,7 +131,7 @@ private struct RecordingParser {
         let first = recording.entries.first?.instant ?? instant
         let last = recording.entries.last?.instant ?? instant
         guard instant >= last, first.advanced(by: Defaults.recordingSpan) >= instant else {
-            throw Problem(message: "no session can be at this instant")
+            throw Problem(message: "the entry's time is out of order or too late")
         }
         guard recording.entries.count < Defaults.recordingEntries else {
             throw Problem(message: "more than \(Defaults.recordingEntries) entries")
@@ -175,7 +175,7 @@ private struct RecordingParser {
         let parts = path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
         let isSafe = parts.allSatisfy { !$0.isEmpty && $0 != ".." && $0 != "." }
         guard path.hasPrefix("/root/"), isSafe else {
-            throw Problem(message: "a file comes into the master's home: \(path)")
+            throw Problem(message: "a file must be in the master's home: \(path)")
         }
         return path
     }

@@ -308,7 +308,7 @@ package struct Workspace: Sendable {
         if case .file(let present) = folder.look(at: name, limit: .max),
             !Self.isSavedSession(present)
         {
-            return "\(name) is there already and is no saved session; take another name"
+            return "\(name) already exists and is not a saved session; use another name"
         }
         do throws(SafeFolder.Problem) { try folder.write(name, contents) } catch {
             return "\(name) is not written to the workspace \(folder.path): \(error.text)"

@@ -13,7 +13,7 @@ extension Texts {
         switch reason {
         case .unknownCommand(let word, let near): "there is no command \(word)" + meant(near)
         case .wordOfHost(let word):
-            "\(word) is a word of the master's prompt: Ctrl-D leaves the container"
+            "\(word) works only at the master's prompt: Ctrl-D leaves the container"
         case .unknownVerb(let word, let near): "kubectl has no command \(word)" + meant(near)
         case .unknownResource(let word, let near):
             "the cluster has no kind of object called \(word)" + meant(near)
@@ -38,7 +38,7 @@ extension Texts {
         case .column(let column, let name, let found, let expected, let cause):
             "\(column) of \(name) is \(found), expected \(expected)" + because(cause, name)
         case .missingColumn(let column):
-            "the column \(column) is missing: another form of output is wanted (-o wide, -A)"
+            "the column \(column) is missing: use another output format (-o wide, -A)"
         case .missingRow(let name): "\(name) is not in the list"
         case .extraRow(let name): "\(name) is in the list and should not be"
         case .field(let path, let found, nil): "\(path) is \(found ?? ""), and should not be there"
@@ -67,9 +67,9 @@ extension Texts {
         case .manifestInvalid(let file, let line, let path, let why):
             "\(place(file, line))\(path): \(why)"
         case .manifestSyntax(let file, let line, let hasTab):
-            "\(file) line \(line) is no YAML: "
+            "\(file) line \(line) is not valid YAML: "
                 + (hasTab
-                    ? "indent with blanks, not with a tab" : "look at its indentation and colons")
+                    ? "indent with spaces, not with a tab" : "look at its indentation and colons")
         default: ""
         }
     }
@@ -95,7 +95,7 @@ extension Texts {
         switch cause {
         case nil: ""
         case .notReady: ": a container is not ready yet; kubectl describe pod \(name) tells why"
-        case .creating: ": the container is still being made; look again in a moment"
+        case .creating: ": the container is still being created; look again in a moment"
         case .pending: ": it runs on no node yet; kubectl describe pod \(name) tells why"
         case .imageMissing: ": the image cannot be pulled; is its name right?"
         case .crashing: ": its program fails; kubectl logs \(name) shows what it said"

@@ -13,9 +13,9 @@ extension Texts {
     func refused(_ refusal: SubmissionReader.Refusal) -> String {
         switch refusal {
         case .unreadable: pick("the file cannot be read", "无法读取该文件")
-        case .notPlain: pick("this is no plain file", "不是普通文件")
+        case .notPlain: pick("this is not a regular file", "不是普通文件")
         case .empty: pick("the file is empty", "文件为空")
-        case .binary: pick("this is no text", "不是文本文件")
+        case .binary: pick("this is not a text file", "不是文本文件")
         case .large(let bytes):
             pick(
                 "the file has \(bytes) bytes; at most \(SubmissionReader.mostBytes) are judged",
@@ -24,7 +24,7 @@ extension Texts {
     }
     var whichLab: String {
         pick(
-            "it cannot be told which lab this is; name the file NN-learner or give --lab",
+            "cannot determine which lab this is; name the file NN-learner or give --lab",
             "无法判断属于哪个实验; 请将文件命名为 NN-学员, 或使用 --lab")
     }
     func noSuchLab(_ number: Int) -> String {
@@ -39,7 +39,7 @@ extension Texts {
     }
     func crashed(_ signal: Int32) -> String {
         pick(
-            "the judge itself failed on this file, perhaps for want of memory (signal \(signal))",
+            "the judge itself failed on this file, perhaps out of memory (signal \(signal))",
             "评判程序在此文件上出错, 可能是内存不足 (信号 \(signal))")
     }
     var nothingHandedIn: String { pick("nothing handed in", "未提交") }

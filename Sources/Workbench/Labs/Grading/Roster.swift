@@ -43,7 +43,7 @@ package struct Roster: Sendable {
         var problems: [Failure] = []
         for separator in separators {
             let table = SeparatedRows(lines, separator: separator)
-            if let line = table.openQuote { throw Failure(line, "the quote has no end") }
+            if let line = table.openQuote { throw Failure(line, "the quote is not closed") }
             guard table.rows.contains(where: { $0.cells.count > 1 }) else { continue }
             do throws(Failure) { readings.append(try Reading(table.rows)) } catch {
                 problems.append(error)
@@ -113,7 +113,7 @@ package struct Roster: Sendable {
     private static func noNumber(_ cell: String, _ line: Int) -> Failure {
         Failure(
             line,
-            "\"\(cell.prefix(40))\" is no whole number; a line is name,seed, a heading is "
+            "\"\(cell.prefix(40))\" is not an integer; a line is name,seed, a heading is "
                 + "name,seed too, and a remark begins with #")
     }
 
@@ -159,6 +159,6 @@ package struct Roster: Sendable {
         throw Failure(
             first.line,
             "\"\(first.cells[0].prefix(40))\" is the only line without a seed; put # before it if "
-                + "it is a title, or a seed behind it if it is a learner")
+                + "it is a title, or a seed after it if it is a learner")
     }
 }

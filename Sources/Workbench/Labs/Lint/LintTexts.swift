@@ -25,17 +25,17 @@ extension Texts {
     }
     func fewHints(_ step: String, _ count: Int, _ least: Int) -> String {
         say(
-            "the step \(step) has \(count) hints; a ladder has at least \(least)",
+            "the step \(step) has \(count) hints; it needs at least \(least)",
             "步骤 \(step) 只有 \(count) 条提示, 至少应有 \(least) 条")
     }
     func untoldName(_ step: String, _ name: String) -> String {
         say(
-            "the step \(step) takes the name \(name), which nothing before it tells",
+            "the step \(step) needs the name \(name), but no earlier text mentions it",
             "步骤 \(step) 需要名称 \(name), 但此前没有说明")
     }
     func unreachableHint(_ condition: String) -> String {
         say(
-            "nobody sees this hint: in no state of the step is it so that \(condition)",
+            "this hint is never shown: no state of the step meets the condition \(condition)",
             "没有人会看到这条提示: 该步骤的任何状态都不满足 \(condition)")
     }
     func not(_ condition: String) -> String { say("not: \(condition)", "并非 \(condition)") }
@@ -59,7 +59,7 @@ extension Texts {
     /// Of `clock`, `timeline` and the words about the session.
     var shownOwn: String {
         say(
-            "what this word shows is not judged: write ... for it, or add > /dev/null",
+            "this command's output is not judged: write ... for it, or add > /dev/null",
             "这个词的输出不参与评判: 请写 ... 或加上 > /dev/null")
     }
     func hangsAtSeed(_ seed: UInt64) -> String {
@@ -129,6 +129,6 @@ extension Texts {
     package func lintVerdict(_ lab: String, findings count: Int) -> String {
         count == 0
             ? say("\(lab): good", "\(lab): 合格")
-            : say("\(lab): \(count) to mend", "\(lab): 有 \(count) 处需要修改")
+            : say("\(lab): \(count) to fix", "\(lab): 有 \(count) 处需要修改")
     }
 }

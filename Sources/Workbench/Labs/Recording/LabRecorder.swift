@@ -260,7 +260,7 @@ extension Texts {
     }
     func notRecorded(_ line: String) -> String {
         pick(
-            "left out, for a transcript cannot show it: \(line)",
+            "left out because a transcript cannot show it: \(line)",
             "已略去, 因为无法写入记录: \(line)")
     }
     package func recorded(_ file: String, _ lab: String) -> String {

@@ -37,7 +37,7 @@ final class ClusterFaults: EtcdFaults {
 
     func cut(from source: String, to target: String) {
         group?.cut(from: source, to: target)
-        note("nothing of \(source) reaches \(target)")
+        note("traffic from \(source) to \(target) is blocked")
     }
 
     func heal() {

@@ -109,7 +109,7 @@ private struct PartitionWord: FaultWord {
                 try faults.member(arguments[1]), try faults.member(arguments[2])
             )
             faults.cut(from: source, to: target)
-            return "nothing of \(source) reaches \(target)\n"
+            return "traffic from \(source) to \(target) is blocked\n"
         }
         var groups: [[String]] = []
         for text in arguments { groups.append(try faults.group(text)) }
@@ -121,7 +121,7 @@ private struct PartitionWord: FaultWord {
         let rest = faults.members.filter { !named.contains($0) }
         if !rest.isEmpty { groups.append(rest) }
         guard groups.count > 1 else {
-            throw FaultRefusal(text: "one group of all members is no partition; see: heal")
+            throw FaultRefusal(text: "a partition needs at least two groups; see: heal")
         }
         faults.partition(groups)
         let order = faults.members
