@@ -188,18 +188,9 @@ let workbench: [Target] =
         .systemLibrary(
             name: "CReadline", path: "Sources/Workbench/CReadline",
             providers: [.apt(["libreadline-dev"])]),
-        .executableTarget(
-            name: "kubarium",
-            dependencies: [
-                "API", "Benchmarks", "Cluster", "Encoding", "Etcd", "EtcdGRPC", "Etcdctl",
-                "Gateway",
-                "Labs", "ManifestFuzz", "PKI", "PodNetwork", "RaftSimulation", "REPL",
-                "RequestFuzz", "Session",
-                "Simulation",
-                "Transcript",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ],
-            path: "Sources/Workbench/kubarium", exclude: ["README.md"], swiftSettings: settings),
+        .target(
+            name: "Commands", dependencies: [], path: "Sources/Workbench/Commands",
+            exclude: ["README.md"], swiftSettings: settings),
         .testTarget(name: "TidyTests", path: "Tests/TidyTests", swiftSettings: settings),
     ]
 

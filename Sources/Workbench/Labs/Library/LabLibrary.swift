@@ -35,6 +35,10 @@ package struct LabLibrary: Sendable {
             places = parents(of: workingDirectory)
             let real = URL(fileURLWithPath: executable).resolvingSymlinksInPath().path
             places += parents(of: real)
+            // An installation, and the resources that SwiftPM copies beside a dependency's programs.
+            let folder = URL(fileURLWithPath: real).deletingLastPathComponent()
+            places.append(folder.deletingLastPathComponent().path + "/share/kubarium")
+            places.append(folder.path + "/kubarium_Commands.resources")
         }
         for place in places
         where FileManager.default.fileExists(atPath: place + "/labs")

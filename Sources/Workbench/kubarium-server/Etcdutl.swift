@@ -1,20 +1,13 @@
 import ArgumentParser
+import Commands
 import Etcd
 import Etcdctl
 import Foundation
 import Gateway
 import Simulation
 
-/// `kubarium etcdutl`: what can be done with snapshots and with the directories of `--data-dir`.
-struct EtcdutlSubcommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "etcdutl",
-        abstract: "Look at snapshots, and make data directories of them, as etcdutl does.")
-
-    @Argument(parsing: .captureForPassthrough, help: "As for etcdutl: snapshot status FILE ...")
-    var words: [String] = []
-
-    func run() throws {
+extension EtcdutlSubcommand {
+    func perform() throws {
         let simulation = Simulation(seed: 1, start: RealTimeDriver.wallClock)
         let words = words
         let code = try simulation.run {

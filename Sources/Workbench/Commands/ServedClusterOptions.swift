@@ -1,9 +1,9 @@
-import ArgumentParser
+package import ArgumentParser
 import Cluster
 import PodNetwork
 
 /// The options of `serve` that are named as upstream's components name them.
-struct ServedClusterOptions: ParsableArguments {
+package struct ServedClusterOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp("The addresses of services; 10.96.0.0/12 by default.", valueName: "cidr")
     )
@@ -15,10 +15,12 @@ struct ServedClusterOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "How the API server decides: Node,RBAC or AlwaysAllow.", valueName: "modes"))
+            "Authorization modes: Node,RBAC or AlwaysAllow.", valueName: "modes"))
     var authorizationMode: String?
 
-    func validate() throws {
+    package init() {}
+
+    package func validate() throws {
         // Ranges and modes are judged with the nodes that the other options ask for.
         for text in [serviceClusterIpRange, clusterCidr] { _ = try text.map(Self.block) }
     }
@@ -43,7 +45,7 @@ struct ServedClusterOptions: ParsableArguments {
 
     private static func block(_ text: String) throws -> IPv4Block {
         guard let block = IPv4Block(text) else {
-            throw ValidationError("\(text) is no range of IPv4 addresses, such as 10.96.0.0/12")
+            throw ValidationError("\(text) is not a range of IPv4 addresses, such as 10.96.0.0/12")
         }
         return block
     }

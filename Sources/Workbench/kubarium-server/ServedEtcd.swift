@@ -1,45 +1,9 @@
-import ArgumentParser
 import Cluster
+import Commands
 import EtcdGRPC
 import Foundation
 import Gateway
 import PKI
-
-/// The options of `serve` that are about etcd.
-struct ServedEtcdOptions: ParsableArguments {
-    @Option(
-        help: """
-            Serve etcd's gRPC interface too, on this port; 0 for any. Several members have this \
-            one and those after it.
-            """)
-    var etcdPort: Int?
-
-    @Option(
-        help: "A folder for the files that etcdctl needs; by default that of the kubeconfig.")
-    var etcdFiles: String?
-
-    @Option(help: "How many bytes etcd's data may take, as etcd's own flag; 0 for its default.")
-    var quotaBackendBytes: Int64?
-
-    func validate() throws {
-        if let etcdPort, !(0...65_535).contains(etcdPort) {
-            throw ValidationError("\(etcdPort) is not a port; ports are 0 to 65535")
-        }
-        if etcdFiles != nil, etcdPort == nil {
-            throw ValidationError("--etcd-files needs --etcd-port")
-        }
-    }
-
-    /// Looks for what would keep `members` members from being served, before there is a cluster.
-    func check(members: Int) throws(Failure) {
-        guard let etcdPort, etcdPort > 0 else { return }
-        for port in etcdPort..<etcdPort + members where LoopbackPort.problem(port) != nil {
-            throw Failure(
-                "port \(port) of 127.0.0.1 cannot be used for etcd; choose another with "
-                    + "--etcd-port, or 0 for any", code: 1)
-        }
-    }
-}
 
 /// etcd of a cluster on real ports, one for each member, with the files for its clients.
 struct ServedEtcd {
@@ -79,4 +43,16 @@ struct ServedEtcd {
     }
 
     func close() { for server in servers { server.close() } }
+}
+
+extension ServedEtcdOptions {
+    /// Looks for what would keep `members` members from being served, before there is a cluster.
+    func check(members: Int) throws(Failure) {
+        guard let etcdPort, etcdPort > 0 else { return }
+        for port in etcdPort..<etcdPort + members where LoopbackPort.problem(port) != nil {
+            throw Failure(
+                "port \(port) of 127.0.0.1 cannot be used for etcd; choose another with "
+                    + "--etcd-port, or 0 for any", code: 1)
+        }
+    }
 }

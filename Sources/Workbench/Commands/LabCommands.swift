@@ -51,7 +51,7 @@ struct VerifyCommand: ParsableCommand {
     var all = false
     @Option(help: "Replay with this seed rather than the lab's own.")
     var seed: UInt64?
-    @Option(help: "The seconds of the processor's time that judging FILE may take.")
+    @Option(help: "The processor seconds that judging FILE may take.")
     var seconds = Grader.secondsPerFile
     @OptionGroup var language: LanguageOptions
 

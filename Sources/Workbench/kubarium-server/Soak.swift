@@ -1,41 +1,13 @@
 import ArgumentParser
 import Cluster
-import Labs
-import ManifestFuzz
+import Commands
 import PKI
 import RaftSimulation
 import RequestFuzz
 import Simulation
 
-/// Looks for a seed in whose world Raft breaks a promise, for a request that the API server cannot
-/// bear, or for manifests that a cluster cannot.
-struct SoakCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "soak",
-        abstract:
-            "Run Raft through simulated misfortunes, or a cluster through spoiled requests.",
-        discussion: "Each seed is a world of its own. A failure is printed with its seed; "
-            + "--seed replays it and tells everything that happens. With --requests each seed is a "
-            + "thousand spoiled requests to a booted cluster instead, with --manifests some minutes "
-            + "with workloads that nobody would write.",
-        shouldDisplay: false)
-
-    @Option(help: "How many worlds to look at.")
-    var seeds: UInt64 = 1000
-
-    @Option(help: "The first of them.")
-    var from: UInt64 = 1
-
-    @Option(help: "Replay this one, telling what happens.")
-    var seed: UInt64?
-
-    @Flag(help: "Send spoiled requests to the API server instead.")
-    var requests = false
-
-    @Flag(help: "Give odd manifests to clusters instead.")
-    var manifests = false
-
-    func run() throws {
+extension SoakCommand {
+    func perform() throws {
         if requests { return try soakRequests() }
         if manifests {
             let soak = ManifestSoak(isTelling: seed != nil)

@@ -1,13 +1,14 @@
-import ArgumentParser
+package import ArgumentParser
+import Session
 
 /// The executable: arguments in, a session or a verdict out.
 ///
 /// Exit codes: 0 passed, 1 failed, 2 wrong usage or a setting that cannot work.
-@main
-struct Kubarium: ParsableCommand {
-    static let configuration = CommandConfiguration(
+package struct Kubarium: ParsableCommand {
+    package static let configuration = CommandConfiguration(
         commandName: "kubarium",
         abstract: "A whole simulated Kubernetes cluster, at a prompt.",
+        version: "\(Session.Defaults.release).0.0",
         subcommands: [
             PromptCommand.self, RunCommand.self, LabsCommand.self, ProgressCommand.self,
             SubmitCommand.self, VerifyCommand.self, DemoCommand.self, GradeCommand.self,
@@ -18,9 +19,24 @@ struct Kubarium: ParsableCommand {
         ],
         defaultSubcommand: PromptCommand.self)
 
-    static func main() {
+    package init() {}
+
+    /// Runs the command line. Without `server`, commands that need it go to `kubarium-server`.
+    package static func main(server: (any ServerCommands)?) {
+        ServerProgram.$linked.withValue(server) { runCommandLine() }
+    }
+
+    /// The arguments, with `kubarium 3` and `kubarium lab 3` read as `kubarium run 3`.
+    private static var arguments: [String] {
+        let words = Array(CommandLine.arguments.dropFirst())
+        guard let first = words.first else { return words }
+        return first == "lab"
+            ? ["run"] + words.dropFirst() : UInt(first) != nil ? ["run"] + words : words
+    }
+
+    private static func runCommandLine() {
         do {
-            var command = try parseAsRoot()
+            var command = try parseAsRoot(arguments)
             do { try command.run() } catch let code as ExitCode {
                 try StandardOutput.finish()
                 throw code

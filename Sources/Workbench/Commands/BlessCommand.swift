@@ -8,7 +8,7 @@ import Transcript
 struct BlessCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bless", abstract: "Rewrite what no longer matches in lab N's transcript.",
-        discussion: "Shows the difference; with --write makes it. Holes that still fit stay.")
+        discussion: "Shows the changes; --write applies them. Holes that still fit stay.")
 
     @Argument(help: "The lab's number.")
     var lab: String

@@ -8,7 +8,7 @@ import Session
 struct RecordCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "record",
-        abstract: "Make a lab of a session: FILE gets its transcript.",
+        abstract: "Record a session as a lab and write it to FILE.",
         discussion: """
             The transcript has holes wherever the simulator generates a value. Beside it stands \
             the lab's text: labs/NAME/lab.md if FILE is transcripts/NAME.txt, else NAME.lab.md. \

@@ -6,8 +6,10 @@ import Labs
 /// `kubarium lint [N...]`: proves labs.
 struct LintCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "lint", abstract: "Prove that labs can be done, must be done, and agree.",
-        discussion: "Exit code 1 if there is anything to mend.")
+        commandName: "lint",
+        abstract:
+            "Check that labs are solvable, not already solved, and the same in each language.",
+        discussion: "Exit code 1 if there is anything to fix.")
 
     @Argument(help: "The labs' numbers; without any, all labs.")
     var labs: [String] = []

@@ -14,18 +14,18 @@ struct GradeCommand: ParsableCommand {
 
     @Argument(help: "The folder.")
     var folder: String
-    @Option(help: "The number of the lab that all files are of.")
+    @Option(help: "The lab that all files belong to.")
     var lab: String?
     @Option(
         help: "How to write the result: table, csv, excel (csv for a double click), json or junit.")
     var format: GradeFormat = .table
     @Option(help: "Each learner's seed follows from the name and this word (run N --learner NAME).")
     var seedPerLearner: String?
-    @Option(help: "A list of the class, a line name,seed for each; who is missing is told.")
+    @Option(help: "The class list, one name,seed per line. Missing learners are reported.")
     var roster: String?
-    @Option(help: "How many files are judged side by side; as many as there are processors.")
+    @Option(help: "How many files are judged in parallel; by default one per processor.")
     var jobs: Int?
-    @Option(help: "The seconds of the processor's time that one file may take.")
+    @Option(help: "The processor seconds that one file may take.")
     var seconds = Grader.secondsPerFile
     @OptionGroup var language: LanguageOptions
 

@@ -5,11 +5,13 @@ import Labs
 /// `kubarium progress`: what has been done, as a table or as a file to take along.
 struct ProgressCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "progress", abstract: "Show what has been done; take it to another machine.")
+        commandName: "progress", abstract: "Show, export or import your progress.")
 
-    @Option(name: .customLong("export"), help: "Write the progress to this file; - is the output.")
+    @Option(
+        name: .customLong("export"), help: "Write the progress to this file; - is standard output.")
     var exportFile: String?
-    @Option(name: .customLong("import"), help: "Add what this file has; - is standard input.")
+    @Option(
+        name: .customLong("import"), help: "Merge the progress in this file; - is standard input.")
     var importFile: String?
     @OptionGroup var state: StateOptions
     @OptionGroup var language: LanguageOptions

@@ -1,13 +1,15 @@
-import ArgumentParser
+package import ArgumentParser
 import Cluster
 import Foundation
 import Labs
 import Session
 
 /// Options that every command has.
-struct LanguageOptions: ParsableArguments {
+package struct LanguageOptions: ParsableArguments {
     @Option(help: "Language of labs and messages: en or zh.")
     var lang: Language?
+
+    package init() {}
 
     /// As given, else as the environment's locale says; an empty variable counts as unset.
     var language: Language {
@@ -35,11 +37,11 @@ extension Language: ExpressibleByArgument {}
 extension Pace: ExpressibleByArgument {}
 
 /// Options of commands that open a session.
-struct SessionOptions: ParsableArguments {
+package struct SessionOptions: ParsableArguments {
     @Option(help: "The seed: the same seed and the same input give the same screens.")
     var seed: UInt64?
 
-    @Option(help: "How the clock goes: real, instant or step.")
+    @Option(help: "Clock mode: real, instant or step.")
     var pace: Pace?
 
     @Option(help: "Where etcd keeps its data; without it, in memory.")
@@ -60,24 +62,26 @@ struct SessionOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Admission plugins of the API server that are on besides the usual ones.",
+            "Admission plugins to enable besides the default ones.",
             valueName: "names"))
     var enableAdmissionPlugins: String?
 
     @Option(
         help: ArgumentHelp(
-            "Usual admission plugins of the API server that are off.", valueName: "names"))
+            "Default admission plugins to disable.", valueName: "names"))
     var disableAdmissionPlugins: String?
 
-    @Option(help: "Whose session it is: the seed follows from the name and --class.")
+    @Option(help: "The learner's name. The seed is derived from it and --class.")
     var learner: String?
 
     @Option(
         name: .customLong("class"),
-        help: "The word of the class, as its teacher says: see grade --seed-per-learner.")
+        help: "The class word that the teacher gives out: see grade --seed-per-learner.")
     var classWord: String?
 
-    func validate() throws {
+    package init() {}
+
+    package func validate() throws {
         if (learner == nil) != (classWord == nil) {
             throw ValidationError("--learner and --class belong together")
         }
@@ -103,7 +107,9 @@ struct SessionOptions: ParsableArguments {
 
     /// Where the cluster's etcd keeps its data.
     func storage() throws(Failure) -> ClusterStorage {
-        if let external = try store.external() { return .external(external) }
+        if store.store != nil, let external = try ServerProgram.require().externalStore(store) {
+            return .external(external)
+        }
         return dataDir.map { .directory($0) } ?? .memory
     }
 

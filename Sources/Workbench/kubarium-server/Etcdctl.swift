@@ -1,4 +1,5 @@
 import ArgumentParser
+import Commands
 import Etcd
 import EtcdGRPC
 import Etcdctl
@@ -6,15 +7,8 @@ import Foundation
 import Gateway
 import Simulation
 
-/// `kubarium etcdctl`: etcdctl 3.6 against any etcd: a real one, or one that `serve` serves.
-struct EtcdctlSubcommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "etcdctl", abstract: "Ask a real etcd, or one of `serve`, as etcdctl does.")
-
-    @Argument(parsing: .captureForPassthrough, help: "As for etcdctl: see etcdctl --help.")
-    var words: [String] = []
-
-    func run() throws {
+extension EtcdctlSubcommand {
+    func perform() throws {
         signal(SIGPIPE, SIG_IGN)
         let simulation = Simulation(seed: 1, start: RealTimeDriver.wallClock)
         let driver = RealTimeDriver(simulation)

@@ -1,0 +1,15 @@
+package import ArgumentParser
+
+/// `kubarium bench`: how fast it is.
+package struct BenchCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "bench", abstract: "Run the benchmarks and print a table.")
+
+    @Argument(help: "Only rows whose name contains this.")
+    var part = ""
+    @OptionGroup var language: LanguageOptions
+
+    package init() {}
+
+    package func run() throws { try ServerProgram.require().bench(self) }
+}

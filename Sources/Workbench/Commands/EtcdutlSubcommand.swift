@@ -1,0 +1,15 @@
+package import ArgumentParser
+
+/// `kubarium etcdutl`: what can be done with snapshots and with the directories of `--data-dir`.
+package struct EtcdutlSubcommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "etcdutl",
+        abstract: "Inspect and restore etcd snapshots.")
+
+    @Argument(parsing: .captureForPassthrough, help: "As for etcdutl: snapshot status FILE ...")
+    var words: [String] = []
+
+    package init() {}
+
+    package func run() throws { try ServerProgram.require().etcdutl(self) }
+}

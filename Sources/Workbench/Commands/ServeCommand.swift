@@ -1,0 +1,32 @@
+package import ArgumentParser
+import Session
+
+/// `kubarium serve`: the cluster on real sockets.
+package struct ServeCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "serve", abstract: "Serve the cluster's API on a real HTTPS port.")
+
+    @Option(help: "The port on the loopback address.")
+    var port: Int = 6443
+    @Option(help: "Add the cluster to this kubeconfig; its other entries are kept.")
+    var kubeconfig: String?
+    @Option(
+        help: "Also accept the tokens in this file; a line is token,user,uid,\"group1,group2\".")
+    var tokenAuthFile: String?
+    @OptionGroup var etcd: ServedEtcdOptions
+    @OptionGroup var chosen: ServedClusterOptions
+    @OptionGroup var session: SessionOptions
+    /// Nothing is kept of a learner here; every command takes the flag.
+    @OptionGroup var state: StateOptions
+
+    package init() {}
+
+    package func validate() throws {
+        if let pace = session.pace, pace != .real {
+            throw ValidationError(
+                "serve runs in real time: --pace \(pace.rawValue) is for the prompt")
+        }
+    }
+
+    package func run() throws { try ServerProgram.require().serve(self) }
+}

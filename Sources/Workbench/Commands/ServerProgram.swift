@@ -1,0 +1,55 @@
+package import Cluster
+import Foundation
+
+/// The commands that only `kubarium-server` links: those with real sockets, and the stress tests.
+package protocol ServerCommands: Sendable {
+    /// Serves a cluster until the process is interrupted.
+    func serve(_ command: ServeCommand) throws
+    /// Runs the benchmarks.
+    func bench(_ command: BenchCommand) throws
+    /// Runs the stress tests.
+    func soak(_ command: SoakCommand) throws
+    /// Runs etcdctl against a real socket.
+    func etcdctl(_ command: EtcdctlSubcommand) throws
+    /// Runs etcdutl on real files.
+    func etcdutl(_ command: EtcdutlSubcommand) throws
+    /// The etcd that `--store` names; nil without that option.
+    func externalStore(_ options: StoreOptions) throws(Failure) -> ExternalStore?
+}
+
+/// Hands a command over from `kubarium` to `kubarium-server`.
+///
+/// Both programs accept the same command line. `kubarium` is built without NIO, gRPC and TLS, which
+/// a prompt does not need and which take long to compile.
+enum ServerProgram {
+    /// Set in `kubarium-server`.
+    @TaskLocal static var linked: (any ServerCommands)?
+
+    private static let name = "kubarium-server"
+    /// Names a program to start instead; `make run` names one that builds it first.
+    private static let variable = "KUBARIUM_SERVER"
+
+    /// Returns the commands if this program has them. Otherwise replaces the process with
+    /// `kubarium-server`, which starts again with the same arguments.
+    ///
+    /// **Order**: before the command reads input or changes anything.
+    /// **Throws** if that program cannot be started.
+    static func require() throws(Failure) -> any ServerCommands {
+        if let linked { return linked }
+        let own = URL(fileURLWithPath: Bundle.main.executablePath ?? CommandLine.arguments[0])
+            .resolvingSymlinksInPath()
+        let named = ProcessInfo.processInfo.environment[variable].flatMap { $0.isEmpty ? nil : $0 }
+        let path = named ?? own.deletingLastPathComponent().appendingPathComponent(name).path
+        var reason = "it is a copy of kubarium"
+        // A program that started itself would never end.
+        if URL(fileURLWithPath: path).resolvingSymlinksInPath() != own {
+            unsetenv(variable)
+            fflush(nil)
+            execv(path, ([path] + CommandLine.arguments.dropFirst()).map { strdup($0) } + [nil])
+            reason = String(cString: strerror(errno)).lowercased()
+        }
+        throw Failure(
+            "this command needs \(path), which cannot be started: \(reason). "
+                + "Build it with `make build`, or with `swift build --product \(name)`.")
+    }
+}

@@ -1,0 +1,34 @@
+package import ArgumentParser
+
+/// Looks for a seed in whose world Raft breaks a promise, for a request that the API server cannot
+/// bear, or for manifests that a cluster cannot.
+package struct SoakCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "soak",
+        abstract:
+            "Run Raft under random faults, or send malformed requests to a cluster.",
+        discussion: "Each seed is one run. A failure is printed with its seed; "
+            + "--seed replays it and prints every event. With --requests each seed is a "
+            + "thousand malformed requests to a booted cluster instead, with --manifests some minutes "
+            + "with workloads that nobody would write.",
+        shouldDisplay: false)
+
+    @Option(help: "How many seeds to run.")
+    var seeds: UInt64 = 1000
+
+    @Option(help: "The first seed.")
+    var from: UInt64 = 1
+
+    @Option(help: "Replay this seed and print every event.")
+    var seed: UInt64?
+
+    @Flag(help: "Send malformed requests to the API server instead.")
+    var requests = false
+
+    @Flag(help: "Give odd manifests to clusters instead.")
+    var manifests = false
+
+    package init() {}
+
+    package func run() throws { try ServerProgram.require().soak(self) }
+}

@@ -1,0 +1,25 @@
+package import ArgumentParser
+
+/// The options that put a cluster on a real etcd.
+package struct StoreOptions: ParsableArguments {
+    @Option(
+        help: "Keep the cluster in a real etcd: its members' addresses, https://host:2379[,...].")
+    var store: String?
+
+    @Option(help: "The CA certificate of that etcd.")
+    var storeCa: String = ""
+
+    @Option(help: "The client certificate for that etcd.")
+    var storeCert: String = ""
+
+    @Option(help: "The key of the client certificate.")
+    var storeKey: String = ""
+
+    package init() {}
+
+    package func validate() throws {
+        if store == nil, !(storeCa + storeCert + storeKey).isEmpty {
+            throw ValidationError("--store-ca, --store-cert and --store-key need --store")
+        }
+    }
+}
