@@ -7,20 +7,23 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("InternalImportsByDefault"),
     .treatAllWarnings(as: .error),
-    // An object's tree is read by every module; without this each look into it is a call.
-    .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
 ]
+
+/// Every module reads value trees and the clock; without this flag each access is a call.
+let inlinable = SwiftSetting.unsafeFlags(
+    ["-cross-module-optimization"], .when(configuration: .release))
 
 /// One component: a folder under `Sources/<tier>`, what it may import, and (by default) its tests,
 /// which read the files of `testdata` where they lie.
 func component(
     _ name: String, in tier: String, imports: [Target.Dependency] = [], tests: [String]? = [],
-    testdata: [String] = []
+    testdata: [String] = [], resources: [Resource]? = nil
 ) -> [Target] {
     var targets: [Target] = [
         .target(
             name: name, dependencies: imports, path: "Sources/\(tier)/\(name)",
-            exclude: ["README.md"], swiftSettings: settings)
+            exclude: ["README.md"], resources: resources,
+            swiftSettings: settings + (tier == "Machinery" ? [inlinable] : []))
     ]
     if let tests {
         let siblings = tests.map { Target.Dependency(stringLiteral: $0) }
@@ -31,6 +34,13 @@ func component(
                 path: "Tests/\(name)Tests", exclude: testdata, swiftSettings: settings))
     }
     return targets
+}
+
+/// An executable: a folder under `Sources/Workbench`.
+func program(_ name: String, imports: [Target.Dependency]) -> Target {
+    .executableTarget(
+        name: name, dependencies: imports, path: "Sources/Workbench/\(name)",
+        exclude: ["README.md"], swiftSettings: settings)
 }
 
 let nio: [Target.Dependency] = [
@@ -48,6 +58,9 @@ let websocket: Target.Dependency = .product(name: "NIOWebSocket", package: "swif
 let niotls: Target.Dependency = .product(name: "NIOTLS", package: "swift-nio")
 let crypto: Target.Dependency = .product(name: "Crypto", package: "swift-crypto")
 let x509: Target.Dependency = .product(name: "X509", package: "swift-certificates")
+let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
+let arguments: Target.Dependency = .product(
+    name: "ArgumentParser", package: "swift-argument-parser")
 let asn1: Target.Dependency = .product(name: "SwiftASN1", package: "swift-asn1")
 
 let machinery: [Target] =
@@ -65,20 +78,15 @@ let machinery: [Target] =
     + component("CEL", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
     + component("GoCommandLine", in: "Machinery", imports: ["Encoding", "Simulation"], tests: nil)
     + component("PKI", in: "Machinery", imports: ["Encoding", "Simulation", crypto, x509, asn1])
-    + component("Client", in: "Machinery", imports: ["API", "Simulation"])
+    + component("Client", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
 
 let controlPlane: [Target] =
     component(
         "Raft", in: "ControlPlane", tests: ["RaftSimulation", "TestSupport"],
         testdata: ["testdata"])
+    + component("RaftSimulation", in: "ControlPlane", imports: ["Raft", "Simulation"], tests: nil)
     + component(
-        "RaftSimulation", in: "ControlPlane", imports: ["Raft", "Simulation"], tests: nil)
-    + component(
-        "Etcd", in: "ControlPlane",
-        imports: [
-            "CSQLite", "Encoding", "Raft", "Simulation",
-            .product(name: "GRDB", package: "GRDB.swift"),
-        ],
+        "Etcd", in: "ControlPlane", imports: ["CSQLite", "Encoding", "Raft", "Simulation", grdb],
         tests: ["EtcdConformance", "TestSupport"], testdata: ["testdata"])
     + [
         .systemLibrary(
@@ -94,12 +102,12 @@ let controlPlane: [Target] =
         tests: nil)
     + component(
         "APIServer", in: "ControlPlane",
-        imports: ["API", "CEL", "Encoding", "Etcd", "PKI", "Simulation"],
+        imports: ["API", "CEL", "Encoding", "Etcd", "Kinds", "PKI", "Simulation"],
         tests: ["RequestFuzz", "TestSupport"], testdata: ["testdata"])
     + component(
-        "RequestFuzz", in: "ControlPlane", imports: ["API", "Simulation"], tests: nil)
+        "RequestFuzz", in: "ControlPlane", imports: ["API", "Encoding", "Simulation"], tests: nil)
     + component(
-        "ManifestFuzz", in: "ControlPlane", imports: ["API", "Simulation"], tests: nil)
+        "ManifestFuzz", in: "ControlPlane", imports: ["API", "Encoding", "Simulation"], tests: nil)
     + component(
         "ControllerManager", in: "ControlPlane",
         imports: ["API", "Client", "Encoding", "Simulation"],
@@ -109,8 +117,8 @@ let controlPlane: [Target] =
         imports: ["API", "CEL", "Client", "Encoding", "Simulation"])
 
 let node: [Target] =
-    component("PodNetwork", in: "Node", imports: ["Simulation"])
-    + component("Machine", in: "Node", imports: ["PodNetwork", "Simulation"])
+    component("PodNetwork", in: "Node", imports: ["Encoding", "Simulation"])
+    + component("Machine", in: "Node", imports: ["Encoding", "PodNetwork", "Simulation"])
     + component(
         "Userland", in: "Node",
         imports: ["API", "Encoding", "Machine", "PKI", "PodNetwork", "Simulation"],
@@ -121,34 +129,35 @@ let node: [Target] =
     + component(
         "Kubelet", in: "Node",
         imports: [
-            "API", "Client", "ContainerRuntime", "Encoding", "PKI", "PodNetwork", "Simulation",
+            "API", "Client", "ContainerRuntime", "Encoding", "Kinds", "Machine", "PKI",
+            "PodNetwork", "Simulation", "Userland",
         ])
-    + component("Proxy", in: "Node", imports: ["API", "Client", "PodNetwork", "Simulation"])
+    + component(
+        "Proxy", in: "Node", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"])
 
 let addOns: [Target] =
-    component("DNS", in: "AddOns", imports: ["API", "Client", "PodNetwork", "Simulation"])
-
-let everyComponent: [Target.Dependency] = [
-    "Simulation", "Encoding", "API", "PKI", "Client", "Etcd", "APIServer", "ControllerManager",
-    "Scheduler",
-    "PodNetwork", "ContainerRuntime", "Kubelet", "Proxy", "DNS",
-]
+    component(
+        "DNS", in: "AddOns", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"])
 
 let workbench: [Target] =
     component(
-        "Kubectl", in: "Workbench", imports: ["API", "Client", "Encoding", "Simulation"],
+        "Kubectl", in: "Workbench",
+        imports: ["API", "Client", "Encoding", "GoCommandLine", "Simulation"],
         tests: ["TestSupport"])
     + component(
-        "Etcdctl", in: "Workbench", imports: ["API", "Encoding", "Etcd", "Simulation"],
+        "Etcdctl", in: "Workbench", imports: ["Encoding", "Etcd", "GoCommandLine", "Simulation"],
         testdata: ["testdata"])
     + component("Transcript", in: "Workbench", imports: ["Encoding"])
     + component(
-        "Cluster", in: "Workbench", imports: everyComponent + ["Kubectl"], tests: ["ManifestFuzz"])
+        "Cluster", in: "Workbench",
+        imports: [
+            "API", "APIServer", "Client", "ContainerRuntime", "ControllerManager", "DNS",
+            "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "PKI", "PodNetwork", "Proxy",
+            "Scheduler", "Simulation", "Userland",
+        ], tests: ["ManifestFuzz"])
     + component(
         "Gateway", in: "Workbench",
-        imports: [
-            "API", "APIServer", "Cluster", "Encoding", "PKI", "Simulation", websocket,
-        ] + nio)
+        imports: ["API", "APIServer", "Cluster", "Encoding", "PKI", "Simulation", websocket] + nio)
     + component(
         "EtcdGRPC", in: "Workbench",
         imports: ["Encoding", "Etcd", "PKI", "Simulation", niotls] + grpc + nio,
@@ -162,41 +171,52 @@ let workbench: [Target] =
     + component(
         "Session", in: "Workbench",
         imports: [
-            "API", "Client", "Cluster", "ContainerRuntime", "Encoding", "Etcd", "Etcdctl",
-            "Kubectl", "PKI", "PodNetwork", "Simulation", "Transcript",
+            "API", "Client", "Cluster", "Encoding", "Etcd", "Etcdctl", "Machine", "PKI",
+            "PodNetwork", "Simulation", "Transcript", "Userland",
         ], testdata: ["testdata"])
     + component(
         "Labs", in: "Workbench",
         imports: [
-            "API", "Cluster", "ContainerRuntime", "Encoding", "Kubectl", "Session", "Simulation",
-            "Transcript",
-        ], tests: ["TestSupport"], testdata: ["routes", "testdata"])
+            "API", "Cluster", "ContainerRuntime", "Encoding", "Etcdctl", "GoCommandLine", "Kubectl",
+            "Machine", "Session", "Simulation", "Transcript", "Userland",
+        ], testdata: ["routes", "testdata"])
     + component(
         "REPL", in: "Workbench",
         imports: [
-            "API", "APIServer", "Cluster", "Labs", "ContainerRuntime", "Etcdctl", "Kubectl",
-            "Session", "Simulation", "Transcript", "CReadline",
+            "API", "APIServer", "CReadline", "Cluster", "Etcdctl", "Kubectl", "Labs", "Machine",
+            "Session", "Simulation", "Userland",
         ])
+    // The labs travel as resources when this package is a dependency of another.
+    + component(
+        "Commands", in: "Workbench",
+        imports: [
+            "API", "Cluster", "Encoding", "Labs", "PodNetwork", "REPL", "Session", "Simulation",
+            "Transcript", arguments,
+        ], tests: nil, resources: [.copy("../../../labs"), .copy("../../../transcripts")])
     + component(
         "Benchmarks", in: "Workbench",
         imports: [
             "API", "Client", "Cluster", "Etcd", "EtcdGRPC", "Gateway", "PKI", "RealEtcd",
             "Simulation",
-        ] + nio,
-        tests: nil)
+        ] + nio, tests: nil)
     + [
         .systemLibrary(
             name: "CReadline", path: "Sources/Workbench/CReadline",
             providers: [.apt(["libreadline-dev"])]),
-        .target(
-            name: "Commands", dependencies: [], path: "Sources/Workbench/Commands",
-            exclude: ["README.md"], swiftSettings: settings),
+        program("kubarium", imports: ["Commands"]),
+        program(
+            "kubarium-server",
+            imports: [
+                "Benchmarks", "Cluster", "Commands", "Etcd", "EtcdGRPC", "Etcdctl", "Gateway",
+                "Labs", "ManifestFuzz", "PKI", "RaftSimulation", "RequestFuzz", "Session",
+                "Simulation", arguments,
+            ]),
         .testTarget(name: "TidyTests", path: "Tests/TidyTests", swiftSettings: settings),
     ]
 
 let package = Package(
     name: "kubarium",
-    products: [.executable(name: "kubarium", targets: ["kubarium"])],
+    products: ["kubarium", "kubarium-server"].map { .executable(name: $0, targets: [$0]) },
     dependencies: [
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
         .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),

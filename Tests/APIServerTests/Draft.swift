@@ -4,6 +4,7 @@ import Simulation
 import Testing
 
 @testable import APIServer
+@testable import Kinds
 
 /// What the server makes of a manifest before admission and storage.
 struct Draft {

@@ -2,6 +2,7 @@ import API
 import Testing
 
 @testable import APIServer
+@testable import Kinds
 
 /// One object and what is wrong with it.
 struct BadObject: Sendable, CustomTestStringConvertible {

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import APIServer
+@testable import Kinds
 
 @Suite("Kinds against the recordings")
 struct KindsTests {

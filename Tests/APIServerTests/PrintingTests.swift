@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import APIServer
+@testable import Kinds
 
 @Suite("TablePrinter")
 struct PrintingTests {

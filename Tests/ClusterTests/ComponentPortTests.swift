@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import PKI
 import PodNetwork
 import Simulation

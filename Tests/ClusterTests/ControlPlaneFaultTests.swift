@@ -2,6 +2,7 @@ import API
 import Client
 import ContainerRuntime
 import Etcd
+import Machine
 import PodNetwork
 import Simulation
 import Testing

@@ -1,7 +1,8 @@
 import API
 import Client
-import ContainerRuntime
+import Encoding
 import Etcd
+import Machine
 import PodNetwork
 import Simulation
 import Testing

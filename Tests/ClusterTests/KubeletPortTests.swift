@@ -1,7 +1,7 @@
 import API
 import Client
-import ContainerRuntime
 import Kubelet
+import Machine
 import PKI
 import PodNetwork
 import Simulation

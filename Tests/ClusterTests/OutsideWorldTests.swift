@@ -1,8 +1,9 @@
-import ContainerRuntime
 import Encoding
+import Machine
 import PodNetwork
 import Simulation
 import Testing
+import Userland
 
 @testable import Cluster
 

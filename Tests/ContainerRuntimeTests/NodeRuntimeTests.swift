@@ -1,3 +1,5 @@
+import Encoding
+import Machine
 import PodNetwork
 import Simulation
 import Testing
@@ -98,15 +100,24 @@ struct NodeRuntimeTests {
                 $0.resources = resources
             }
             let files = try #require(runtime.container(id)?.machine?.files)
-            #expect(try text(files.read("/sys/fs/cgroup/cpu.max")) == "2000 100000\n")
+            #expect(
+                try String(decoding: files.read("/sys/fs/cgroup/cpu.max"), as: UTF8.self)
+                    == "2000 100000\n")
             (resources.cpuLimitMilli, resources.outOfMemoryScore) = (40, 999)
             runtime.updateContainerResources(id, resources)
-            #expect(try text(files.read("/sys/fs/cgroup/cpu.max")) == "4000 100000\n")
+            #expect(
+                try String(decoding: files.read("/sys/fs/cgroup/cpu.max"), as: UTF8.self)
+                    == "4000 100000\n")
             resources.cpuLimitMilli = 5
             runtime.updateContainerResources(id, resources)
-            #expect(try text(files.read("/sys/fs/cgroup/cpu.max")) == "1000 100000\n")
-            #expect(try text(files.read("/sys/fs/cgroup/memory.max")) == "1048576\n")
-            #expect(try text(files.read("/proc/1/oom_score_adj")) == "999\n")
+            #expect(
+                try String(decoding: files.read("/sys/fs/cgroup/cpu.max"), as: UTF8.self)
+                    == "1000 100000\n")
+            #expect(
+                try String(decoding: files.read("/sys/fs/cgroup/memory.max"), as: UTF8.self)
+                    == "1048576\n")
+            #expect(
+                try String(decoding: files.read("/proc/1/oom_score_adj"), as: UTF8.self) == "999\n")
         }
     }
 

@@ -1,6 +1,7 @@
 import API
 import APIServer
 import Client
+import Encoding
 import Etcd
 import PKI
 import Scheduler

@@ -1,3 +1,4 @@
+import Encoding
 import PodNetwork
 import Testing
 

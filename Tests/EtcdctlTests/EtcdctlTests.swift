@@ -1,3 +1,4 @@
+import Encoding
 import Etcd
 import Foundation
 import Simulation

@@ -1,6 +1,7 @@
 import API
 import Cluster
 import Dispatch
+import Encoding
 import Foundation
 import Gateway
 import PKI

@@ -1,8 +1,11 @@
 import API
 import Client
 import ContainerRuntime
+import Encoding
+import Machine
 import PodNetwork
 import Simulation
+import Userland
 
 @testable import Kubelet
 

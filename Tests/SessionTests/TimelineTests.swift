@@ -1,4 +1,3 @@
-import ContainerRuntime
 import Simulation
 import Testing
 

@@ -1,5 +1,5 @@
-import ContainerRuntime
 import Foundation
+import Machine
 import Simulation
 import Testing
 

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import PodNetwork
 
 /// The names of a cluster: what CoreDNS answers from services and their endpoints.

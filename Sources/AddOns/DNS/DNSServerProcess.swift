@@ -1,5 +1,6 @@
 import API
 package import Client
+import Encoding
 package import PodNetwork
 import Simulation
 
@@ -140,7 +141,7 @@ package final class DNSServerProcess: Sendable {
         guard query.questions.count == 1, let question = query.questions.first else {
             return query.reply(.formatError).bytes
         }
-        guard isReady else { return query.reply(.serverFailure).bytes }
+        guard informers.hasSynced else { return query.reply(.serverFailure).bytes }
         let began = simulation.now
         let server = NameServer(
             blocks: blocks.value, network: container.network, services: services, slices: slices,

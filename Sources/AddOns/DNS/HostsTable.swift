@@ -1,3 +1,4 @@
+import Encoding
 import PodNetwork
 
 /// The plugin `hosts`: names from lines as those of `/etc/hosts`, in the Corefile or in a file.

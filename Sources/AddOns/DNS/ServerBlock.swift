@@ -1,3 +1,4 @@
+import Encoding
 import PodNetwork
 
 /// What one server block of a Corefile does with a question, plugin after plugin.

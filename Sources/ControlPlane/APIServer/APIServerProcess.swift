@@ -1,5 +1,7 @@
 package import API
+import Encoding
 package import Etcd
+import Kinds
 package import PKI
 package import Simulation
 

@@ -1,15 +1,15 @@
-import API
+package import API
 
 /// Fills the fields of one type that a client left out, with the defaults that the schema lists.
 ///
 /// Each new field is inserted at its place in the schema's order, because the API server writes
 /// fields in the order in which they are stored.
-struct DefaultFields: Sendable {
+package struct DefaultFields: Sendable {
     private let type: TypeSchema?
     private let fields: [Object.Member]
 
     /// The defaults of a type such as `core/v1.PodSpec`.
-    init(_ typeName: String) {
+    package init(_ typeName: String) {
         type = Schema.shared.type(named: typeName)
         fields = (type?.fields ?? []).compactMap { field in
             field.defaultValue.map { (name: field.name, value: $0) }
@@ -23,7 +23,7 @@ struct DefaultFields: Sendable {
     }
 
     /// Adds those fields that `object` lacks, each at its place.
-    func fill(_ object: inout Object) {
+    package func fill(_ object: inout Object) {
         let missing = fields.filter { object[$0.name] == nil }
         if !missing.isEmpty { insert(missing, into: &object) }
     }
@@ -38,7 +38,9 @@ struct DefaultFields: Sendable {
     }
 
     /// Sets `name` unless the object has it.
-    func setDefault(_ name: String, _ value: @autoclosure () -> Value, in object: inout Object) {
+    package func setDefault(
+        _ name: String, _ value: @autoclosure () -> Value, in object: inout Object
+    ) {
         if object[name] == nil { insert([(name: name, value: value())], into: &object) }
     }
 
@@ -61,7 +63,7 @@ struct DefaultFields: Sendable {
 
 extension Object {
     /// Changes the member `name` if it is an object.
-    mutating func edit(_ name: String, _ change: (inout Object) -> Void) {
+    package mutating func edit(_ name: String, _ change: (inout Object) -> Void) {
         guard case .object(var member)? = self[name] else { return }
         change(&member)
         self[name] = .object(member)
@@ -81,7 +83,7 @@ extension Object {
 
 extension Value {
     /// Changes the object that this value is.
-    mutating func editObject(_ change: (inout Object) -> Void) {
+    package mutating func editObject(_ change: (inout Object) -> Void) {
         guard case .object(var object) = self else { return }
         self = .null
         change(&object)

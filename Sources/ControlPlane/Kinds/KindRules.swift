@@ -77,9 +77,9 @@ struct KindRules: Strategy {
 }
 
 /// Names that are only the beginning of one.
-enum NamePrefix {
+package enum NamePrefix {
     /// A prefix may end in a dash, since the server appends letters: it is checked as if it had.
-    static func masked(_ name: String, isPrefix: Bool) -> String {
+    package static func masked(_ name: String, isPrefix: Bool) -> String {
         isPrefix && name.utf8.count > 1 && name.hasSuffix("-") ? name.dropLast() + "a" : name
     }
 }

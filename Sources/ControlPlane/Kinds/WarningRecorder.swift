@@ -1,5 +1,6 @@
 import API
-import Simulation
+import Encoding
+package import Simulation
 
 /// What the client of a request is warned of, whatever comes of the request.
 ///
@@ -20,19 +21,19 @@ package final class WarningRecorder: Sendable {
         var seen: Set<String> = []
     }
 
-    init(_ simulation: Simulation) { state = Confined(simulation, State()) }
+    package init(_ simulation: Simulation) { state = Confined(simulation, State()) }
 
     /// Each once, in the order in which they were found.
-    var texts: [String] { state.value.texts }
+    package var texts: [String] { state.value.texts }
 
-    func add(_ texts: [String]) {
+    package func add(_ texts: [String]) {
         for text in texts where state.value.seen.insert(text).inserted {
             state.value.texts.append(text)
         }
     }
 
     /// The values of the `Warning` headers, cut short when there are too many for a client's buffers.
-    var headers: [String] { shownTexts.map { "299 - \(GoText.quoted($0))" } }
+    package var headers: [String] { shownTexts.map { "299 - \(GoText.quoted($0))" } }
 
     private var shownTexts: [String] {
         if texts.reduce(0, { $0 + $1.unicodeScalars.count }) <= Self.lengthMax { return texts }

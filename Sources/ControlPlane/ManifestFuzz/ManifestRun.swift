@@ -1,4 +1,5 @@
 package import API
+import Encoding
 package import Simulation
 
 /// Takes the steps of one seed with a booted cluster, and says afterwards what is wrong with it.

@@ -1,4 +1,5 @@
 package import API
+import Encoding
 import Simulation
 
 /// Requests that nobody in their right mind sends, the same ones for the same seed.

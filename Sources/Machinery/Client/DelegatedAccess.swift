@@ -1,4 +1,5 @@
 package import API
+import Encoding
 
 /// Who may use a server that leaves the question to the API server: a kubelet's port, a scheduler's.
 ///

@@ -1,4 +1,5 @@
 package import API
+package import Encoding
 package import Simulation
 
 /// A typed client of the API server: what every component uses to read and write objects.

@@ -1,4 +1,4 @@
-package import API
+import API
 import Simulation
 
 /// The informers of one component. Each one that `make` returns is run and waited for with the rest.

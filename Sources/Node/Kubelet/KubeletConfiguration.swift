@@ -1,5 +1,6 @@
 package import API
-package import ContainerRuntime
+package import Encoding
+package import Machine
 package import PodNetwork
 import Simulation
 

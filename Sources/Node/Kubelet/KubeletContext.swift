@@ -1,6 +1,7 @@
 import API
 import Client
 import ContainerRuntime
+import Encoding
 import PodNetwork
 import Simulation
 

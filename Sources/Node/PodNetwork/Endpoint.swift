@@ -1,3 +1,5 @@
+package import Encoding
+
 /// An address and a port: `10.96.0.1:443`.
 package struct Endpoint: Hashable, Comparable, Sendable, CustomStringConvertible {
     package var address: IPv4Address

@@ -1,3 +1,5 @@
+import Encoding
+
 /// A port of a host that leads to a port of one of its pods: `hostPort`.
 ///
 /// Upstream: containernetworking plugins `portmap`.

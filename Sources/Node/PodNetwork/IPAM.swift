@@ -1,3 +1,4 @@
+package import Encoding
 package import Simulation
 
 /// Gives pods their addresses: from blocks of 64 that belong to a node, taken in order.

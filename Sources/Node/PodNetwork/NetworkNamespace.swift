@@ -1,3 +1,4 @@
+package import Encoding
 import Simulation
 
 /// The network as one host or one pod sees it: its addresses, who listens, and the way out.

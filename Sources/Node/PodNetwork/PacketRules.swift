@@ -1,3 +1,4 @@
+package import Encoding
 import Simulation
 
 /// The packet rules of one host: how addresses of Services become addresses of endpoints.

@@ -1,3 +1,5 @@
+package import Encoding
+
 /// Which connections one pod may take and open: what Calico writes into its host's packet filter.
 ///
 /// A direction without rules (nil) is open; one with rules passes what a rule allows, and the rest

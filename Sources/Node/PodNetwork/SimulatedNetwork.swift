@@ -1,3 +1,4 @@
+package import Encoding
 package import Simulation
 
 /// The one network of a cluster: every connection between its hosts and pods is opened here.

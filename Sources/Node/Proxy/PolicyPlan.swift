@@ -1,4 +1,5 @@
 import API
+import Encoding
 import PodNetwork
 
 /// What the packet filter of one node should be, from the network policies and the pods.

@@ -1,4 +1,5 @@
 package import API
+import Encoding
 package import PodNetwork
 
 /// What the packet rules of one node should be, from the services and their endpoints.

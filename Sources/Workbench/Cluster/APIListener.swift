@@ -1,5 +1,5 @@
 import API
-import ContainerRuntime
+import Encoding
 import PodNetwork
 import Simulation
 

@@ -1,6 +1,6 @@
 import API
 import APIServer
-import ContainerRuntime
+import Encoding
 import PodNetwork
 import Simulation
 

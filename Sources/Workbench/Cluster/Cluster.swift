@@ -2,9 +2,11 @@ package import APIServer
 package import Client
 package import ContainerRuntime
 package import Etcd
+import Machine
 import PKI
 package import PodNetwork
 package import Simulation
+import Userland
 
 /// A whole Kubernetes cluster: the only place that knows all components.
 ///

@@ -1,10 +1,13 @@
 import API
 import Client
 package import ContainerRuntime
+import Encoding
 import Kubelet
+package import Machine
 import PKI
 package import PodNetwork
 import Simulation
+import Userland
 
 /// One machine of the cluster: its host, its container runtime, its kubelet.
 package final class ClusterNode: Sendable {

@@ -1,3 +1,4 @@
+import Encoding
 package import PKI
 import PodNetwork
 package import Simulation

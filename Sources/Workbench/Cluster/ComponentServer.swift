@@ -1,8 +1,8 @@
 import API
 import APIServer
 import Client
-import ContainerRuntime
 import Encoding
+import Machine
 import PKI
 import PodNetwork
 import Simulation

@@ -1,4 +1,5 @@
 package import API
+import Encoding
 package import PodNetwork
 package import Simulation
 

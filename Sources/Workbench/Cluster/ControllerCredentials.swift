@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// Requests of one controller under its own service account, as

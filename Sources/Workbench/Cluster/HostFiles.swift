@@ -1,7 +1,8 @@
-import ContainerRuntime
+import Machine
 import PKI
 import PodNetwork
 import Simulation
+import Userland
 
 /// The files of a host: what kubeadm has laid under `/etc/kubernetes`, and what any Linux has.
 struct HostFiles {

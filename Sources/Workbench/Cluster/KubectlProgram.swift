@@ -1,9 +1,11 @@
 import API
-package import ContainerRuntime
+import Encoding
 import Kubectl
+package import Machine
 import PKI
 import PodNetwork
 import Simulation
+import Userland
 
 /// kubectl as a program of a machine, be it the master or a container: its files, its network, its
 /// terminal.

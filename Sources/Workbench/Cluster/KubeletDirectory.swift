@@ -1,6 +1,5 @@
 import API
 import APIServer
-import ContainerRuntime
 import Kubelet
 import PKI
 import PodNetwork

@@ -1,7 +1,7 @@
 import API
 import Client
-import ContainerRuntime
 import Encoding
+import Machine
 import Simulation
 
 /// Has a component of the control plane work only while it leads, as `--leader-elect=true` says:

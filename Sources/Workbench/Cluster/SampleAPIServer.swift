@@ -1,8 +1,8 @@
 import API
 import APIServer
 import Client
-import ContainerRuntime
 import Etcd
+import Machine
 import PKI
 import PodNetwork
 import Simulation

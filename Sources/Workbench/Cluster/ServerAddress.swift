@@ -1,4 +1,5 @@
-package import ContainerRuntime
+import Encoding
+package import Machine
 package import PodNetwork
 
 /// The parts of `https://192.168.2.204:6443`.

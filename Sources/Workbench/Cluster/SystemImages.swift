@@ -1,4 +1,5 @@
 import ContainerRuntime
+import Machine
 import Simulation
 
 /// The images of the cluster's own components; their programs are `SystemPrograms`.

@@ -4,12 +4,15 @@ import Client
 import ContainerRuntime
 import ControllerManager
 import DNS
+import Encoding
 import Etcd
+import Machine
 import PKI
 import PodNetwork
 import Proxy
 import Scheduler
 import Simulation
+import Userland
 
 /// The programs of the cluster's own images: each runs one component until it is killed.
 enum SystemPrograms {

@@ -1,4 +1,5 @@
-package import PodNetwork
+package import Encoding
+import PodNetwork
 
 /// Other addresses and rules than the document's, as clients' own test set-ups ask for them.
 extension Topology {

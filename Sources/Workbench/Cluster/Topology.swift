@@ -1,4 +1,5 @@
-package import PodNetwork
+package import Encoding
+import PodNetwork
 
 /// Who is who in a cluster: nodes, addresses, networks, versions.
 ///

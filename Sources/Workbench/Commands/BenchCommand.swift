@@ -6,8 +6,8 @@ package struct BenchCommand: ParsableCommand {
         commandName: "bench", abstract: "Run the benchmarks and print a table.")
 
     @Argument(help: "Only rows whose name contains this.")
-    var part = ""
-    @OptionGroup var language: LanguageOptions
+    package var part = ""
+    @OptionGroup package var language: LanguageOptions
 
     package init() {}
 

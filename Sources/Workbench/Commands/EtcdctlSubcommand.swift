@@ -6,7 +6,7 @@ package struct EtcdctlSubcommand: ParsableCommand {
         commandName: "etcdctl", abstract: "Run etcdctl against a real etcd or that of `serve`.")
 
     @Argument(parsing: .captureForPassthrough, help: "As for etcdctl: see etcdctl --help.")
-    var words: [String] = []
+    package var words: [String] = []
 
     package init() {}
 

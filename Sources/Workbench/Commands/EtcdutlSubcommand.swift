@@ -7,7 +7,7 @@ package struct EtcdutlSubcommand: ParsableCommand {
         abstract: "Inspect and restore etcd snapshots.")
 
     @Argument(parsing: .captureForPassthrough, help: "As for etcdutl: snapshot status FILE ...")
-    var words: [String] = []
+    package var words: [String] = []
 
     package init() {}
 

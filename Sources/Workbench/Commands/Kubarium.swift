@@ -61,9 +61,9 @@ package struct Kubarium: ParsableCommand {
 }
 
 /// Why a command cannot go on: a sentence for whoever typed it.
-struct Failure: Error {
+package struct Failure: Error {
     var message: String
     var code: Int32
 
-    init(_ message: String, code: Int32 = 2) { (self.message, self.code) = (message, code) }
+    package init(_ message: String, code: Int32 = 2) { (self.message, self.code) = (message, code) }
 }

@@ -7,15 +7,15 @@ package struct ServeCommand: ParsableCommand {
         commandName: "serve", abstract: "Serve the cluster's API on a real HTTPS port.")
 
     @Option(help: "The port on the loopback address.")
-    var port: Int = 6443
+    package var port: Int = 6443
     @Option(help: "Add the cluster to this kubeconfig; its other entries are kept.")
-    var kubeconfig: String?
+    package var kubeconfig: String?
     @Option(
         help: "Also accept the tokens in this file; a line is token,user,uid,\"group1,group2\".")
-    var tokenAuthFile: String?
-    @OptionGroup var etcd: ServedEtcdOptions
-    @OptionGroup var chosen: ServedClusterOptions
-    @OptionGroup var session: SessionOptions
+    package var tokenAuthFile: String?
+    @OptionGroup package var etcd: ServedEtcdOptions
+    @OptionGroup package var chosen: ServedClusterOptions
+    @OptionGroup package var session: SessionOptions
     /// Nothing is kept of a learner here; every command takes the flag.
     @OptionGroup var state: StateOptions
 

@@ -1,5 +1,6 @@
-package import ArgumentParser
-import Cluster
+import ArgumentParser
+package import Cluster
+import Encoding
 import PodNetwork
 
 /// The options of `serve` that are named as upstream's components name them.
@@ -28,7 +29,7 @@ package struct ServedClusterOptions: ParsableArguments {
     /// `topology` with what was chosen.
     ///
     /// **Throws** a sentence if there can be no such cluster.
-    func applied(to topology: Topology) throws -> Topology {
+    package func applied(to topology: Topology) throws -> Topology {
         var topology = topology
         do {
             if let text = serviceClusterIpRange { try topology.useServiceNetwork(Self.block(text)) }

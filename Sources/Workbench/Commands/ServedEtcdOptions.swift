@@ -7,14 +7,14 @@ package struct ServedEtcdOptions: ParsableArguments {
             Serve etcd's gRPC interface too, on this port; 0 for any. Several members have this \
             one and those after it.
             """)
-    var etcdPort: Int?
+    package var etcdPort: Int?
 
     @Option(
         help: "A folder for the files that etcdctl needs; by default that of the kubeconfig.")
-    var etcdFiles: String?
+    package var etcdFiles: String?
 
     @Option(help: "How many bytes etcd's data may take, as etcd's own flag; 0 for its default.")
-    var quotaBackendBytes: Int64?
+    package var quotaBackendBytes: Int64?
 
     package init() {}
 

@@ -1,7 +1,7 @@
-package import ArgumentParser
-import Cluster
+import ArgumentParser
+package import Cluster
 import Foundation
-import Labs
+package import Labs
 import Session
 
 /// Options that every command has.
@@ -20,10 +20,10 @@ package struct LanguageOptions: ParsableArguments {
         return locale.hasPrefix("zh") ? .chinese : .english
     }
 
-    var texts: Texts { Texts(language) }
+    package var texts: Texts { Texts(language) }
 
     /// The labs of this installation.
-    func library() throws(Failure) -> LabLibrary {
+    package func library() throws(Failure) -> LabLibrary {
         do {
             return try LabLibrary.find(
                 language: language, environment: ProcessInfo.processInfo.environment,
@@ -106,7 +106,7 @@ package struct SessionOptions: ParsableArguments {
     var isKept: Bool { dataDir != nil || store.store != nil }
 
     /// Where the cluster's etcd keeps its data.
-    func storage() throws(Failure) -> ClusterStorage {
+    package func storage() throws(Failure) -> ClusterStorage {
         if store.store != nil, let external = try ServerProgram.require().externalStore(store) {
             return .external(external)
         }
@@ -114,12 +114,12 @@ package struct SessionOptions: ParsableArguments {
     }
 
     /// What was asked for; nil for the lab's own.
-    var chosenSeed: UInt64? {
+    package var chosenSeed: UInt64? {
         if let learner, let classWord { return LearnerSeed(secret: classWord).seed(of: learner) }
         return seed
     }
 
-    var topology: Topology {
+    package var topology: Topology {
         var topology = Topology(
             nodeCount: nodes ?? Topology.document.nodes.count, etcdMembers: etcdMembers ?? 1)
         func names(_ list: String?) -> [String] {
@@ -144,6 +144,6 @@ struct StateOptions: ParsableArguments {
     }
 }
 
-enum StandardError {
-    static func write(_ text: String) { FileHandle.standardError.write(Data(text.utf8)) }
+package enum StandardError {
+    package static func write(_ text: String) { FileHandle.standardError.write(Data(text.utf8)) }
 }

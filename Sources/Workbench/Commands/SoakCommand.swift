@@ -14,19 +14,19 @@ package struct SoakCommand: ParsableCommand {
         shouldDisplay: false)
 
     @Option(help: "How many seeds to run.")
-    var seeds: UInt64 = 1000
+    package var seeds: UInt64 = 1000
 
     @Option(help: "The first seed.")
-    var from: UInt64 = 1
+    package var from: UInt64 = 1
 
     @Option(help: "Replay this seed and print every event.")
-    var seed: UInt64?
+    package var seed: UInt64?
 
     @Flag(help: "Send malformed requests to the API server instead.")
-    var requests = false
+    package var requests = false
 
     @Flag(help: "Give odd manifests to clusters instead.")
-    var manifests = false
+    package var manifests = false
 
     package init() {}
 

@@ -4,16 +4,16 @@ package import ArgumentParser
 package struct StoreOptions: ParsableArguments {
     @Option(
         help: "Keep the cluster in a real etcd: its members' addresses, https://host:2379[,...].")
-    var store: String?
+    package var store: String?
 
     @Option(help: "The CA certificate of that etcd.")
-    var storeCa: String = ""
+    package var storeCa: String = ""
 
     @Option(help: "The client certificate for that etcd.")
-    var storeCert: String = ""
+    package var storeCert: String = ""
 
     @Option(help: "The key of the client certificate.")
-    var storeKey: String = ""
+    package var storeKey: String = ""
 
     package init() {}
 

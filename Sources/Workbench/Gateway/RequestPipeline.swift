@@ -1,5 +1,6 @@
 import API
 import Cluster
+import Encoding
 import NIOHTTP1
 import Simulation
 

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// One run of a command: its words, its streams, and the way to the server, opened when needed.

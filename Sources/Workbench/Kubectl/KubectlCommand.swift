@@ -1,3 +1,4 @@
+import GoCommandLine
 import Simulation
 
 /// The entrance: runs one command line of kubectl.

@@ -1,4 +1,5 @@
 package import API
+import Encoding
 
 /// Why a command of kubectl ends early, and what it says then.
 package indirect enum KubectlError: Error, Sendable {

@@ -1,4 +1,3 @@
-import ContainerRuntime
 import Foundation
 package import Labs
 import Session

@@ -1,9 +1,9 @@
-import ContainerRuntime
 import Foundation
 package import Labs
 import Session
 import Simulation
 import Synchronization
+import Userland
 
 /// The prompt: a person types with GNU readline, the cluster runs at the session's pace.
 ///

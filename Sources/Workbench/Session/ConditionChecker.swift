@@ -1,8 +1,9 @@
 import API
 import Client
-import ContainerRuntime
+import Machine
 import Simulation
 import Transcript
+import Userland
 
 /// Looks at the cluster to tell whether a state holds.
 struct ConditionChecker: Sendable {

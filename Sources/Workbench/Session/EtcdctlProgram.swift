@@ -1,7 +1,7 @@
 import Cluster
-import ContainerRuntime
 import Etcd
 import Etcdctl
+import Machine
 import PKI
 import PodNetwork
 import Simulation

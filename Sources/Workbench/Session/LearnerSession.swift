@@ -1,6 +1,6 @@
 package import Cluster
-package import ContainerRuntime
 import Etcd
+package import Machine
 package import Simulation
 
 /// A cluster with somebody in front of it: one seed, the master host, its terminals.

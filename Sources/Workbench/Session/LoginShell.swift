@@ -1,5 +1,6 @@
-import ContainerRuntime
+import Machine
 import Simulation
+import Userland
 
 /// The shell that a terminal of the master runs: reads lines until Ctrl-D or `exit`.
 ///

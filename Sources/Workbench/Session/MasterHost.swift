@@ -1,6 +1,7 @@
 import Cluster
-import ContainerRuntime
+import Machine
 import Simulation
+import Userland
 
 /// The master as a machine that people log in to: its programs and the files that name them.
 struct MasterHost {

@@ -1,5 +1,4 @@
 import Cluster
-import ContainerRuntime
 import Simulation
 package import Transcript
 

@@ -1,4 +1,4 @@
-import ContainerRuntime
+import Machine
 import Simulation
 
 /// `vi FILE`: writes what was put down for it, and shows it, as the document prints it.

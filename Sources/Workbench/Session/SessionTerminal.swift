@@ -1,5 +1,5 @@
-package import ContainerRuntime
 package import Simulation
+package import Userland
 
 /// A learner's terminal without a screen: lines are fed in, and what would be seen is recorded.
 ///

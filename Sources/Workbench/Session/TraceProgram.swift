@@ -1,5 +1,5 @@
 import Cluster
-import ContainerRuntime
+import Machine
 import Simulation
 
 /// `trace`: the way of the last request through the API server, stage by stage.

@@ -1,5 +1,5 @@
-package import ContainerRuntime
 import Foundation
+package import Machine
 
 /// A folder of the learner's own machine, mirrored in the master's home directory.
 ///

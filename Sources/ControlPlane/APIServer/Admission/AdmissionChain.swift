@@ -1,5 +1,6 @@
-package import Simulation
 package import API
+import Kinds
+package import Simulation
 
 /// The plugins in their order: all change the object, then all judge it.
 ///

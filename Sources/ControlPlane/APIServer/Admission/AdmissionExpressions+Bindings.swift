@@ -1,5 +1,6 @@
 import API
 import CEL
+import Kinds
 
 extension AdmissionExpressions {
     /// The variables' values for one request.
@@ -20,9 +21,6 @@ extension AdmissionExpressions {
             "oldObject": request.oldObject.map { CELValue($0) } ?? .null,
             "namespaceObject": namespace.map { CELValue($0) } ?? .null,
             "request": CELValue(asked, as: .object(requestType)),
-            "authorizer": .opaque(AuthorizerValue(authorizer: authorizer, user: request.user)),
-            "authorizer.requestResource": .opaque(
-                ResourceCheckValue(authorizer: authorizer, question: resource)),
-        ]
+        ].merging(bindings(of: authorizer, about: resource)) { own, _ in own }
     }
 }

@@ -1,4 +1,5 @@
 package import API
+package import Kinds
 package import Simulation
 
 /// What is about to happen to an object, as admission sees it.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Every admission plugin by upstream's name, in upstream's order, and which of them are on.

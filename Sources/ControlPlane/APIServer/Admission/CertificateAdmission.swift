@@ -1,4 +1,5 @@
 import API
+import Encoding
 import PKI
 
 /// Only who may approve for a signer approves or denies its certificate requests.

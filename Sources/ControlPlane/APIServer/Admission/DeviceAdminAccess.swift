@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// Lets only marked namespaces claim devices that somebody else uses already.
 ///

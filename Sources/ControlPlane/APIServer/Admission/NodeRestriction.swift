@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 import Simulation
 
 /// Kubelets write only their own node and the pods on it, and not the labels that others rely on.

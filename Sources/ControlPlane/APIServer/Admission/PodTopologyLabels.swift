@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// Tells a pod where its node stands: the node's zone and region become labels of the pod, which the
 /// downward API can show to its containers.

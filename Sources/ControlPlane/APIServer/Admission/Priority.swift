@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// Turns the name of a pod's priority class into a number, and lets one class only be the default.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Nobody gives away rights that he does not have.
 ///

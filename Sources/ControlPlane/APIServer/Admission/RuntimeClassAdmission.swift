@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// A pod of a runtime class pays what the class costs and goes where it runs.
 ///

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 import Simulation
 
 /// Gives every pod its service account, and the account's token, CA and namespace as files.

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 import Simulation
 
 /// Gives services their cluster IPs and node ports on the way to the store.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Finds out whether the servers behind APIServices answer, and what they serve.

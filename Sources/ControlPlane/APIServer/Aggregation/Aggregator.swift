@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Passes requests for the groups of other API servers on to them.

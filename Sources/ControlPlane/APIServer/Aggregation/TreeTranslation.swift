@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Lets the cluster's components talk to another API server as they talk to this one.

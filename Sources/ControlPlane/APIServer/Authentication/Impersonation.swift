@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// `Impersonate-User` and its kin: acting as somebody else, if one may.
 ///

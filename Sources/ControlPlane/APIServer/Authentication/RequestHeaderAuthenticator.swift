@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Users whom another API server names: in headers, with the front proxy's certificate as proof.

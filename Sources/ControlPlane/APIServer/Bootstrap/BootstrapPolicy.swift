@@ -1,4 +1,5 @@
 package import API
+import Kinds
 
 /// The objects that an API server of a kubeadm cluster makes sure of when it starts.
 ///

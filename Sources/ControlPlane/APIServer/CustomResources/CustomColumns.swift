@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// The columns that a definition gives its table: a path into the object for each.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// One served version of a custom resource: its definition, compiled.
 ///

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 
 /// The rules for objects of a custom resource, all of which its definition gives.
 ///

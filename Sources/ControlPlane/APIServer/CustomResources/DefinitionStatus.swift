@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// The next status of a definition: its names and how far it has come.

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 
 /// What is wrong with the versions of a definition.
 ///

@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// What is wrong with a definition outside of its schemas.
 ///

@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// Whether what a schema says of merging, `x-kubernetes-list-type` and the like, fits its fields.
 ///

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Which of the names that a definition asks for it gets: those that no other definition of its
 /// group has.

@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// Whether the schema of a definition can be one of custom resources.
 ///

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Judges a value by a schema, in the words of upstream's OpenAPI validation.
 ///

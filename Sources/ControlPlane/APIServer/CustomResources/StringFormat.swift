@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// The formats of strings that the API server checks in custom resources; others it lets pass.

@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// Whether a schema is structural: whether it says at every field what can stand there, outside of
 /// `allOf`, `anyOf`, `oneOf` and `not`, which may only restrict that further.

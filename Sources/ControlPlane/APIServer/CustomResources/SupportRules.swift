@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// What a schema asks for that custom resources do not have, at any depth.
 ///

@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// The body of a server-side apply, checked, and what it makes of an object.
 ///

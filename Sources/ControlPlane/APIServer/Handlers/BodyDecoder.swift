@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 
 /// Reads the body of a request into a tree of the kind that is expected.
 ///

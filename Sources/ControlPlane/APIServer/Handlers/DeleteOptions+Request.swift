@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 extension DeleteOptions {
     /// From the body or, only if there is none, from the query.

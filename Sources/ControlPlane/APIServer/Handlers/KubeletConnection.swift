@@ -1,4 +1,5 @@
 package import API
+import Encoding
 package import Simulation
 
 /// The way from the API server to the nodes: for logs, exec, attach, forwarded ports and proxies.

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 
 /// The form in which a client wants its answer, read from `Accept`, the query and `User-Agent`.
 ///

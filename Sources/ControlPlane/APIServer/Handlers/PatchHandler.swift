@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 
 /// PATCH: reads the patch once, applies it to whatever the object is at that moment.
 ///

@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// Turns objects and lists into what the client accepts: themselves, a Table, or metadata only.

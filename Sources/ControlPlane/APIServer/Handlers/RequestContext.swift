@@ -1,4 +1,6 @@
 package import API
+import Encoding
+package import Kinds
 package import Simulation
 
 extension RequestInfo {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The options of a write, from its query (and for a delete from its body).
 struct RequestOptions: Sendable {

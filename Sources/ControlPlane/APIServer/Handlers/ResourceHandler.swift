@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// Carries out requests for resources: finds out what the path means, then calls the verb.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Turns what a handler made into bytes, or leaves it a tree for a caller in this process.

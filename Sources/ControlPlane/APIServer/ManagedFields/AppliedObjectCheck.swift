@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What the schema has against an object that is to be applied, before anything is merged.
 ///

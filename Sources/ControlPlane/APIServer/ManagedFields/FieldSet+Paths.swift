@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Fields as people read them in conflicts: `.spec.containers[name="web"].image`.
 ///

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The managers of an object and what each of them owns: `metadata.managedFields`, read.
 ///

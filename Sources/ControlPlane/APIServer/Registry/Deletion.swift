@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// The rules of deleting: what becomes of an object between the request and its end.

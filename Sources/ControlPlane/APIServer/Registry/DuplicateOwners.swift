@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// Owners that an object names twice: they count once, and whoever wrote it is warned.
 ///

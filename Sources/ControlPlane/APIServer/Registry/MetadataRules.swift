@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// What is checked of every object's metadata, whatever its kind.
 ///

@@ -1,5 +1,6 @@
 package import API
 package import Etcd
+package import Kinds
 package import Simulation
 
 /// Every resource that is served, each with its store.

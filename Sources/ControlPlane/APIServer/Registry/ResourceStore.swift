@@ -1,5 +1,6 @@
 import API
 import Etcd
+import Kinds
 import Simulation
 
 /// The objects of one resource: what create, read, update and delete mean, the same for all kinds.

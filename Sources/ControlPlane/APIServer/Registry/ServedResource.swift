@@ -1,4 +1,5 @@
 package import API
+import Kinds
 
 /// One resource as it is served: what discovery says of it, and where its objects are kept.
 package struct ServedResource: Sendable {

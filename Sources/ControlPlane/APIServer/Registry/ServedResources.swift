@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// What this server serves: the built-in catalog with each kind's rules, and the objects that it
 /// begins with.

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 import Simulation
 
 /// Chooses cluster IPs and node ports for services.

@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// Turns objects of the stored version into the served one and back.
 ///

@@ -1,4 +1,5 @@
 package import API
+package import Kinds
 
 /// Who writes and how: what the registry must know of a request that changes something.
 package struct WriteOptions: Sendable {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Keeps the ServiceCIDR `kubernetes`, says of every ServiceCIDR that it is ready, and lets none go

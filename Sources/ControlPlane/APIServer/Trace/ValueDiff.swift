@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The difference of two objects as lines: `+ spec.priority: 0`.
 ///

@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// Sizes what a HorizontalPodAutoscaler names by what its pods use.

@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// Makes a Job whenever a CronJob's schedule says so, and forgets old ones.

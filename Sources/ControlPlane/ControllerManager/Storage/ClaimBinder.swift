@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// Finds each claim its volume, and writes on both that they belong together.

@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// Shows what has become of each volume, and does with a released one what its policy says.

@@ -1,5 +1,6 @@
 import API
 import CEL
+import Encoding
 
 /// Policies that validate or mutate, and their bindings.
 ///

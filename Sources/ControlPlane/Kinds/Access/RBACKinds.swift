@@ -62,7 +62,7 @@ enum RBACKinds {
         }
     }
 
-    private static let roleRef = DefaultFields("rbac/v1.RoleRef", ["apiGroup": .string(group)])
+    private static let roleRef = DefaultFields("rbac/v1.RoleRef")
     private static let subject = DefaultFields("rbac/v1.Subject")
 
     private static func binding(isNamespaced: Bool) -> KindRules {

@@ -1,10 +1,10 @@
-import API
+package import API
 
 /// The configurations of admission webhooks.
 ///
 /// Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and
 /// pkg/apis/admissionregistration/validation/validation.go.
-enum WebhookKinds {
+package enum WebhookKinds {
     private static let group = "admissionregistration.k8s.io"
 
     static let rules: [String: any Strategy] = [
@@ -15,7 +15,7 @@ enum WebhookKinds {
     ]
 
     private static let rule = DefaultFields("admissionregistration/v1.RuleWithOperations")
-    static let service = DefaultFields("admissionregistration/v1.ServiceReference")
+    package static let service = DefaultFields("admissionregistration/v1.ServiceReference")
 
     private static func configuration(_ webhook: DefaultFields) -> KindRules {
         KindRules(
@@ -69,7 +69,7 @@ enum WebhookKinds {
 
     /// The versions of reviews that a webhook understands.
     @Findings
-    static func reviewVersions(_ versions: Field) -> [FieldError] {
+    package static func reviewVersions(_ versions: Field) -> [FieldError] {
         if versions.isEmpty {
             versions.required("must specify one of v1, v1beta1")
         } else {
@@ -129,7 +129,7 @@ enum WebhookKinds {
     // MARK: - Where it listens
 
     @Findings
-    static func client(_ config: Field) -> [FieldError] {
+    package static func client(_ config: Field) -> [FieldError] {
         let (url, service) = (config["url"], config["service"])
         if url.isSet == service.isSet {
             config.required("exactly one of url or service is required")

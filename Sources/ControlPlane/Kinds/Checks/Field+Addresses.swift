@@ -1,4 +1,5 @@
 import API
+package import Encoding
 
 /// Addresses, which Kubernetes reads in more forms than it writes.
 ///
@@ -99,7 +100,7 @@ extension Field {
 
 extension NetworkAddress {
     /// An address in any form that Kubernetes has ever accepted.
-    init?(lenient text: String) {
+    package init?(lenient text: String) {
         guard let address = NetworkAddress(text.contains(":") ? text : Self.withoutZeros(text))
         else { return nil }
         self = address.isMapped ? NetworkAddress(bytes: Array(address.bytes.suffix(4))) : address

@@ -1,4 +1,4 @@
-import API
+package import API
 
 /// The checks that many kinds have in common, each giving upstream's texts.
 ///
@@ -8,7 +8,7 @@ extension Field {
     func mustBeSet(_ detail: String = "") -> [FieldError] { isEmpty ? [required(detail)] : [] }
 
     /// `rule` is one of `Names`; an empty text is judged, too.
-    func mustObey(_ rule: (String) -> [String]) -> [FieldError] {
+    package func mustObey(_ rule: (String) -> [String]) -> [FieldError] {
         rule(text).map { .invalid(path, .string(text), $0) }
     }
 
@@ -28,7 +28,7 @@ extension Field {
     // MARK: - Closed sets
 
     /// One of the texts; a missing one is required, one that is not known is not supported.
-    func mustBeOneOf(_ supported: String...) -> [FieldError] { mustBeOneOf(supported) }
+    package func mustBeOneOf(_ supported: String...) -> [FieldError] { mustBeOneOf(supported) }
 
     func mustBeOneOf(_ supported: [String]) -> [FieldError] {
         isEmpty ? [required()] : mayBeOneOf(supported)
@@ -40,16 +40,16 @@ extension Field {
     }
 
     /// Nothing, or one of the texts.
-    func mayBeOneOf(_ supported: String...) -> [FieldError] { mayBeOneOf(supported) }
+    package func mayBeOneOf(_ supported: String...) -> [FieldError] { mayBeOneOf(supported) }
 
-    func mayBeOneOf(_ supported: [String]) -> [FieldError] {
+    package func mayBeOneOf(_ supported: [String]) -> [FieldError] {
         guard isSet, !supported.contains(text) else { return [] }
         return [notSupported(supported)]
     }
 
     // MARK: - Numbers
 
-    func mustNotBeNegative() -> [FieldError] {
+    package func mustNotBeNegative() -> [FieldError] {
         guard let number, number < 0 else { return [] }
         return [invalid("must be greater than or equal to 0")]
     }
@@ -97,7 +97,7 @@ extension Field {
     // MARK: - Labels
 
     /// The keys and values of labels, all told at the map's path.
-    func mustBeLabels() -> [FieldError] {
+    package func mustBeLabels() -> [FieldError] {
         keys.flatMap { key -> [FieldError] in
             let label = entry(key).text
             return Names.qualifiedName(key).map { invalid($0, showing: .string(key)) }
@@ -109,7 +109,7 @@ extension Field {
     private static let annotationBytesMax = 256 * 1024
 
     @Findings
-    func mustBeAnnotations() -> [FieldError] {
+    package func mustBeAnnotations() -> [FieldError] {
         // Upstream is case-insensitive here only.
         for key in keys {
             for problem in Names.qualifiedName(key.lowercased()) {
@@ -165,7 +165,7 @@ extension Field {
     /// Whoever holds an object back must be known by a domain, except for Kubernetes itself.
     ///
     /// Upstream: kubernetes pkg/apis/core/validation/validation.go validateKubeFinalizerName.
-    func mustBeFinalizer() -> [FieldError] {
+    package func mustBeFinalizer() -> [FieldError] {
         text.contains("/") || Self.standardFinalizers.contains(text)
             ? []
             : [invalid("name is neither a standard finalizer name nor is it fully qualified")]
@@ -175,7 +175,7 @@ extension Field {
 
     /// `old` is the value of the same field before the update. The message shows the new one, as Go
     /// prints a struct of the type `name` if one is given.
-    func mustNotChange(from old: Value?, shownAs name: String? = nil) -> [FieldError] {
+    package func mustNotChange(from old: Value?, shownAs name: String? = nil) -> [FieldError] {
         if value == old { return [] }
         return [invalid("field is immutable", showing: name.map { GoStruct.shown(value, as: $0) })]
     }

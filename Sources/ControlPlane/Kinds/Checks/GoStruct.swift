@@ -1,4 +1,4 @@
-import API
+package import API
 import Encoding
 
 /// An object as Go prints the API server's own types, which have no names for JSON.
@@ -8,8 +8,8 @@ import Encoding
 /// ```
 /// {"Key":"a","Operator":"Exists","Value":"b","Effect":"","TolerationSeconds":null}
 /// ```
-enum GoStruct {
-    static func shown(_ value: Value?, as typeName: String) -> Value {
+package enum GoStruct {
+    package static func shown(_ value: Value?, as typeName: String) -> Value {
         guard let value, let type = Schema.shared.type(named: typeName) else { return .null }
         let renamed = renamed[typeName] ?? [:]
         var object = Object()
@@ -145,7 +145,7 @@ enum GoStruct {
     }
 
     /// How Go calls the package that the group's internal types are in.
-    static func package(of group: String) -> String {
+    package static func package(of group: String) -> String {
         group.isEmpty ? "core" : String(group.prefix { $0 != "." })
     }
 
@@ -157,7 +157,7 @@ enum GoStruct {
 
     /// `clusterIP` is `ClusterIP`, `uid` is `UID`, `dnsPolicy` is `DNSPolicy`, `$ref` is `Ref`,
     /// `x-kubernetes-list-type` is `XListType`.
-    static func goName(_ name: String) -> String {
+    package static func goName(_ name: String) -> String {
         if let known = names[name] { return known }
         let parts = name.split { $0 == "-" || $0 == "$" }.map(String.init)
         if parts != [name] { return parts.filter { $0 != "kubernetes" }.map(goName).joined() }

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What is wrong with the status of a claim: which devices it has got, and who uses them.
 ///

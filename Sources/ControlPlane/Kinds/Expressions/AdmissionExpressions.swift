@@ -1,16 +1,16 @@
-import API
-import CEL
+package import API
+package import CEL
 
 /// What expressions about a request may use, and what it is worth for one request.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/cel/compile.go.
-enum AdmissionExpressions {
+package enum AdmissionExpressions {
     /// What an expression that is asked of every request may cost.
     ///
     /// Source: kubernetes apiserver/pkg/apis/cel/config.go RuntimeCELCostBudget.
-    static let budget = 10_000_000
+    package static let budget = 10_000_000
 
-    static let functions: FunctionTable = {
+    package static let functions: FunctionTable = {
         var table = FunctionTable.shared
         table.addAuthorizer()
         return table
@@ -20,7 +20,7 @@ enum AdmissionExpressions {
     /// fields, which are called by their paths and may hold anything.
     ///
     /// Upstream: kubernetes apiserver/pkg/cel/mutation/typeresolver.go, jsonpatch.go.
-    static let mutationFunctions: FunctionTable = {
+    package static let mutationFunctions: FunctionTable = {
         var table = functions
         table.addPatches()
         let patch = type(
@@ -117,7 +117,7 @@ enum AdmissionExpressions {
     }
 
     /// What the expressions of a policy may use: each variable sees those before it.
-    static func variables(
+    package static func variables(
         ofPolicy spec: Value?, object: CELType = .dyn, parameter: CELType = .dyn
     ) -> (declared: [String: CELType], programs: [String: Program]) {
         var declared = variables()
@@ -143,5 +143,16 @@ enum AdmissionExpressions {
         }
         if spec["variables"] != nil { declared["variables"] = type() }
         return (declared, programs)
+    }
+
+    /// The values of the variables `authorizer` and `authorizer.requestResource`.
+    package static func bindings(of authorizer: any Authorizer, about resource: AccessRequest)
+        -> [String: CELValue]
+    {
+        [
+            "authorizer": .opaque(AuthorizerValue(authorizer: authorizer, user: resource.user)),
+            "authorizer.requestResource": .opaque(
+                ResourceCheckValue(authorizer: authorizer, question: resource)),
+        ]
     }
 }

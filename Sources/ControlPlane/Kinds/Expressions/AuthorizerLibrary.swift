@@ -1,3 +1,4 @@
+import API
 import CEL
 
 /// Questions to the authorizer from inside an expression:

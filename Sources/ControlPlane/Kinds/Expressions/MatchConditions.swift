@@ -1,16 +1,17 @@
-import API
-import CEL
+package import API
+package import CEL
+import Encoding
 
 /// The expressions that must all hold before a webhook or a policy is asked.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/matchconditions/matcher.go.
-struct MatchConditions: Sendable {
+package struct MatchConditions: Sendable {
     private let programs: [(expression: String, program: Program)]
 
-    var isEmpty: Bool { programs.isEmpty }
+    package var isEmpty: Bool { programs.isEmpty }
 
     /// `list` as it was validated; what cannot be compiled is left out.
-    init(_ list: [Value], variables: [String: CELType] = AdmissionExpressions.variables()) {
+    package init(_ list: [Value], variables: [String: CELType] = AdmissionExpressions.variables()) {
         programs = list.compactMap { item in
             let expression = item["expression"].string ?? ""
             let program = try? Program(
@@ -20,7 +21,7 @@ struct MatchConditions: Sendable {
     }
 
     /// False if one condition does not hold. **Throws** what went wrong if that is not known.
-    func hold(_ lookup: Evaluator.Lookup, _ budget: inout Budget) throws(CELError) -> Bool {
+    package func hold(_ lookup: Evaluator.Lookup, _ budget: inout Budget) throws(CELError) -> Bool {
         var failures: [String] = []
         for (expression, program) in programs {
             do throws(CELError) {

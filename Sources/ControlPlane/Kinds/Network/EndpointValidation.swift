@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What is wrong with the addresses behind a Service, in an EndpointSlice or in the older Endpoints.
 ///

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What is wrong with the addresses that a load balancer has given to a Service or an Ingress.
 ///

@@ -1,10 +1,11 @@
-import API
+package import API
+import Encoding
 
 /// What is wrong with the addresses of a Service: one of each family at most, and which goes first.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go
 /// ValidateServiceClusterIPsRelatedFields, validateUpgradeDowngradeClusterIPs.
-enum ServiceAddressValidation {
+package enum ServiceAddressValidation {
     @Findings
     static func problems(_ spec: Field) -> [FieldError] {
         if spec["type"].text != "ExternalName" {
@@ -81,7 +82,7 @@ enum ServiceAddressValidation {
     }
 
     @Findings
-    static func change(_ service: Value, old: Value) -> [FieldError] {
+    package static func change(_ service: Value, old: Value) -> [FieldError] {
         address(service, old: old)
         balancer(Field(service)["spec"], old["spec"])
     }

@@ -1,4 +1,4 @@
-import API
+package import API
 
 /// The rules for Services, except for the addresses and ports that the allocator hands out.
 ///
@@ -57,7 +57,7 @@ struct ServiceStrategy: Strategy {
 }
 
 /// What a Service holds after the client's part.
-enum ServiceDefaults {
+package enum ServiceDefaults {
     private static let spec = DefaultFields("core/v1.ServiceSpec")
     private static let port = DefaultFields("core/v1.ServicePort")
     private static let service = DefaultFields("core/v1.Service")
@@ -158,7 +158,7 @@ enum ServiceDefaults {
     /// What the server had chosen stays when an update leaves it out.
     ///
     /// Upstream: `patchAllocatedValues`, `normalizeClusterIPs`, `dropTypeDependentFields`.
-    static func carryAllocated(_ object: inout Object, old: Value) {
+    package static func carryAllocated(_ object: inout Object, old: Value) {
         let before = old["spec"]
         object.edit("spec") { spec in
             let type = spec["type"].string ?? ""
@@ -196,7 +196,7 @@ enum ServiceDefaults {
     }
 
     /// Whether every node listens for it.
-    static func hasNodePorts(_ spec: Value?) -> Bool {
+    package static func hasNodePorts(_ spec: Value?) -> Bool {
         spec["type"].string == "NodePort"
             || isBalanced(spec) && spec["allocateLoadBalancerNodePorts"].bool ?? true
     }

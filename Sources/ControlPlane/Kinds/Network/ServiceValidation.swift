@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What is wrong with a Service.
 ///

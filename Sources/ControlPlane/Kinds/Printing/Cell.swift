@@ -1,11 +1,13 @@
-import API
+package import API
 import Simulation
 
 /// What the cells of many tables have in common.
-enum Cell {
+package enum Cell {
     static let none: Value = "<none>"
 
-    static func name(_ object: Value) -> Value { .string(object["metadata"]["name"].string ?? "") }
+    package static func name(_ object: Value) -> Value {
+        .string(object["metadata"]["name"].string ?? "")
+    }
 
     static func age(_ object: Value, _ now: SimulatedInstant) -> Value {
         .string(HumanDuration.since(object["metadata"]["creationTimestamp"].string, now))

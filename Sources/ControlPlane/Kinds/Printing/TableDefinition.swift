@@ -1,17 +1,24 @@
-import API
-import Simulation
+package import API
+package import Simulation
 
 /// One column of a table.
-struct TableColumn: Sendable {
+package struct TableColumn: Sendable {
     var name: String
     /// `string`, `integer`, `boolean` or `date`: how a client may sort it.
-    var type: String
+    package var type: String
     /// `name` marks the column by which `kubectl` knows an object.
     var format: String
     /// 0 is always shown, 1 only by `-o wide`.
     var priority: Int
     /// Differs: empty for the columns of built-in kinds.
-    var description = ""
+    var description: String
+
+    package init(
+        name: String, type: String, format: String, priority: Int, description: String = ""
+    ) {
+        (self.name, self.type, self.format) = (name, type, format)
+        (self.priority, self.description) = (priority, description)
+    }
 
     /// As a member of `columnDefinitions`.
     var value: Value {
@@ -23,9 +30,9 @@ struct TableColumn: Sendable {
 }
 
 /// How objects of one resource become rows.
-struct TableDefinition: Sendable {
+package struct TableDefinition: Sendable {
     /// Makes the cells of one object, as many as there are columns.
-    typealias Cells = @Sendable (_ object: Value, _ now: SimulatedInstant) -> [Value]
+    package typealias Cells = @Sendable (_ object: Value, _ now: SimulatedInstant) -> [Value]
     typealias Order = @Sendable (_ first: Value, _ second: Value) -> Bool
 
     var columns: [TableColumn]
@@ -33,7 +40,7 @@ struct TableDefinition: Sendable {
     /// The order of a list's rows, where it is not the list's own.
     var areInOrder: Order?
 
-    init(columns: [TableColumn], cells: @escaping Cells) {
+    package init(columns: [TableColumn], cells: @escaping Cells) {
         (self.columns, self.cells) = (columns, cells)
     }
 

@@ -1,8 +1,8 @@
-import API
+package import API
 
 /// The table of every resource that has one of its own; all others show name and creation time.
-enum TableDefinitions {
-    static func definition(for resource: GroupResource) -> TableDefinition {
+package enum TableDefinitions {
+    package static func definition(for resource: GroupResource) -> TableDefinition {
         known["\(resource)"] ?? fallback
     }
 

@@ -45,7 +45,8 @@ package enum TablePrinter {
             definition, objects: objects, listMetadata: listMetadata, options: options)
     }
 
-    static func table(
+    /// The same with the columns of `definition`.
+    package static func table(
         _ definition: TableDefinition, objects: [Value], listMetadata: Value, options: TableOptions
     ) -> Value {
         let ordered = definition.areInOrder.map { objects.sorted(by: $0) } ?? objects

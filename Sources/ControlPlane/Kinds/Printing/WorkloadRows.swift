@@ -2,7 +2,7 @@ import API
 import Simulation
 
 /// Controllers of long-running pods, and their autoscaler.
-enum WorkloadRows {
+package enum WorkloadRows {
     static let tables: [String: TableDefinition] = [
         "replicationcontrollers": TableDefinition(replicated) { object, now in
             replicas(object, now) + [Cell.labels(object["spec"]["selector"])]
@@ -32,7 +32,7 @@ enum WorkloadRows {
     ]
 
     /// What `kubectl get deploy web --subresource=scale` shows.
-    static let scale = TableDefinition("Name, Desired:integer, Available:integer, Age") {
+    package static let scale = TableDefinition("Name, Desired:integer, Available:integer, Age") {
         object, now in
         [
             Cell.name(object), Cell.int(object["spec"]["replicas"]),

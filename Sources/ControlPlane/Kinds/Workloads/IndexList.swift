@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Indexes of a Job as its fields write them: `0-2,5`. They must grow.
 ///

@@ -1,4 +1,4 @@
-import API
+package import API
 import Simulation
 
 /// Controllers of long-running pods.
@@ -202,12 +202,12 @@ enum WorkloadKinds {
 }
 
 /// Labels and annotations that strategies set.
-enum Metadata {
+package enum Metadata {
     static let fields = DefaultFields("meta/v1.ObjectMeta")
     /// What clients set, beside the name.
-    static let ofClients = ["labels", "annotations", "finalizers", "ownerReferences"]
+    package static let ofClients = ["labels", "annotations", "finalizers", "ownerReferences"]
 
-    static func annotate(_ key: String, _ text: String, _ metadata: inout Object) {
+    package static func annotate(_ key: String, _ text: String, _ metadata: inout Object) {
         put(key, text, in: "annotations", &metadata)
     }
 
@@ -215,7 +215,7 @@ enum Metadata {
         put(key, text, in: "labels", &metadata)
     }
 
-    static func addLabels(_ labels: [String: String], to metadata: inout Object) {
+    package static func addLabels(_ labels: [String: String], to metadata: inout Object) {
         for (key, text) in labels { label(key, text, &metadata) }
     }
 

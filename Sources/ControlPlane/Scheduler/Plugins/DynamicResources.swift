@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// What a pod asks for of devices, when its cycle begins.

@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// Whether a node can reach a pod's volumes, or has volumes for its claims.

@@ -1,3 +1,5 @@
+import Encoding
+
 /// Floating-point numbers as Go prints them.
 package enum GoNumber {
     /// As `encoding/json` writes a float64: plain digits from 1e-6 up to 1e21, else an exponent.

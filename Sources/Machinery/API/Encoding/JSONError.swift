@@ -1,3 +1,5 @@
+import Encoding
+
 /// Why bytes are no JSON, in the words of Go's decoder, which learners meet at every error.
 package struct JSONError: Error, Hashable, CustomStringConvertible {
     /// `invalid character 'x' looking for beginning of value`, without a prefix.

@@ -1,3 +1,5 @@
+import Encoding
+
 /// Writes value trees as Go's encoder does.
 ///
 /// `compact` is what the API server stores and streams, `pretty` what it sends to curl (two

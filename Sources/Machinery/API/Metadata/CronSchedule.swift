@@ -1,3 +1,4 @@
+import Encoding
 package import Simulation
 
 /// When something is due again and again, in cron's five fields: `*/15 8-18 * * mon-fri`.

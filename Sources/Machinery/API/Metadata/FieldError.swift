@@ -1,3 +1,5 @@
+import Encoding
+
 /// Where in an object something is wrong: `spec.containers[0].env[1].name`.
 package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
     ExpressibleByStringLiteral

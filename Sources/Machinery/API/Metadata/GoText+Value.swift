@@ -1,3 +1,5 @@
+import Encoding
+
 /// Value trees as Go's `fmt` and `json` write them.
 extension GoText {
     /// `%v` of a decoded JSON value: `map[a:1 b:[x y]]`.

@@ -1,3 +1,5 @@
+import Encoding
+
 /// kubectl's templates: `{.items[*].metadata.name}`, `{range .items[*]}{.kind}{"\n"}{end}`.
 ///
 /// A template is text with actions in braces. An action is a chain of steps, each of which turns a

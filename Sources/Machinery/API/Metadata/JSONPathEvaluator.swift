@@ -1,3 +1,5 @@
+import Encoding
+
 /// Walks the steps of a JSONPath template over data.
 ///
 /// Upstream: kubernetes client-go/util/jsonpath/jsonpath.go.

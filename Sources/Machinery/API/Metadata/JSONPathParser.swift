@@ -1,3 +1,5 @@
+import Encoding
+
 /// Reads a JSONPath template.
 ///
 /// Upstream: kubernetes client-go/util/jsonpath/parser.go.

@@ -1,3 +1,5 @@
+import Encoding
+
 /// Which fields of which kinds a field selector may name, and how they read.
 ///
 /// Upstream: kubernetes pkg/apis/core/v1/conversion.go and the registries' `ToSelectableFields`.

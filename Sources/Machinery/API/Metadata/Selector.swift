@@ -1,3 +1,5 @@
+import Encoding
+
 /// A query over labels in the form of a text: `app=web,tier!=db,env in (a,b),!legacy,gpu`.
 ///
 /// Upstream: kubernetes apimachinery/pkg/labels/selector.go.

@@ -1,3 +1,5 @@
+import Encoding
+
 /// Reads the text of a label selector: one token of lookahead, upstream's words for errors.
 ///
 /// Upstream: kubernetes apimachinery/pkg/labels/selector.go Lexer, Parser.

@@ -1,3 +1,5 @@
+import Encoding
+
 /// The usual errors, with upstream's texts, reasons, codes and details.
 ///
 /// Upstream: kubernetes apimachinery/pkg/api/errors/errors.go.

@@ -1,3 +1,5 @@
+import Encoding
+
 /// Makes strategic merge patches: what `kubectl apply`, `label` and `edit` send.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/strategicpatch/patch.go CreateTwoWayMergePatch,

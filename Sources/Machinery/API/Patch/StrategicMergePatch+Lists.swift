@@ -1,3 +1,5 @@
+import Encoding
+
 /// How lists are merged: by key where items are objects, as sets where they are scalars.
 extension StrategicMergePatch {
     func mergeLists(

@@ -1,3 +1,5 @@
+import Encoding
+
 /// A merge patch that knows the schema: lists of items with a key are merged item by item.
 ///
 /// ```json

@@ -1,3 +1,4 @@
+package import Encoding
 package import Simulation
 
 /// A request to the API server, before anybody has looked at it.

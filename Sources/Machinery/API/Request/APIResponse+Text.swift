@@ -1,3 +1,5 @@
+import Encoding
+
 extension APIResponse {
     /// An answer of plain text, as servers give that have no objects to show.
     package static func text(

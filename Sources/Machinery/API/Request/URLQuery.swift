@@ -1,3 +1,5 @@
+import Encoding
+
 /// Percent-encoding, and the query of a URL.
 package enum URLQuery {
     package typealias Pair = (name: String, value: String)

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Addresses and ranges of networks: `cidr("10.0.0.0/8").containsIP("10.1.2.3")`.
 ///

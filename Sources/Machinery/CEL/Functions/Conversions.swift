@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// `int("1")`, `string(2.5)`, `type(x)` and their like.

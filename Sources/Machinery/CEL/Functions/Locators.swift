@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Parts of URLs: `url("https://example.com:80/path").getHost()`.
 ///

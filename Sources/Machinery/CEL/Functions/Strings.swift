@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Functions of texts: the standard ones and those of cel-go's string library.
 ///

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// `"%s has %d".format([name, count])`.
 ///

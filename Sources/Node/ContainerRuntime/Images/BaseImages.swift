@@ -1,5 +1,7 @@
+package import Machine
 import PKI
 package import Simulation
+import Userland
 
 /// The file systems that images begin as: BusyBox alone, Alpine Linux, Debian.
 ///

@@ -1,3 +1,5 @@
+import Encoding
+package import Machine
 import Simulation
 
 /// What a container starts from: files and how to run them.

@@ -1,5 +1,7 @@
+import Machine
 import PKI
 import Simulation
+import Userland
 
 /// The images of Kubernetes' own tests, which its tutorials use as well.
 extension StandardImages {

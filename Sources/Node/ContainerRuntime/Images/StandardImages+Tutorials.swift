@@ -1,3 +1,6 @@
+import Machine
+import Userland
+
 /// The images that courses deploy: those of kubernetes.io's tutorials, and of the book "Kubernetes in
 /// Action", whose examples the document of the labs takes up.
 extension StandardImages {

@@ -1,3 +1,6 @@
+package import Machine
+import Userland
+
 /// The images that the labs, a fresh cluster and the usual tutorials use, with files of our own
 /// making.
 ///

@@ -1,3 +1,5 @@
+package import Encoding
+package import Machine
 package import PodNetwork
 package import Simulation
 

@@ -1,4 +1,6 @@
+import Machine
 package import Simulation
+package import Userland
 
 /// The streams of a container's main process: written to the log, and to whoever is attached.
 ///

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// The files under `/sys/fs/cgroup` in which a container reads its own limits.

@@ -1,3 +1,4 @@
+package import Encoding
 package import PodNetwork
 import Simulation
 

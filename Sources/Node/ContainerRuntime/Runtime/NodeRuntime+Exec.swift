@@ -1,3 +1,4 @@
+package import Machine
 import Simulation
 
 /// Running further commands in a container, and reading what it says.

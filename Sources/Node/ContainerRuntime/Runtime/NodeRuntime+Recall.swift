@@ -1,3 +1,4 @@
+import Machine
 package import Simulation
 
 /// A container of before the machine went down, as its disk still has it.

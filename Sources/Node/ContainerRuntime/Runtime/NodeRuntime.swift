@@ -1,5 +1,8 @@
+import Encoding
+package import Machine
 package import PodNetwork
 package import Simulation
+import Userland
 
 /// The container runtime of one node: containerd and runc in one.
 ///

@@ -1,4 +1,6 @@
+import Machine
 import Simulation
+import Userland
 
 /// `/proc/self` of a container.
 ///

@@ -1,3 +1,4 @@
+package import Machine
 package import PodNetwork
 package import Simulation
 

@@ -1,5 +1,5 @@
 import API
-import ContainerRuntime
+import Machine
 
 /// The part of a volume that a container mounts: `subPath` and `subPathExpr`.
 ///

@@ -1,5 +1,5 @@
 import API
-import ContainerRuntime
+import Machine
 
 /// Makes a container's variables from its spec.
 ///

@@ -1,5 +1,5 @@
 import API
-import ContainerRuntime
+import Encoding
 import Simulation
 
 /// What the downward API can tell of a pod: its fields, and its containers' resources.

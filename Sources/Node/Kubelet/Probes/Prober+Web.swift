@@ -1,7 +1,8 @@
 import API
-import ContainerRuntime
+import Encoding
 import PodNetwork
 import Simulation
+import Userland
 
 /// Questions by HTTP, HTTPS and gRPC.
 ///

@@ -1,5 +1,6 @@
 import API
 import ContainerRuntime
+import Encoding
 import PodNetwork
 import Simulation
 

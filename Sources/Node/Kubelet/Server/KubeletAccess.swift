@@ -1,6 +1,6 @@
 import API
 import Client
-import ContainerRuntime
+import Machine
 import PKI
 import Simulation
 

@@ -1,5 +1,6 @@
 package import API
 import ContainerRuntime
+import Machine
 package import PodNetwork
 package import Simulation
 

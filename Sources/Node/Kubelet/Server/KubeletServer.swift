@@ -1,5 +1,6 @@
 package import API
 import ContainerRuntime
+import Encoding
 import Simulation
 
 /// The kubelet's own HTTPS interface, port 10250 of its node, as the node proxy and curl see it.

@@ -1,5 +1,6 @@
 import API
-import ContainerRuntime
+import Encoding
+import Machine
 
 /// The node's `/var/log` at `/logs/`: files as they are, directories as a list of links.
 ///

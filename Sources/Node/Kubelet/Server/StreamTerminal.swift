@@ -1,6 +1,6 @@
 import API
-import ContainerRuntime
 import Simulation
+import Userland
 
 /// A terminal at the far end of a connection: keys come as bytes, and are shown as bytes.
 ///

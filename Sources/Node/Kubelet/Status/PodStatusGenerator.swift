@@ -1,5 +1,7 @@
 import API
 import ContainerRuntime
+import Encoding
+import Machine
 import PodNetwork
 import Simulation
 

@@ -1,4 +1,4 @@
-import ContainerRuntime
+import Machine
 import Simulation
 
 /// Writes a volume's files so that a reader sees either all old or all new ones.

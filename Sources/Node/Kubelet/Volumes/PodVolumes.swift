@@ -1,5 +1,6 @@
 import API
 import ContainerRuntime
+import Machine
 import Simulation
 
 /// The volumes of one pod on its node.

@@ -1,6 +1,5 @@
 import Encoding
 import API
-import ContainerRuntime
 
 /// Why a volume cannot be set up.
 struct VolumeFailure: Error, Hashable, Sendable {

@@ -9,12 +9,21 @@ package struct FileStatus: Sendable {
     /// **Unit**: bytes; of a directory those of its list of names.
     package var size: Int
     /// What it takes of the disk, in whole blocks of 4 KiB.
-    package var diskKiB = 0
+    package var diskKiB: Int
     package var modified: SimulatedInstant
     package var user: Int
     package var group: Int
     package var inode: UInt64
     package var links: Int
+
+    package init(
+        kind: Kind, mode: UInt16, size: Int, diskKiB: Int = 0, modified: SimulatedInstant,
+        user: Int, group: Int, inode: UInt64, links: Int
+    ) {
+        (self.kind, self.mode, self.size, self.diskKiB) = (kind, mode, size, diskKiB)
+        (self.modified, self.user, self.group) = (modified, user, group)
+        (self.inode, self.links) = (inode, links)
+    }
 }
 
 /// Why a file call failed, as Linux tells it.

@@ -124,7 +124,7 @@ package final class FileSystem: Sendable {
     }
 
     /// Whether nothing can be changed at `path`, whatever its permissions.
-    func isReadOnly(_ path: String) throws(FileError) -> Bool { try walk(path).isReadOnly }
+    package func isReadOnly(_ path: String) throws(FileError) -> Bool { try walk(path).isReadOnly }
 
     package func exists(_ path: String) -> Bool { (try? walk(path)) != nil }
 

@@ -114,7 +114,8 @@ extension SimulatedMachine {
             let status = try files.stat(path)
             if status.kind == .directory { throw .isDirectory }
             if status.mode & 0o111 == 0 { throw .permissionDenied }
-            return text(try files.read(path).prefix(256).prefix { $0 != .newline })
+            let line = try files.read(path).prefix(256).prefix { $0 != UInt8(ascii: "\n") }
+            return String(decoding: line, as: UTF8.self)
         } catch {
             switch error {
             case .isDirectory: throw .isDirectory(name)

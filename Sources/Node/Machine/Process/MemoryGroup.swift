@@ -21,7 +21,7 @@ package final class MemoryGroup: Sendable {
     }
 
     /// Whether the kernel had to kill because of it.
-    var hasRunOut: Bool { state.value.hasRunOut }
+    package var hasRunOut: Bool { state.value.hasRunOut }
 
     /// False if the limit does not allow it.
     fileprivate func hold(_ bytes: Int, for process: Int) -> Bool {
@@ -40,7 +40,7 @@ extension Process {
     /// Takes memory, until the process ends.
     ///
     /// **Throws** if its container may not have so much: the kernel kills all that runs in it then.
-    func allocate(_ bytes: Int) throws(CancellationError) {
+    package func allocate(_ bytes: Int) throws(CancellationError) {
         guard let memory = machine.memory, !memory.hold(bytes, for: id) else { return }
         machine.processes.killAll(of: machine)
         throw CancellationError()

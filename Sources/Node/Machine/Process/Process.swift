@@ -1,3 +1,4 @@
+package import Encoding
 package import PodNetwork
 package import Simulation
 
@@ -13,7 +14,7 @@ package final class Process: Sendable {
     package let parent: Int
     package let streams: Streams
     /// What it computes takes the cluster's time.
-    let work: Work
+    package let work: Work
     private let state: Confined<State>
     private struct State {
         var environment: Environment
@@ -66,7 +67,7 @@ package final class Process: Sendable {
     /// The same process once it has executed another program: execve(2).
     ///
     /// It keeps its number, its directory and its sockets; how signals were handled is forgotten.
-    init(
+    package init(
         _ former: Process, executing arguments: [String], environment: Environment,
         streams: Streams
     ) {
@@ -148,14 +149,14 @@ extension Process {
     }
 
     /// What `words` name for this process; a text file without a first line is the shell's.
-    func executable(for words: [String]) throws(LaunchError) -> Executable {
+    package func executable(for words: [String]) throws(LaunchError) -> Executable {
         try machine.executable(
             for: words, path: environment["PATH"] ?? "/usr/bin:/bin",
             workingDirectory: workingDirectory, shell: "/bin/sh")
     }
 
     /// `input` stands in place of the process's own.
-    func start(
+    package func start(
         _ executable: Executable, environment: Environment? = nil,
         input: (any ByteSource)? = nil
     ) -> RunningProcess {

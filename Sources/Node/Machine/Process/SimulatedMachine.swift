@@ -20,7 +20,7 @@ package final class SimulatedMachine: Sendable {
     package let hardware: Hardware
     package let privileges: Privileges
     /// Nil where nobody counts: on hosts.
-    let memory: MemoryGroup?
+    package let memory: MemoryGroup?
 
     /// What processes may do beside what their user may.
     package struct Privileges: Sendable, Hashable {

@@ -19,7 +19,7 @@ package final class Work: Sendable {
     }
 
     /// Lets time pass at once.
-    func pass(_ duration: Duration) async throws(CancellationError) {
+    package func pass(_ duration: Duration) async throws(CancellationError) {
         if isInBackground {
             try await simulation.sleep(for: duration)
         } else {
@@ -28,7 +28,7 @@ package final class Work: Sendable {
     }
 
     /// Counts bytes that were moved; time passes once they make up a slice.
-    func count(bytes: Int) async throws(CancellationError) {
+    package func count(bytes: Int) async throws(CancellationError) {
         pending.value += max(1, bytes)
         guard pending.value >= Defaults.workSliceBytes else { return }
         pending.value = 0
@@ -36,7 +36,7 @@ package final class Work: Sendable {
     }
 
     /// Counts steps of a computation, each as long as moving `Defaults.stepBytes`.
-    func count(steps: Int) async throws(CancellationError) {
+    package func count(steps: Int) async throws(CancellationError) {
         try await count(bytes: steps * Defaults.stepBytes)
     }
 }

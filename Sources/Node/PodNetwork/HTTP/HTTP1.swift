@@ -1,3 +1,4 @@
+import Encoding
 package import Simulation
 
 /// HTTP/1.1 on a byte stream: reading and writing messages (RFC 9112).
@@ -21,7 +22,7 @@ package enum HTTP1 {
         }
 
         /// A line without its CRLF; nil at the end of the stream.
-        func line() async throws(HTTPError) -> String? {
+        package func line() async throws(HTTPError) -> String? {
             while true {
                 if let end = buffer.value.firstIndex(of: UInt8(ascii: "\n")) {
                     var line = Array(buffer.value[..<end])

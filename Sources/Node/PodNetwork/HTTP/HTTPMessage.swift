@@ -1,3 +1,4 @@
+package import Encoding
 import Simulation
 
 /// A request of HTTP/1.1.

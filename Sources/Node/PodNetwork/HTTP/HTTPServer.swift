@@ -1,3 +1,4 @@
+import Encoding
 package import Simulation
 
 /// A server that answers each request of each connection.

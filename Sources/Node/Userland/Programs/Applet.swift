@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// A program of the BusyBox kind: parses its options, works, says what went wrong.

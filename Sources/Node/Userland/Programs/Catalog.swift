@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// The families of programs, each with its names.

@@ -1,3 +1,4 @@
+package import Machine
 import Simulation
 
 /// All programs that images and hosts can name.

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// Builtins that change the flow of control.

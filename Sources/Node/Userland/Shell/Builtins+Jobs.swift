@@ -1,3 +1,4 @@
+package import Machine
 import Simulation
 
 /// Builtins about processes: jobs, signals, traps.
@@ -117,7 +118,7 @@ extension Interpreter {
 }
 
 /// Names and numbers of signals.
-enum SignalName {
+package enum SignalName {
     /// In the order of their numbers, from 1. Source: Linux signal(7) on x86.
     static let all = [
         "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2",
@@ -126,7 +127,7 @@ enum SignalName {
     ]
 
     /// `TERM` for `TERM`, `SIGTERM`, `term` and `15`; `EXIT` for 0.
-    static func canonical(_ word: String) -> String? {
+    package static func canonical(_ word: String) -> String? {
         if let number = Int(word) {
             if number == 0 { return "EXIT" }
             return (1...all.count).contains(number) ? all[number - 1] : nil
@@ -136,7 +137,7 @@ enum SignalName {
         return name == "EXIT" || all.contains(name) ? name : nil
     }
 
-    static func signal(_ name: String) -> Signal? {
+    package static func signal(_ name: String) -> Signal? {
         guard let index = all.firstIndex(of: name) else { return nil }
         return Signal(rawValue: index + 1)
     }

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// The commands that a shell runs itself, because they change the shell or are cheap.

@@ -41,7 +41,7 @@ func text(_ bytes: some Sequence<UInt8>) -> String { String(decoding: Array(byte
 
 extension String {
     /// Its UTF-8 bytes.
-    var bytes: [UInt8] { Array(utf8) }
+    package var bytes: [UInt8] { Array(utf8) }
 
     /// Whether it could name a variable.
     var isShellName: Bool {
@@ -56,7 +56,7 @@ extension String {
     }
 
     /// After blanks up to `width` characters.
-    func rightAligned(_ width: Int) -> String {
+    package func rightAligned(_ width: Int) -> String {
         let count = unicodeScalars.count
         return count >= width ? self : String(repeating: " ", count: width - count) + self
     }

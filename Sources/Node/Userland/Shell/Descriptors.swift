@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// The open files of a command, by number.

@@ -1,3 +1,5 @@
+import Machine
+
 /// A shell pattern: `*`, `?`, `[a-z]`, `[!a-z]`, and `\x` for a plain x.
 struct Glob: Sendable {
     private enum Element: Sendable {

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// Expansions, in POSIX's order: tilde, parameters, commands and arithmetic; fields; paths; quotes.

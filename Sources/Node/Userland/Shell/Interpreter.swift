@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// Walks the syntax tree and does what it says: one shell, or one subshell of it.

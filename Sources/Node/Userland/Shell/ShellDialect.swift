@@ -1,3 +1,5 @@
+import Machine
+
 /// How a shell words what it says: BusyBox's ash in containers, bash on the master.
 package struct ShellDialect: Sendable, Hashable {
     package enum Kind: Sendable { case ash, bash }

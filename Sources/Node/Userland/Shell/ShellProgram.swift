@@ -1,3 +1,4 @@
+package import Machine
 import Simulation
 
 /// `sh`, `ash` or `bash` as a program: `-c TEXT`, a script, standard input, or a prompt.

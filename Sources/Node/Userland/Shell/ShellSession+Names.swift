@@ -1,3 +1,4 @@
+import Machine
 package import Simulation
 
 /// A terminal that knows which shell reads its lines, so that a prompt can complete words as that

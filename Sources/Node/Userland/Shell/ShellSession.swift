@@ -1,3 +1,4 @@
+package import Machine
 package import Simulation
 
 /// A shell that is given its lines one by one: an interactive shell, the master's prompt.

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// All that a shell knows; a subshell starts with a copy.

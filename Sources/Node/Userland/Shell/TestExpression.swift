@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// Evaluates the arguments of `test` and `[`.

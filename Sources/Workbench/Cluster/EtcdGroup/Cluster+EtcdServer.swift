@@ -1,6 +1,7 @@
+package import Encoding
 package import Etcd
 package import PKI
-package import PodNetwork
+import PodNetwork
 
 /// An etcd as its clients meet it: what it can do, and the certificate it shows.
 package struct EtcdServer: Sendable {

@@ -1,3 +1,4 @@
+import Encoding
 package import Etcd
 import PodNetwork
 import Simulation

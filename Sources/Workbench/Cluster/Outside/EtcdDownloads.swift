@@ -1,4 +1,4 @@
-import ContainerRuntime
+import Encoding
 import PodNetwork
 
 /// Where etcd's releases are downloaded from: GitHub, which sends everybody on to its object store.

@@ -1,4 +1,3 @@
-import ContainerRuntime
 import Encoding
 import Simulation
 

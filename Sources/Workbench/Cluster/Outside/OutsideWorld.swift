@@ -1,7 +1,8 @@
-import ContainerRuntime
+import Encoding
 import PKI
 import PodNetwork
 import Simulation
+import Userland
 
 /// What lies beyond the cluster: the router that resolves names, and a few hosts of the Internet.
 ///

@@ -1,3 +1,6 @@
+import Encoding
+import GoCommandLine
+
 /// What a command line is about: a command with the rest of its words, or only its help.
 enum CommandLineTarget {
     case help(String)

@@ -1,4 +1,6 @@
+import Encoding
 package import Etcd
+import GoCommandLine
 package import Simulation
 
 /// etcdctl 3.6: reads the command line, finds the command, runs it.

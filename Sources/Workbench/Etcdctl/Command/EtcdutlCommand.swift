@@ -1,4 +1,6 @@
+import Encoding
 package import Etcd
+import GoCommandLine
 package import Simulation
 
 /// etcdutl 3.6: what can be done with etcd's files while no etcd serves them.

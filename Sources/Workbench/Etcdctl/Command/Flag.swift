@@ -1,3 +1,5 @@
+import Encoding
+import GoCommandLine
 import Simulation
 
 /// One flag of a command, as cobra's library pflag knows it.

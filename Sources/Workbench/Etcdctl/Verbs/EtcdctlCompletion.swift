@@ -1,3 +1,5 @@
+import Encoding
+
 /// `etcdctl completion SHELL`: a script by which the shell completes commands and flags.
 ///
 /// The script knows all of `commandTree` by itself and asks nobody:

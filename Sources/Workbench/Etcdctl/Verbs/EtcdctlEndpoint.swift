@@ -1,3 +1,4 @@
+import Encoding
 import Etcd
 
 // `etcdctl endpoint ...`. Upstream: etcd etcdctl/ctlv3/command/ep_command.go.

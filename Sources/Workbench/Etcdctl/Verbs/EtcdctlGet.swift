@@ -1,3 +1,4 @@
+import Encoding
 import Etcd
 
 /// `etcdctl get`. Upstream: etcd etcdctl/ctlv3/command/get_command.go.

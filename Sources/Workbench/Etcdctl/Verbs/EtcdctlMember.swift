@@ -1,3 +1,4 @@
+import Encoding
 import Etcd
 
 // `etcdctl member ...`. Upstream: etcd etcdctl/ctlv3/command/member_command.go.

@@ -1,5 +1,6 @@
 import Encoding
 import Etcd
+import GoCommandLine
 import Simulation
 
 /// `etcdctl watch`: prints events until the task is cancelled.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Ports of a pod over a WebSocket in the older way: two streams for each port that the query names.

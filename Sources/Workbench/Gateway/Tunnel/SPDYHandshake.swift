@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// An upgrade of a connection to SPDY, as clients asked for it before there were WebSockets.
 ///

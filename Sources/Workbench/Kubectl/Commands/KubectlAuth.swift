@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// `kubectl auth can-i` and `kubectl auth whoami`.
 enum KubectlAuth {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// `kubectl delete`: deletes objects, says so, and waits until they are gone.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// `kubectl events`, and `kubectl top`, which this cluster has no metrics for.
 enum KubectlEvents {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// `kubectl patch`: sends a patch of one of three types.
 enum KubectlPatch {

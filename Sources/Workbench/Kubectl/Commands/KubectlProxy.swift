@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// `kubectl proxy`: plain HTTP on this machine, for programs that know nothing of certificates and

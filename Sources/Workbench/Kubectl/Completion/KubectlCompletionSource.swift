@@ -1,4 +1,5 @@
 package import API
+import Encoding
 
 /// What completion asks of the cluster. Answers must be at hand: nothing is sent anywhere.
 package protocol KubectlCompletionSource {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// One kubeconfig file, its members checked and in the form in which kubectl writes them.
 struct KubeconfigFile {

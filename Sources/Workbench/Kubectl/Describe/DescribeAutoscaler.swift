@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// `describe hpa`: what is measured, what is wanted, and how fast the number of pods may change.
 enum DescribeAutoscaler {

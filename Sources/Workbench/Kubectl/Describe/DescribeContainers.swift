@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The containers part of `describe`, of a pod or of a template (then `indent` is one space).
 struct DescribeContainers {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// `describe` of a kind that has no description of its own: every field, its name in words.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// `describe namespace`, with its quotas and limits.
 struct DescribeNamespace {

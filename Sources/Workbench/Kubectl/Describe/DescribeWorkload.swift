@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// `describe` of jobs, replica sets, daemon sets and stateful sets.
 enum DescribeWorkload {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// The text of `describe` as it grows: lines with tabs, aligned at the end.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What was changed in an editor, sent to the server: a patch for each object.
 struct EditPatches {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// The program that edits files for somebody: `$KUBE_EDITOR`, `$EDITOR` or vi.

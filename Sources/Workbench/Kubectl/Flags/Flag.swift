@@ -1,3 +1,4 @@
+import Encoding
 import GoCommandLine
 
 /// One flag that a command understands.

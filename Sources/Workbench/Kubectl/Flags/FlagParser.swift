@@ -1,3 +1,5 @@
+import GoCommandLine
+
 /// Reads kubectl's command line, refuses unsupported flags, and warns about deprecated ones.
 struct FlagParser {
     private let flags: [Flag]

@@ -1,3 +1,4 @@
+import Encoding
 import Simulation
 
 /// What the flags of one command line were set to.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Listens at ports of this machine and joins whoever comes to the pod.

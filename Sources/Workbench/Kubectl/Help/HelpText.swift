@@ -1,3 +1,5 @@
+import GoCommandLine
+
 /// What a command prints about itself: examples, subcommands, and each flag with its default.
 ///
 /// Differs: the layout is upstream's; the sentences are our own and shorter.

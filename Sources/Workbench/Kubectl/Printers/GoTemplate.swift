@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The part of Go's templates that people use with `-o go-template`.
 ///
@@ -201,14 +202,5 @@ private enum Words {
         guard word.hasPrefix("\"") else { return body }
         return body.replacing("\\n", with: "\n").replacing("\\t", with: "\t").replacing(
             "\\\"", with: "\"")
-    }
-}
-
-extension StringProtocol {
-    /// Without white space at either end.
-    var trimmed: String {
-        var body = self[...].drop(while: \.isWhitespace)
-        while body.last?.isWhitespace == true { body = body.dropLast() }
-        return String(body)
     }
 }

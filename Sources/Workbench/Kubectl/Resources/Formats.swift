@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The text forms of objects: the one place that knows how module API spells them.
 enum Formats {

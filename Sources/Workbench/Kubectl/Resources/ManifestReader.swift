@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Reads the objects in the files that `-f` names.
 ///

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Checks objects against their types before anything is sent.
 ///

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// One object that a command works on, and where it came from.
 struct ResourceInfo: Sendable {

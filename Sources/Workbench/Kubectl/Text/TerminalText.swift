@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What objects say about themselves, made fit for a terminal.
 ///

@@ -1,7 +1,9 @@
 import API
+import Etcdctl
 import Kubectl
 import Session
 package import Transcript
+import Userland
 
 /// What a command line is for, so that another correct way to say it counts as well, and a command
 /// that only prints the same text does not.

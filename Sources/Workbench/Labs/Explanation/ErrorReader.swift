@@ -1,4 +1,5 @@
 import API
+import GoCommandLine
 import Kubectl
 import Session
 import Transcript

@@ -1,3 +1,4 @@
+import GoCommandLine
 import Kubectl
 
 /// Compares a learner's manifest with the lab's, field by field.

@@ -1,5 +1,6 @@
-import ContainerRuntime
+import Machine
 package import Session
+import Userland
 
 extension SessionTerminal {
     /// The text of a file by its name as typed here: on the master, or in the container whose shell

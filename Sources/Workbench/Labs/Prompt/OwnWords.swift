@@ -1,4 +1,4 @@
-import ContainerRuntime
+import Machine
 import Simulation
 import Transcript
 

@@ -1,5 +1,6 @@
 package import Cluster
 import ContainerRuntime
+import Machine
 package import Session
 import Simulation
 import Transcript

@@ -1,5 +1,5 @@
 package import Cluster
-import ContainerRuntime
+import Machine
 package import Session
 import Simulation
 

@@ -1,10 +1,11 @@
 import API
 import APIServer
 import Cluster
-import ContainerRuntime
 import Etcdctl
 package import Kubectl
+import Machine
 package import Session
+import Userland
 
 /// A session as the completer sees it.
 ///

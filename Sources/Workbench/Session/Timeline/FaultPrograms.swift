@@ -1,4 +1,4 @@
-import ContainerRuntime
+import Machine
 import Simulation
 
 /// The session words about an etcd cluster's misfortunes.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What no ordinary pod needs: ways to the node past the walls of a container.
 ///

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 import Simulation
 
 /// Holds pods to the Pod Security Standard that their namespace's labels name.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The rules of the Pod Security Standards.
 ///

@@ -1,5 +1,6 @@
 import API
 import CEL
+import Kinds
 
 /// What both kinds of policies have, with its expressions compiled.
 struct CompiledPolicy: Sendable {

@@ -1,5 +1,6 @@
 import API
 import CEL
+import Kinds
 
 /// What is to be changed, by one MutatingAdmissionPolicy.
 struct MutationRules: PolicyRules {

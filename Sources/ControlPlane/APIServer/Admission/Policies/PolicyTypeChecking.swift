@@ -1,5 +1,6 @@
 import API
 import CEL
+import Kinds
 
 /// Tells in a policy's status which of its expressions do not fit the kinds that it is about.
 ///

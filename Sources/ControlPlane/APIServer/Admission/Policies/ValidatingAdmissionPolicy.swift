@@ -1,5 +1,7 @@
 import API
 import CEL
+import Encoding
+import Kinds
 
 /// What must hold, by one ValidatingAdmissionPolicy.
 struct ValidationRules: PolicyRules {

@@ -1,5 +1,7 @@
 import API
 import CEL
+import Encoding
+import Kinds
 import Simulation
 
 /// Finds the webhooks that a request concerns and asks them.

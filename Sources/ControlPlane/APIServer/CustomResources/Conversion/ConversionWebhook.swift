@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// Has a server of the cluster's owner turn custom resources from one version into another.

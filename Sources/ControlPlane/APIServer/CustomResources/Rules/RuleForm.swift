@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 
 /// Whether the rules of a schema say all that they must, before anybody compiles them.
 ///

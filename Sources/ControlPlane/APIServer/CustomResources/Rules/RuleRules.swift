@@ -1,5 +1,6 @@
 import API
 import CEL
+import Kinds
 
 /// Whether the rules of a definition's schema can be run, and are not too dear.
 ///

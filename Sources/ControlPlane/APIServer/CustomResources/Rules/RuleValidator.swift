@@ -1,5 +1,7 @@
 import API
 import CEL
+import Encoding
+import Kinds
 
 /// Judges an object by the rules of its schema, once everything else about it is right.
 ///

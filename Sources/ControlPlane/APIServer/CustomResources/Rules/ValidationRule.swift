@@ -1,5 +1,6 @@
 import API
 import CEL
+import Encoding
 
 /// One entry of `x-kubernetes-validations`: an expression over `self`, and on updates `oldSelf`,
 /// which must be true.
@@ -48,14 +49,5 @@ struct ValidationRule: Sendable {
         case "FieldValueDuplicate": .duplicate(place, value)
         default: FieldError(.invalid, place, value: isShown ? value : nil, detail: detail)
         }
-    }
-}
-
-extension String {
-    /// Without white space at both ends.
-    var trimmed: String {
-        let start = drop(while: \.isWhitespace)
-        guard let last = start.lastIndex(where: { !$0.isWhitespace }) else { return "" }
-        return String(start[...last])
     }
 }

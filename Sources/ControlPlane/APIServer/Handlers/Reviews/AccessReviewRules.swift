@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// What is wrong with a question about access: who asks for whom, and for what.
 ///

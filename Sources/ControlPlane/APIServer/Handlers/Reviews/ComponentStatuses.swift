@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// `componentstatuses`: the old question how the control plane is; nothing of it is stored.

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 import Simulation
 
 /// Puts a pod on a node: what a scheduler posts.

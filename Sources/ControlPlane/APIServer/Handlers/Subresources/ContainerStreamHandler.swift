@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// `log`, `exec`, `attach` and `portforward`: finds the container and its node, and lets the

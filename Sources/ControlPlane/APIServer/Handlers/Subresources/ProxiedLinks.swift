@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Makes links of a server behind the proxy lead through the proxy.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// `proxy` of pods, services and nodes: passes a request on to a server inside the cluster.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// `scale`: how many copies there are and should be, the same for every kind that has replicas.

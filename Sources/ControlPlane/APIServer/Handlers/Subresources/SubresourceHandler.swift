@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// Requests for a part of an object other than its status: each kind of part has a file.

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Makes a token for a service account: what a kubelet asks for each pod, and

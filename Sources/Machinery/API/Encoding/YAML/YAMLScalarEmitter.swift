@@ -1,3 +1,5 @@
+import Encoding
+
 /// Puts scalars on lines: chooses their style, quotes, escapes and folds them.
 ///
 /// Upstream: go.yaml.in/yaml/v2 emitterc.go yaml_emitter_select_scalar_style

@@ -54,7 +54,7 @@ extension SchemaData {
          metadata 1 meta/v1.ListMeta zero
          items 2 []Role !
         RoleRef whole
-         apiGroup 1 string omit
+         apiGroup 1 string omit default:"rbac.authorization.k8s.io"
          kind 2 string zero !
          name 3 string zero !
         Subject whole

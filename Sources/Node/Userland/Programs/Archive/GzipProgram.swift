@@ -1,4 +1,5 @@
 import Encoding
+import Machine
 import Simulation
 
 /// `gzip`, `gunzip` and `zcat`: one file each, replaced or shown.

@@ -1,4 +1,5 @@
 import Encoding
+import Machine
 import Simulation
 
 /// `tar -c`: files and directories of the command line as an archive.

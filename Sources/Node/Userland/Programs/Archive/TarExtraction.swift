@@ -1,4 +1,5 @@
 import Encoding
+import Machine
 import Simulation
 
 /// `tar -x` and `tar -t`: the members that were asked for, listed or laid into the file system.

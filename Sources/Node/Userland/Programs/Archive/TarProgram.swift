@@ -1,4 +1,5 @@
 import Encoding
+import Machine
 import Simulation
 
 /// `tar`: makes, lists and unpacks archives, with or without gzip, in GNU tar's words.

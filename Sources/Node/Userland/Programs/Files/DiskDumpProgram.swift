@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `dd`: copies blocks of bytes, from a place in one file to a place in another.

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// File modes in their two notations.

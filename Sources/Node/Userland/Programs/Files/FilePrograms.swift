@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `mkdir`, `rmdir`, `rm`, `touch`, `ln`, `chmod`, `chown`: small changes to the tree.

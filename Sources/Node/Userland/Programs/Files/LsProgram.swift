@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `ls`: BusyBox's layout.

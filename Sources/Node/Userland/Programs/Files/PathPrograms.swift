@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `basename`, `dirname`, `readlink`, `realpath`, `stat`, `du`, `df`, `mount`: about names and sizes.

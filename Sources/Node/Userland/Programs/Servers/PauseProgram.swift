@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `pause`: holds a pod's namespaces and does nothing.

@@ -1,22 +1,24 @@
+import Encoding
+import Machine
 import PodNetwork
 import Simulation
 
 /// A server of files with an access log and 404 pages: `nginx`, and Apache.
-struct SiteProgram: Program {
+package struct SiteProgram: Program {
     /// The version that the nginx images report.
     package static let nginxVersion = "1.29.3"
 
     /// As the header `Server` says it.
     let server: String
     /// The directory that is served.
-    let root: String
+    package let root: String
     /// The last field of a line of the access log, which Apache has not.
     let endOfLogLine: String
 
-    static let nginx = SiteProgram(
+    package static let nginx = SiteProgram(
         server: "nginx/\(SiteProgram.nginxVersion)", root: "/usr/share/nginx/html",
         endOfLogLine: " \"-\"")
-    static let apache = SiteProgram(
+    package static let apache = SiteProgram(
         server: "Apache/2.4.65 (Unix)", root: "/usr/local/apache2/htdocs", endOfLogLine: "")
 
     /// A short page of our own, in the place of nginx's.

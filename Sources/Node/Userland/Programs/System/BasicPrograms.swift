@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// Programs so small that a closure says it all.

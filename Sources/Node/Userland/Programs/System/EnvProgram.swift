@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `env` and `printenv`: the environment, shown or changed for a program.

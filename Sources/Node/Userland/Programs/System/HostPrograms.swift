@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `sudo` and `man`: what people type on hosts by habit. Images have neither.

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `nsenter`: runs a program with the files of a host, whose root a privileged container has mounted.

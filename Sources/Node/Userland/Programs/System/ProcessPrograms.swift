@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `ps`, `kill`, `killall`, `pkill`, `pgrep`, `top`, `uptime`, `free`, `nproc`, `whoami`, `groups`,

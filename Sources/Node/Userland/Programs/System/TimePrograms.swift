@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `sleep`: waits in the cluster's time.

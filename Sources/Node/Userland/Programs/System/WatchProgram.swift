@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `watch`: runs a command again and again, each time on an empty screen.

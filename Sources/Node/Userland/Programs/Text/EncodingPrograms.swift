@@ -1,4 +1,5 @@
 import Encoding
+import Machine
 import Simulation
 
 /// `base64`, `od`, `hexdump`, `xxd`: bytes as text.
@@ -55,14 +56,16 @@ enum EncodingPrograms {
                 )
             } else {
                 let pairs = stride(from: row.startIndex, to: row.endIndex, by: 2).map { index in
-                    hex(
+                    Hex.text(
                         Int(row[index]) | (index + 1 < row.endIndex ? Int(row[index + 1]) << 8 : 0),
-                        4)
+                        width: 4)
                 }
                 try await call.print("\(Hex.text(start, width: 7)) \(pairs.joined(separator: " "))")
             }
         }
-        if !bytes.isEmpty { try await call.print(hex(bytes.count, options.has("C") ? 8 : 7)) }
+        if !bytes.isEmpty {
+            try await call.print(Hex.text(bytes.count, width: options.has("C") ? 8 : 7))
+        }
         return 0
     }
 

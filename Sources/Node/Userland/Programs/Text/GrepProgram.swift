@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `grep`: the lines that match.

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `wc`, `uniq`, `cut`, `tr`, `tee`, `seq`, `nl`, `rev`, `tac`: small filters.

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `sort`: lines in order, stable unless told otherwise.

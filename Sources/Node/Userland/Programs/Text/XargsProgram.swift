@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `xargs`: words of the input as arguments of a program.

@@ -1,11 +1,13 @@
+import Encoding
+import Machine
 import PodNetwork
 import Simulation
 
 /// The server of the images `luksa/kubia`, which tells which pod was hit.
 ///
 /// Its editions are made to be told apart in a rolling update, to fail, and to remember.
-struct KubiaProgram: Program {
-    enum Edition: Sendable, Hashable {
+package struct KubiaProgram: Program {
+    package enum Edition: Sendable, Hashable {
         case plain
         /// `luksa/kubia:v1` and on.
         case version(Int)
@@ -17,7 +19,7 @@ struct KubiaProgram: Program {
         case pet
 
         /// The name of its program in images.
-        var name: String {
+        package var name: String {
             switch self {
             case .plain: "kubia"
             case .version(let number), .faulty(let number): "kubia-v\(number)"
@@ -27,7 +29,7 @@ struct KubiaProgram: Program {
         }
     }
 
-    static let editions: [Edition] = [
+    package static let editions: [Edition] = [
         .plain, .version(1), .version(2), .faulty(version: 3), .version(4), .unhealthy, .pet,
     ]
     private static let dataPath = "/var/data/kubia.txt"

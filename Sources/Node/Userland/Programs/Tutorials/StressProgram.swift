@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `stress --vm N --vm-bytes 150M [--cpu N] [--timeout 10s]`: takes the memory that it is told to.

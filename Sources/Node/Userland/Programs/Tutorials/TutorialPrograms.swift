@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// All programs of the images that courses deploy.

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// What `find` asks of each file: tests and actions, joined by `-a`, `-o`, `!` and parentheses.

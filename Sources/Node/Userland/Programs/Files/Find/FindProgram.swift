@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `find`: walks a tree and tests what it meets.

@@ -1,3 +1,6 @@
+import Encoding
+import Machine
+import PodNetwork
 import Simulation
 
 /// The progress meter on standard error: shown when the body goes anywhere but to a terminal.

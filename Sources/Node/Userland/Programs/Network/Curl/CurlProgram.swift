@@ -1,5 +1,6 @@
 import API
 import Encoding
+import Machine
 import PKI
 import PodNetwork
 import Simulation

@@ -1,5 +1,7 @@
 import API
 import Encoding
+import Machine
+import PodNetwork
 import Simulation
 
 /// `agnhost webhook`: an admission webhook; the path decides how it judges.

@@ -1,3 +1,5 @@
+import Encoding
+import Machine
 import PKI
 import PodNetwork
 import Simulation

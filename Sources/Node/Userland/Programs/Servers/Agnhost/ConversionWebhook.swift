@@ -1,4 +1,6 @@
 import API
+import Machine
+import PodNetwork
 import Simulation
 
 /// `agnhost crd-conversion-webhook`: converts the resource of Kubernetes' tests at `/crdconvert`.

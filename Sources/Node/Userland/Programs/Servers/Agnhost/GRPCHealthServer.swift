@@ -1,4 +1,6 @@
 import Encoding
+import Machine
+package import PodNetwork
 import Simulation
 
 /// `agnhost grpc-health-checking`: a service that tells by gRPC that it is well.

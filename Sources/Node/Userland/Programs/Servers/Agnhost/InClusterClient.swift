@@ -1,4 +1,5 @@
 import Encoding
+import Machine
 import Simulation
 
 /// `agnhost inclusterclient`: asks the API server whether it is well, again and again, and shows by a

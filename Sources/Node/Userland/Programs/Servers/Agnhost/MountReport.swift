@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `agnhost mounttest`: tells what a container finds in its volumes, and writes into them.

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Machine
 import PodNetwork
 import Simulation
 

@@ -1,4 +1,6 @@
 import API
+import Machine
+import PodNetwork
 import Simulation
 
 /// `agnhost nettest`: counts by their names those who write to it.

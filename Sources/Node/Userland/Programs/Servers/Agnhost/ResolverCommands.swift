@@ -1,3 +1,5 @@
+import Encoding
+import Machine
 import PodNetwork
 import Simulation
 

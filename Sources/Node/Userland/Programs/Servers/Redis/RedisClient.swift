@@ -1,3 +1,4 @@
+import Machine
 import PodNetwork
 import Simulation
 

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import PodNetwork
 import Simulation
 
 /// What Redis and its clients say to each other.

@@ -205,10 +205,10 @@ extension AwkMachine {
             (parts, separator) = ([], "")
             var start = 0
             for match in try pattern.matches(in: bytes) where !match.range.isEmpty {
-                parts.append(ContainerRuntime.text(bytes[start..<match.range.lowerBound]))
+                parts.append(Userland.text(bytes[start..<match.range.lowerBound]))
                 start = match.range.upperBound
             }
-            if !bytes.isEmpty { parts.append(ContainerRuntime.text(bytes[start...])) }
+            if !bytes.isEmpty { parts.append(Userland.text(bytes[start...])) }
         } else {
             if arguments.count > 2 { separator = try evaluate(arguments[2]).text }
             parts = split(text, by: separator)

@@ -1,3 +1,5 @@
+import Machine
+
 /// Runs an awk program on one line after another.
 struct AwkMachine {
     private let script: AwkScript
@@ -105,11 +107,11 @@ struct AwkMachine {
         let bytes = text.bytes
         if bytes.isEmpty { return [] }
         if separator == " " {
-            return bytes.split(whereSeparator: \.isSpace).map { ContainerRuntime.text($0) }
+            return bytes.split(whereSeparator: \.isSpace).map { Userland.text($0) }
         }
         if separator.utf8.count == 1, separator != "|", let byte = separator.utf8.first {
             return bytes.split(separator: byte, omittingEmptySubsequences: false).map {
-                ContainerRuntime.text($0)
+                Userland.text($0)
             }
         }
         guard let pattern = try? RegularExpression(separator, syntax: .extended),
@@ -117,10 +119,10 @@ struct AwkMachine {
         else { return [text] }
         var (parts, start) = ([String](), 0)
         for match in matches where !match.range.isEmpty {
-            parts.append(ContainerRuntime.text(bytes[start..<match.range.lowerBound]))
+            parts.append(Userland.text(bytes[start..<match.range.lowerBound]))
             start = match.range.upperBound
         }
-        return parts + [ContainerRuntime.text(bytes[start...])]
+        return parts + [Userland.text(bytes[start...])]
     }
 
     func field(_ number: Int) -> AwkValue {

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `awk`: patterns and actions for the lines of a text.

@@ -1,3 +1,5 @@
+import Machine
+
 /// Runs a sed script on lines.
 struct SedMachine {
     private let commands: [SedCommand]

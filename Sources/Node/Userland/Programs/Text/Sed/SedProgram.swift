@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `sed`: a stream editor.
