@@ -2,18 +2,36 @@
 #
 #   make run     install what is missing, build, open the prompt (ARGS='run 3' for a lab)
 #   make test    the same, and run every test
-#   make build   only build: .build/release/kubarium
+#   make build   only build: .build/release/kubarium and kubarium-server
+#   make install build and install below PREFIX (/usr/local)
+#   make package build a Debian package and a tar archive in dist/
 
-SWIFT ?= swift
-CHECKS = --explicit-target-dependency-import-check error
+export SWIFT ?= swift
+PREFIX ?= /usr/local
 
-.PHONY: run build test bench lint format generate setup interop interop-go compare compare-extensions compare-nodes soak
+.PHONY: run build prompt server install package package-test test bench soak lint format generate setup
+.PHONY: interop interop-go compare compare-extensions compare-nodes
+.NOTPARALLEL:
 
-run: build
-	@.build/release/kubarium $(ARGS)
+run: prompt
+	@KUBARIUM_SERVER="$(CURDIR)/Scripts/run-server.sh" .build/release/kubarium $(ARGS)
 
-build: setup
-	@Scripts/quietly "building (release)" $(SWIFT) build -c release --product kubarium --static-swift-stdlib $(CHECKS)
+build: prompt server
+
+prompt: setup
+	@Scripts/build.sh release --product kubarium
+
+server: setup
+	@Scripts/build.sh release --product kubarium-server
+
+install: server
+	@Scripts/package/install.sh "$(DESTDIR)$(PREFIX)"
+
+package: setup
+	@Scripts/package/package.sh
+
+package-test:
+	@Scripts/package/test.sh $(ARGS)
 
 test: setup
 	@Scripts/test.sh

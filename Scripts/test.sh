@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 swift=${SWIFT:-swift}
-Scripts/quietly "building the tests" "$swift" build --build-tests --explicit-target-dependency-import-check error
+Scripts/build.sh debug --build-tests
 if [ $# -gt 0 ]; then exec "$swift" test --skip-build --parallel "$@"; fi
 "$swift" test --skip-build --parallel --skip EtcdGRPCTests
 # gRPC needs the threads that the other tests keep busy: alone it is quick, beside them it starves.
