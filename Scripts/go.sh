@@ -12,9 +12,7 @@ fetch_go() {
         "$go_home/empty"
     touch "$go_home/status"
     key=/usr/share/keyrings/debian-archive-keyring.gpg
-    # The mirror that this machine's own apt uses for Debian.
-    mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
-    [ -n "$mirror" ] || { echo "apt knows no mirror of Debian; run apt-get update" >&2; exit 1; }
+    mirror=$("$(dirname "$0")/debian-mirror.sh")
     echo "deb [signed-by=$key] $mirror unstable main" >"$go_home/sources.list"
     cat >"$go_home/apt.conf" <<END
 Dir::State "$go_home";

@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# install.sh PREFIX: copies the built program, the labs, a man page and completions below PREFIX.
+set -euo pipefail
+umask 022
+prefix=${1/#\~/$HOME}
+mkdir -p "$prefix/bin" 2>/dev/null && [ -w "$prefix/bin" ] || {
+    echo "kubarium: cannot write to $prefix; try: make install PREFIX=~/.local" >&2
+    exit 1
+}
+prefix=$(realpath "$prefix")
+share=$prefix/share
+cd "$(dirname "$0")/../.."
+
+# kubarium-server can do all that kubarium can, so one file serves as both.
+program=$prefix/bin/kubarium
+install --strip .build/release/kubarium-server "$program"
+ln -sf kubarium "$prefix/bin/kubarium-server"
+
+mkdir -p "$share/kubarium" "$share/doc/kubarium"
+cp -R --no-preserve=mode labs transcripts "$share/kubarium"
+cp -R --no-preserve=mode README.md LICENSE docs "$share/doc/kubarium"
+
+put() { mkdir -p "$(dirname "$share/$1")" && cat >"$share/$1"; }
+"$program" --generate-completion-script bash | put bash-completion/completions/kubarium
+"$program" --generate-completion-script zsh | put zsh/site-functions/_kubarium
+"$program" --generate-completion-script fish | put fish/vendor_completions.d/kubarium.fish
+Scripts/package/manual.sh "$program" | gzip -9n | put man/man1/kubarium.1.gz

@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# licences.sh FOLDER: writes the licence texts of everything that is linked into the program.
+set -euo pipefail
+shopt -s nullglob
+cd "$(dirname "$0")/../.."
+texts=$1/licences
+mkdir -p "$texts"
+
+for file in .build/checkouts/*/{LICENSE,NOTICE}*; do
+    install -m 644 "$file" "$texts/$(basename "$(dirname "$file")")-$(basename "$file")"
+done
+resources=$("${SWIFT:-swift}" -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p')
+install -m 644 "$resources/../../share/swift/LICENSE.txt" "$texts/swift-LICENSE.txt"
+install -m 644 /usr/share/common-licenses/GPL-3 "$texts"
+# Swift's Foundation contains ICU, whose licence the toolchain does not carry.
+icu=(/usr/share/doc/libicu[0-9]*/copyright)
+install -m 644 "${icu[0]:?install libicu for its licence text}" "$texts/icu-copyright"
+libraries=(libreadline-dev libncurses-dev libsqlite3-dev zlib1g-dev)
+for package in "${libraries[@]}"; do
+    install -m 644 "/usr/share/doc/$package/copyright" "$texts/${package%-dev}-copyright"
+done
+
+cat >"$1/copyright" <<END
+Kubarium's sources are under the Apache License 2.0 (LICENSE). This program contains GNU readline,
+so as a whole it is under the GNU General Public License, version 3. The folder licences has that
+text and those of all other parts.
+
+It was built with 'make package' from Kubarium $(git describe --always --dirty 2>/dev/null), the Swift packages that
+Package.swift names, and these Debian source packages:
+
+$(dpkg-query -W -f '  ${source:Package} ${source:Version}\n' "${libraries[@]}")
+END
