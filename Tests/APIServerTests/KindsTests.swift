@@ -372,7 +372,7 @@ struct KindRulesTests {
         #expect(strategy.gracePeriodSeconds(for: pod, requested: nil) == 0)
     }
 
-    @Test("no object at all makes the rules fail")
+    @Test("defaults are idempotent and bad names are refused, whatever the object is")
     func robustness() {
         let hostile: [Value] = [
             [:], ["spec": 1], ["spec": [], "metadata": "x"], .null, "text",
@@ -382,8 +382,10 @@ struct KindRulesTests {
             let strategy = ServedResources.strategy(for: resource.groupVersionResource)
             for var object in hostile {
                 strategy.setDefaults(&object)
+                let once = object
                 strategy.setDefaults(&object)
-                _ = strategy.nameProblems("x/..", isPrefix: true)
+                #expect(object == once, "\(resource.name)")
+                #expect(!strategy.nameProblems("x/..", isPrefix: true).isEmpty, "\(resource.name)")
                 if let rules = strategy as? KindRules { _ = rules.validation?(object) }
             }
         }

@@ -118,7 +118,7 @@ struct KubeletPortTests {
         let address = try #require(cluster.node(Self.node)).plan.address
         let ask: @Sendable ([[UInt8]]) async throws -> String = { chain in
             let connection = try await network.connect(
-                to: PodNetwork.Endpoint(address, Defaults.kubeletPort))
+                to: PodNetwork.Endpoint(address, Node.kubeletPort))
             _ = try await connection.startTLS(
                 TLSClientOptions(serverName: Self.node, certificateChain: chain))
             try await connection.write("GET /pods HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")

@@ -167,7 +167,7 @@ struct WireTests {
         #expect(throws: WireError.truncated) { try EtcdCommand(wireBytes: []) }
     }
 
-    @Test("no bytes crash a reader")
+    @Test("random bytes are refused, or read as a message that survives a round trip")
     func fuzz() throws {
         let random = Simulation(seed: 7).random("fuzz")
         let types = (Self.samples + Self.commands).map { type(of: $0) }
@@ -182,7 +182,8 @@ struct WireTests {
                 }
             }
             let type = types[random.int(in: 0..<types.count)]
-            if let message = try? type.init(wireBytes: bytes) { _ = message.wireBytes }
+            guard let written = try? type.init(wireBytes: bytes).wireBytes else { continue }
+            #expect(try type.init(wireBytes: written).wireBytes == written)
         }
     }
 }

@@ -266,14 +266,17 @@ struct ExplanationTests {
     }
 
     @Test(
-        "any text is survived",
+        "a broken text differs from a manifest, but not from itself",
         arguments: [
             "", "-", "- - -", ":\n: :\n-:", "a: |\n\tb\n", "---\n---", "\"", "a:\n- b\n-c",
             "\u{0}é: ü",
         ])
     func garbage(_ text: String) {
-        _ = ManifestComparison(text, Self.manifest, file: "x").reasons
-        _ = ManifestComparison(Self.manifest, text, file: "x").reasons
+        let reasons =
+            ManifestComparison(text, Self.manifest, file: "x").reasons
+            + ManifestComparison(Self.manifest, text, file: "x").reasons
+        #expect(!reasons.isEmpty)
+        #expect(ManifestComparison(text, text, file: "x").reasons.isEmpty)
         _ = TableComparison([text, text], [text])?.reasons
     }
 }

@@ -135,12 +135,12 @@ struct IntentTests {
     }
 
     @Test(
-        "nothing that is typed breaks the reader",
+        "a broken line does not count for a command of the lab",
         arguments: [
             "", "'", "\"", "\\", "$(", "| |", "> >", "kubectl", "kubectl exec", "curl -X", "a=b",
         ])
     func hostile(_ line: String) {
-        _ = Intent(line, at: Self.host)
-        _ = Intent("kubectl exec p -- sh -c '\(line)'", at: Self.host)
+        #expect(!accepts("kubectl get pods", line, Self.host))
+        #expect(!accepts("kubectl exec p -- env", "kubectl exec p -- sh -c '\(line)'", Self.host))
     }
 }

@@ -120,6 +120,13 @@ struct TidyTests {
         #expect(listed == expected, "run: REWRITE=1 swift test --filter TidyTests")
     }
 
+    /// Components in the order in which a learner meets them; the others follow by name.
+    static let learnersOrder = [
+        "Kubectl", "Session", "Userland", "Machine", "ContainerRuntime", "Kubelet",
+        "ControllerManager", "Scheduler", "Proxy", "DNS", "PodNetwork", "Cluster", "Etcdctl",
+        "Etcd", "Kinds", "APIServer",
+    ]
+
     /// Every `Differs:` of the sources, by component.
     static func differences() throws -> String {
         var sections: [String: [String]] = [:]
@@ -138,11 +145,13 @@ struct TidyTests {
                     text += " " + next.dropFirst(4)
                     index += 1
                 }
-                let file = source.path.split(separator: "/").last ?? ""
-                sections[component, default: []].append("- \(text) (`\(file)`)")
+                let file = source.path.split(separator: "/").last?.dropLast(".swift".count) ?? ""
+                sections[component, default: []].append("- `\(file)`: \(text)")
             }
         }
-        return sections.sorted { $0.key < $1.key }.map { component, lines in
+        func rank(_ name: String) -> Int { learnersOrder.firstIndex(of: name) ?? .max }
+        return sections.sorted { (rank($0.key), $0.key) < (rank($1.key), $1.key) }.map {
+            component, lines in
             "\n## \(component)\n\n" + lines.joined(separator: "\n") + "\n"
         }.joined()
     }

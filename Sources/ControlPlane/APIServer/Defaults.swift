@@ -7,8 +7,6 @@ enum APIServerDefaults {
     /// Requests that are carried out at once, as priority levels share them. Source:
     /// `--max-requests-inflight` and `--max-mutating-requests-inflight` together.
     static let requestsInFlightMax = 600.0
-    /// Source: kubelet, `--port`.
-    static let kubeletPort = 10_250
     /// **Unit**: events; a watcher that is further behind is cut off and must begin again.
     static let watcherBacklogMax = 4096
     /// **Unit**: events a resource's window keeps however old they are.

@@ -108,9 +108,6 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         HardState(term: term, vote: vote, commitIndex: log.commitIndex)
     }
 
-    /// Whether this member alone decides; nobody has to be reminded of it, so it needs no ticks.
-    package var isAlone: Bool { membership.voters == [id] && membership.learners.isEmpty }
-
     // MARK: - Time
 
     /// Notes that one tick of time has passed.

@@ -108,6 +108,8 @@ package struct CertificateVerifier: Sendable {
         return leaf
     }
 
+    /// Differs: path length and name constraints of intermediate CAs are not checked inside the
+    /// simulated cluster.
     private func checkPath(
         from leaf: Certificate, through intermediates: ArraySlice<Certificate>, at date: Date
     ) throws(Failure) {

@@ -18,4 +18,11 @@ enum Defaults {
     /// **Unit**: bytes; older log entries of a container are dropped beyond it.
     /// Source: kubelet's default `containerLogMaxSize`, 10Mi.
     static let logSizeMaxBytes = 10 << 20
+
+    /// The longest termination message. Upstream: `MaxContainerTerminationMessageLength`.
+    static let terminationMessageBytes = 4096
+    /// How much of a log stands in for it. Upstream: `MaxContainerTerminationMessageLogLines`.
+    static let terminationLogLines = 80
+    /// Upstream: `MaxContainerTerminationMessageLogLength`.
+    static let terminationLogBytes = 2048
 }

@@ -38,4 +38,7 @@ enum Defaults {
     static let terminalBytesMax = 65_536
     /// **Unit**: thousandths of a CPU; no limit of a container is written higher.
     static let cpuMilliMax = 1 << 40
+
+    /// The longest time that a client may ask for, about 68 years. Longer ones would overflow.
+    static let secondsMax = 1 << 31
 }

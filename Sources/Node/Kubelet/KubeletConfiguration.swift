@@ -66,7 +66,7 @@ package struct KubeletConfiguration: Sendable {
             "enableServer": true, "staticPodPath": .string(staticPodPath),
             "syncFrequency": Self.text(Defaults.syncFrequency),
             "fileCheckFrequency": Self.text(Defaults.fileCheckFrequency),
-            "address": "0.0.0.0", "port": 10250, "rotateCertificates": true,
+            "address": "0.0.0.0", "port": .int(Int64(Node.kubeletPort)), "rotateCertificates": true,
             "authentication": [
                 "x509": ["clientCAFile": .string(clientCAFile)],
                 "webhook": ["enabled": true, "cacheTTL": "2m0s"], "anonymous": ["enabled": false],

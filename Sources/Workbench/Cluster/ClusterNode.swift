@@ -98,7 +98,7 @@ package final class ClusterNode: Sendable {
             let identity = try? Identity.selfMade(
                 for: plan.name, addresses: [plan.address.description], simulation)
         else { return }
-        await APIListener(certificateChain: identity.chain, port: Defaults.kubeletPort).run(
+        await APIListener(certificateChain: identity.chain, port: Node.kubeletPort).run(
             on: network
         ) {
             await kubelet.answer($0)

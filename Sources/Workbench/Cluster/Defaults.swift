@@ -17,7 +17,6 @@ enum Defaults {
     static let rebootTime: Duration = .seconds(30)
     /// How long a cluster that comes up again waits for its pods.
     static let recallLimit: Duration = .seconds(60)
-    static let kubeletPort = 10250
     static let controllerManagerPort = 10257
     static let schedulerPort = 10259
     static let etcdPort = 2379

@@ -94,7 +94,7 @@ struct KubeletDirectory: KubeletConnection {
         guard let cluster = cluster.value, let node = cluster.node(name) else {
             throw UnreachableKubelet(unknown: name)
         }
-        let endpoint = PodNetwork.Endpoint(node.plan.address, Defaults.kubeletPort)
+        let endpoint = PodNetwork.Endpoint(node.plan.address, Node.kubeletPort)
         let route: SimulatedNetwork.Route
         do {
             route = try cluster.network.route(from: cluster.controlPlane.network, to: endpoint)

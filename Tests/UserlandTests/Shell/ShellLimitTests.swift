@@ -101,8 +101,6 @@ struct ShellLimitTests {
     func deepNesting(opening: String) throws {
         let text = String(repeating: opening, count: 5000)
         var parser = Parser(Array(text.utf8), dialect: .ash)
-        do throws(SyntaxError) {
-            while try parser.nextCommand() != nil {}
-        } catch {}
+        #expect(throws: SyntaxError.self) { while try parser.nextCommand() != nil {} }
     }
 }

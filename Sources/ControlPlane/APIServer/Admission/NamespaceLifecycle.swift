@@ -29,16 +29,8 @@ struct NamespaceLifecycle: AdmissionPlugin {
         guard request.operation == .create, namespace["metadata"]["deletionTimestamp"] != nil else {
             return
         }
-        throw .forbidden(
-            request.resource.groupResource, request.name,
-            "unable to create new content in namespace \(request.namespace) because it is being"
-                + " terminated",
-            causes: [
-                Status.Cause(
-                    reason: "NamespaceTerminating",
-                    message: "namespace \(request.namespace) is being terminated",
-                    field: "metadata.namespace")
-            ])
+        throw .namespaceTerminating(
+            request.resource.groupResource, request.name, namespace: request.namespace)
     }
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {

@@ -112,7 +112,8 @@ package struct UnreachableKubelet: Error {
     package init(host: String, failure: String) { (self.host, self.failure) = (host, failure) }
 
     package init(unknown node: String) {
-        self.init(host: "\(node):10250", failure: "dial tcp: lookup \(node): no such host")
+        self.init(
+            host: "\(node):\(Node.kubeletPort)", failure: "dial tcp: lookup \(node): no such host")
     }
 
     /// No streams can begin.
@@ -188,5 +189,13 @@ package struct NoKubelets: KubeletConnection {
         func connect(to port: Int) async throws(PortForwardFailure) -> any ByteChannel {
             throw PortForwardFailure("dial tcp: lookup \(node): no such host")
         }
+    }
+}
+
+extension Registry {
+    /// The node, from the cache if that knows it already.
+    func node(_ name: String) async throws(Status) -> Node? {
+        if let node = cached(Node.self, name: name) { return node }
+        return try await newest(Node.resource, name: name).map { Node($0) }
     }
 }

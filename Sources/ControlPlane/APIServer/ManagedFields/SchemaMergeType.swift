@@ -25,7 +25,7 @@ struct SchemaMergeType: MergeType {
     func keyDefault(_ name: String) -> Value? {
         switch (type.name, name) {
         case ("core/v1.ContainerPort", "protocol"), ("core/v1.ServicePort", "protocol"):
-            return "TCP"
+            return type.field(named: name)?.defaultValue
         case ("core/v1.LocalObjectReference", "name"): return ""
         default: break
         }

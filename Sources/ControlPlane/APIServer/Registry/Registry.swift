@@ -220,12 +220,6 @@ package final class Registry: Sendable {
         return try await store.read(store.resource.key(namespace: namespace, name: name))?.object
     }
 
-    /// The node, from the cache if that knows it already.
-    func node(_ name: String) async throws(Status) -> Node? {
-        if let node = cached(Node.self, name: name) { return node }
-        return try await newest(Node.resource, name: name).map { Node($0) }
-    }
-
     /// Creates an object for the server itself; an object that exists already stays as it is.
     package func ensure(
         _ object: Value, as manager: String = "kube-apiserver"

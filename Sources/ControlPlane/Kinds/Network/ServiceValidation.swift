@@ -5,7 +5,6 @@ import Encoding
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go ValidateService.
 enum ServiceValidation {
-    private static let kubeletPort = 10250
     private static let notWithoutName = "may not be set for ExternalName services"
     private static let onlyBalanced = "may only be used when `type` is 'LoadBalancer'"
 
@@ -41,9 +40,9 @@ enum ServiceValidation {
         switch type {
         case "LoadBalancer", "NodePort":
             for port in spec["ports"].items
-            where type == "LoadBalancer" && port["port"].number == kubeletPort {
+            where type == "LoadBalancer" && port["port"].number == Node.kubeletPort {
                 port.invalid(
-                    "may not expose port \(kubeletPort) externally since it is used by kubelet",
+                    "may not expose port \(Node.kubeletPort) externally since it is used by kubelet",
                     showing: port["port"].value)
             }
             if isHeadless(spec) {

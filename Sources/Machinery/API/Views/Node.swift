@@ -209,3 +209,8 @@ package struct ContainerImage: ValueView {
         set { self["sizeBytes"] = newValue }
     }
 }
+
+extension Node {
+    /// The port of every kubelet's HTTPS server. Upstream: `KubeletPort`.
+    package static let kubeletPort = 10_250
+}

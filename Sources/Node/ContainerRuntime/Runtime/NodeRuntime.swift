@@ -278,11 +278,13 @@ package final class NodeRuntime: RuntimeService, Sendable {
     private func terminationMessage(_ container: Container, exitCode: Int) -> String {
         let path = container.config.terminationMessagePath
         let bytes = path.isEmpty ? nil : try? container.machine?.files.read(path)
-        if let bytes, !bytes.isEmpty { return String(decoding: bytes.prefix(4096), as: UTF8.self) }
+        if let bytes, !bytes.isEmpty {
+            return String(decoding: bytes.prefix(Defaults.terminationMessageBytes), as: UTF8.self)
+        }
         guard container.config.fallsBackToLog, exitCode != 0 else { return "" }
-        // At most 80 lines and 2048 bytes of it.
-        let lines = container.console.log.entries().suffix(80).flatMap(\.bytes)
-        return String(decoding: lines.suffix(2048), as: UTF8.self)
+        let lines = container.console.log.entries().suffix(Defaults.terminationLogLines).flatMap(
+            \.bytes)
+        return String(decoding: lines.suffix(Defaults.terminationLogBytes), as: UTF8.self)
     }
 
     package func stopContainer(_ id: String, gracePeriod: Duration) async {

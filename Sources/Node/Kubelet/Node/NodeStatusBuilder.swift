@@ -45,7 +45,7 @@ struct NodeStatusBuilder: Sendable {
             ["type": "InternalIP", "address": .string(configuration.address.description)],
             ["type": "Hostname", "address": .string(configuration.nodeName)],
         ]
-        members["daemonEndpoints"] = ["kubeletEndpoint": ["Port": 10250]]
+        members["daemonEndpoints"] = ["kubeletEndpoint": ["Port": .int(Int64(Node.kubeletPort))]]
         members["nodeInfo"] = nodeInfo
         members["features"] = ["supplementalGroupsPolicy": true]
         let images = runtime.images().map { image -> Value in

@@ -23,7 +23,7 @@ package struct LogOptions: Sendable {
         tailLines = try Self.count(request, "tailLines")
         limitBytes = try Self.count(request, "limitBytes")
         if let seconds = try Self.count(request, "sinceSeconds") {
-            since = now.advanced(by: .seconds(-min(seconds, 1 << 31)))
+            since = now.advanced(by: .seconds(-min(seconds, Defaults.secondsMax)))
         } else if let text = request.parameter("sinceTime") {
             guard let time = CivilTime(rfc3339: text) else {
                 throw .badRequest("invalid sinceTime: \(text)")

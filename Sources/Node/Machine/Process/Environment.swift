@@ -17,12 +17,12 @@ package struct Environment: Hashable, Sendable {
         for (name, value) in variables { self[name] = value }
     }
 
-    /// The value of `name`; assigning nil removes the variable.
     /// The variables of `dictionary` in the order of their names.
     package init(sorting dictionary: [String: String]) {
         self.init(dictionary.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
     }
 
+    /// The value of `name`; assigning nil removes the variable.
     package subscript(name: String) -> String? {
         get { entries.first { $0.name == name }?.value }
         set {

@@ -35,12 +35,6 @@ struct ConsoleTypist {
             input: command.input, output: result.output, line: line)
         return (shown, result)
     }
-
-    /// Goes back to the master's prompt in the terminal, if a container's stands there.
-    func returnToHost(terminal: String = "") {
-        ConsoleAligner(console).align(
-            to: Prompt(terminal: terminal, text: "[root@server4-master ~]$ "))
-    }
 }
 
 /// Leaves nested shells with Ctrl-D where a text goes on at the host's prompt without saying how.

@@ -64,7 +64,7 @@ struct ProxyHandler: Sendable {
         let isKubelet = port == nil || port == kubelet
         var backend = ProxyBackend(
             isSecure: name.isSecure || isKubelet, address: address,
-            port: port ?? kubelet ?? APIServerDefaults.kubeletPort)
+            port: port ?? kubelet ?? Node.kubeletPort)
         if isKubelet { backend.identity = .kubeletClient }
         return backend
     }

@@ -5,7 +5,7 @@ struct RegularExpressionMatcher {
     let text: [UInt8]
     let ignoresCase: Bool
     private var groups: [Range<Int>?]
-    private var stepsLeft = 2_000_000
+    private var stepsLeft = ShellLimits.patternSteps
     private var depth = 0
 
     init(text: [UInt8], ignoresCase: Bool, groups: Int) {
@@ -54,7 +54,7 @@ struct RegularExpressionMatcher {
     ) throws(Failure) -> Bool {
         depth += 1
         defer { depth -= 1 }
-        guard depth < 4000 else { throw .tooHard }
+        guard depth < ShellLimits.patternDepth else { throw .tooHard }
         var current = rest
         var position = position
         while let item = current {

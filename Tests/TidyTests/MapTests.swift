@@ -1,0 +1,47 @@
+import Foundation
+import Testing
+
+/// Checks that the documents which guide a reader agree with the sources.
+@Suite("Map")
+struct MapTests {
+    private func text(_ path: String) throws -> String {
+        try String(contentsOf: TidyTests.root.appendingPathComponent(path), encoding: .utf8)
+    }
+
+    private func modules(of sources: [TidyTests.Source]) -> Set<String> {
+        Set(sources.map { $0.path.split(separator: "/")[1...2].joined(separator: "/") })
+    }
+
+    @Test("architecture.md has a row for every module")
+    func rows() throws {
+        let page = try text("docs/architecture.md")
+        let missing = try modules(of: TidyTests.sources()).filter { !page.contains("| `\($0)` |") }
+        #expect(missing.isEmpty)
+    }
+
+    @Test("every file that a README names exists")
+    func readmes() throws {
+        let sources = try TidyTests.sources()
+        for module in modules(of: sources) {
+            for match in try text("Sources/\(module)/README.md").matches(of: /`([\w+\/]+\.swift)`/)
+            {
+                let exists = sources.contains { $0.path.hasSuffix(match.1) }
+                #expect(exists || match.1.hasPrefix("Tests/"), "\(module): \(match.1)")
+            }
+        }
+    }
+
+    @Test("the API server's registry and watch cache name no kind")
+    func genericServer() throws {
+        let core = try JSONSerialization.jsonObject(
+            with: Data(text("Tests/Recordings/discovery/api_v1.json").utf8))
+        let resources = try #require((core as? [String: Any])?["resources"] as? [[String: Any]])
+        let names = Set(
+            resources.flatMap { [$0["name"], $0["kind"]].compactMap { $0 as? String } })
+        for source in try TidyTests.sources()
+        where source.path.contains(/APIServer\/(Registry|Watch)\//) {
+            let words = source.lines.flatMap { TidyTests.code($0).components(separatedBy: "\"") }
+            #expect(names.intersection(words) == [], "\(source.path)")
+        }
+    }
+}
