@@ -37,7 +37,7 @@ struct ClusterZone: Sendable {
         (self.hasNamespace, self.serial) = (hasNamespace, serial)
     }
 
-    /// What there is under a name.
+    /// The result of looking up a name.
     enum Found: Equatable {
         /// No such name.
         case nothing
@@ -66,7 +66,7 @@ struct ClusterZone: Sendable {
         }
     }
 
-    /// The zone's start of authority, which goes with every "no".
+    /// The zone's SOA record, sent with every negative answer.
     private var authority: DNSRecord {
         DNSRecord(
             domain, timeToLive: timeToLive,
@@ -107,7 +107,7 @@ struct ClusterZone: Sendable {
         switch front.count {
         case 1:
             let records = records(of: service, as: owner)
-            // Of a headless service there is nothing to name before an endpoint is ready.
+            // A headless service's name does not exist until an endpoint is ready.
             return records.isEmpty && service.spec.isHeadless ? .nothing : .records(records)
         case 2: return endpoint(front[0], of: service, as: owner)
         case 3: return ports(front[0], front[1], of: service, as: owner)

@@ -4,14 +4,15 @@ import Encoding
 package import PodNetwork
 import Simulation
 
-/// CoreDNS: watches services and endpoints, reads its Corefile, and answers questions.
+/// CoreDNS: watches services and endpoints, reads its Corefile, and answers queries.
 ///
-/// `NameServer` finds the answers. A changed Corefile is read within half a minute; one with a
-/// mistake is complained of in the log, and the old one stays.
+/// `NameServer` finds the answers. A changed Corefile is reloaded within half a minute; if it is
+/// invalid, the error is logged and the old one stays in use.
 ///
-/// Differs: no cache, since the answers come from memory anyway; of the plug-ins `hosts`,
-/// `kubernetes`, `forward`, `rewrite` (names) and `log` do what they say, `errors`, `health`,
-/// `ready` and others that change no answer are taken as given, the rest is refused by name.
+/// Differs: CoreDNS has no cache, since its answers come from memory anyway. It implements the
+/// plugins `hosts`, `kubernetes`, `forward`, `rewrite` (names) and `log`, accepts `errors`,
+/// `health`, `ready` and others that change no answer, and rejects the rest with an error that
+/// names them.
 package final class DNSServerProcess: Sendable {
     package let name = "coredns"
 
@@ -132,7 +133,7 @@ package final class DNSServerProcess: Sendable {
         }
     }
 
-    /// Answers one message; nothing to what is no query.
+    /// Answers one message; nil if it is not a query.
     private func answer(
         _ message: [UInt8], from client: PodNetwork.Endpoint, over transport: String
     ) async -> [UInt8]? {

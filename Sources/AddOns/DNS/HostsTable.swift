@@ -1,9 +1,10 @@
 import Encoding
 import PodNetwork
 
-/// The plugin `hosts`: names from lines as those of `/etc/hosts`, in the Corefile or in a file.
+/// The plugin `hosts`: resolves names from lines in `/etc/hosts` format, in the Corefile or a file.
 ///
-/// A name that is not in the table does not exist, unless `fallthrough` lets the next plugin say.
+/// A name that is not in the table does not exist, unless `fallthrough` passes it to the next
+/// plugin.
 struct HostsTable: Sendable {
     private let zones: [DNSName]
     private var entries: [(address: IPv4Address, names: [DNSName])] = []

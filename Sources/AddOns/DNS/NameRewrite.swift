@@ -1,7 +1,6 @@
 import PodNetwork
 
-/// The plugin `rewrite` for names: another name is looked up than the one that was asked for, and
-/// the answer bears the one that was asked for.
+/// The plugin `rewrite` for names: looks up the rewritten name, and answers with the original one.
 struct NameRewrite: Sendable {
     private enum Match: String {
         case exact, prefix, suffix, substring

@@ -15,7 +15,7 @@ struct NameServer: Sendable {
     /// How many questions wait for another server's answer.
     let forwarded: Confined<Int>
 
-    /// The server block whose business a name is: the one with the longest zone.
+    /// The server block responsible for a name: the one with the longest matching zone.
     func block(for name: DNSName) -> ServerBlock? {
         var best: (length: Int, block: ServerBlock)?
         for block in blocks {
@@ -114,11 +114,10 @@ struct NameServer: Sendable {
 
     // MARK: - The plugin forward
 
-    /// As `max_concurrent` in kubeadm's Corefile. It also ends the round of a question that is
-    /// forwarded to the server that forwards it.
+    /// As `max_concurrent` in kubeadm's Corefile. It also ends forwarding loops.
     private static let forwardedMax = 1000
 
-    /// What the first server says that answers; a failure if none does.
+    /// The reply of the first server that answers; a failure if none does.
     private func pass(
         _ query: DNSMessage, _ question: DNSQuestion, to servers: [PodNetwork.Endpoint]
     ) async -> DNSMessage {

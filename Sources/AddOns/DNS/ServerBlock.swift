@@ -24,7 +24,7 @@ struct ServerBlock: Sendable {
         var passesOn: [DNSName] = []
     }
 
-    /// The plugin `forward`: who is asked for names in a zone.
+    /// The plugin `forward`: the upstream servers for names in a zone.
     struct Forward: Sendable {
         var zone: DNSName
         var except: [DNSName] = []

@@ -5,11 +5,11 @@ import Kinds
 package import PKI
 package import Simulation
 
-/// The API server: the one door to the cluster's state.
+/// The API server: every read and write of the cluster's state goes through it.
 ///
 /// ```
 /// request ─▶ authentication ─▶ (impersonation) ─▶ authorization ─▶ path or resource handler
-///              who is it?                          may he?            │
+///              who is it?                          allowed?           │
 ///                                                                     ▼
 ///   response ◀─ encoding ◀─ storage ◀─ validation ◀─ admission ◀─ decoding
 ///                             etcd ─▶ watch cache ─▶ watchers
@@ -31,16 +31,16 @@ package final class APIServerProcess: APITransport {
         package var port = 6443
         /// The machine it runs on.
         package var hostname = "server4-master"
-        /// Who may come with a token that was agreed on by hand.
+        /// Authenticates users by a static token file.
         package var tokenFile = TokenFileAuthenticator()
-        /// Admission plugins that are on besides the usual ones, by upstream's names.
+        /// Admission plugins to enable in addition to the default ones, by upstream's names.
         package var enableAdmissionPlugins: [String] = []
-        /// Usual admission plugins that are off.
+        /// Default admission plugins to disable.
         package var disableAdmissionPlugins: [String] = []
-        /// DER of the CA of front proxies, whose word on who asks is taken; nil for none.
+        /// DER of the CA of front proxies, whose user headers are trusted; nil for none.
         package var frontProxyAuthority: [UInt8]?
-        /// What an extension API server serves, in the form of CustomResourceDefinitions; nil for
-        /// Kubernetes' own server. Such a one has no admission plugins.
+        /// The resources of an extension API server, as CustomResourceDefinitions; nil for
+        /// kube-apiserver. An extension API server has no admission plugins.
         package var extensionDefinitions: [Value]?
         /// Everybody may do everything: for tests, and behind a server that has decided already.
         package var allowsEverything = false
@@ -66,7 +66,7 @@ package final class APIServerProcess: APITransport {
     private let aggregator: Aggregator
     private let controllers: [any ServerController]
     private let identityLease: IdentityLease
-    /// What happened to the last requests of people.
+    /// Traces of the most recent user requests.
     package let traces: TraceRecorder
     private let isReady: Confined<Bool>
     private let readiness: WaitQueue
@@ -229,7 +229,7 @@ package final class APIServerProcess: APITransport {
         for warning in context.warnings.headers { response.headers.append("Warning", warning) }
         context.trace?.status = response.status
         registry.metrics.end(context, status: response.status)
-        // Who is not known belongs to no flow; a caller in this process does not ask.
+        // Unauthenticated and in-process requests skip flow control.
         guard response.status != 401, request.headers["Accept"] != MediaType.valueTree else {
             return response
         }
@@ -250,7 +250,7 @@ package final class APIServerProcess: APITransport {
         context.user = try await authenticator.authenticate(context.request)
         context.record("authentication", Self.text(context.user))
         if let problem = Impersonation.problem(context.request.headers) {
-            // Upstream's filters answer what should not happen with a text.
+            // Upstream's filters report internal errors as plain text.
             let target = GoText.quoted(context.request.path)
             return writer.text("Internal Server Error: \(target): \(problem)\n", status: 500)
         }

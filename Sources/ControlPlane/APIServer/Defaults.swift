@@ -29,13 +29,14 @@ enum APIServerDefaults {
     ///
     /// Upstream: kubernetes apiserver/pkg/storage/etcd3/lease_manager.go `defaultLeaseMaxObjectCount`.
     static let eventLeaseObjectsMax = 1000
-    /// How often an API server says that it lives, lengthened by up to `identityRenewJitter`.
+    /// How often an API server renews its identity Lease, lengthened by up to
+    /// `identityRenewJitter`.
     /// Source: controlplane `IdentityLeaseRenewIntervalPeriod`.
     static let identityRenewInterval: Duration = .seconds(10)
     static let identityRenewJitter = 0.04
-    /// **Unit**: seconds; how long an API server that says nothing counts as alive.
+    /// **Unit**: seconds; how long an identity Lease stays valid without renewal.
     static let identityLeaseSeconds = 3600
-    /// How often the leases of those that are gone are looked for.
+    /// How often expired identity Leases are collected.
     static let identityCollectionPeriod: Duration = .hours(1)
     /// How long a conversion webhook may take. Source: apiextensions webhook_converter.go.
     static let conversionTimeout: Duration = .seconds(30)

@@ -3,19 +3,19 @@ package import Client
 package import Encoding
 import Simulation
 
-/// kube-controller-manager: loops that each compare one kind of object with the world, and act.
+/// kube-controller-manager: control loops that each reconcile one kind of object.
 ///
 /// ```
 ///   informers ──names──▶ work queue ──▶ reconciler ──writes──▶ API server
 ///       ▲                                                          │
 ///       └──────────────────────── watch ◀──────────────────────────┘
 /// ```
-/// No controller calls another: a Deployment's makes ReplicaSets, and the ReplicaSets' sees them
-/// by its own watch.
+/// No controller calls another: the Deployment controller creates ReplicaSets, and the ReplicaSet
+/// controller sees them through its own watch.
 ///
-/// Whoever runs it sees to it that no other does (`LeaderElector`).
+/// The caller must ensure that only one instance runs (`LeaderElector`).
 ///
-/// Differs: of upstream's some forty controllers those run that are named in `startAll`.
+/// Differs: of upstream's forty or so controllers, only those listed in `startAll` run.
 package final class ControllerManagerProcess: Sendable {
     package let name = "kube-controller-manager"
     private let client: KubeClient
@@ -51,7 +51,7 @@ package final class ControllerManagerProcess: Sendable {
         queues = ControllerQueues(client.simulation)
     }
 
-    /// What there is to measure of their work.
+    /// The metrics of the controllers' work queues.
     package var metrics: [MetricFamily] { queues.families }
 
     /// Runs all controllers until the task is cancelled.
@@ -113,10 +113,10 @@ package final class ControllerManagerProcess: Sendable {
         }
     }
 
-    /// For controllers that make pods. Each new try after a pod that a node refuses costs requests,
-    /// and their limit is the only brake that upstream has for most of them.
+    /// A rate-limited client for controllers that create pods. When a node keeps rejecting pods,
+    /// this limit is all that slows down most of these controllers, also upstream.
     ///
-    /// Differs: the other controllers have no such limit.
+    /// Differs: only the controllers that create pods have a client rate limit.
     private func limitedClient(_ account: String) -> KubeClient {
         var client = clientFor(account)
         client.limiter = RateLimiter(
@@ -124,7 +124,7 @@ package final class ControllerManagerProcess: Sendable {
         return client
     }
 
-    /// Those who look after rules and storage, not after workloads.
+    /// Starts the controllers for policies and storage, as opposed to workloads.
     private func startKeepers(
         _ informers: Informers, _ graph: GarbageCollector, in group: inout TaskGroup<Void>
     ) {

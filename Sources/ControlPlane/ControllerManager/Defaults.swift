@@ -5,7 +5,7 @@ enum Defaults {
     /// Endpoints of one hand-made subset that are shown in a slice. Upstream:
     /// `mirroringMaxEndpointsPerSubset`.
     static let mirroredEndpointsMax = 1000
-    /// How long a namespace rests between its deletion and the deletion of what is in it.
+    /// The delay between a namespace's deletion and the deletion of its contents.
     ///
     /// Upstream: kubernetes pkg/controller/namespace namespaceDeletionGracePeriod.
     static let namespaceDeletionGracePeriod = Duration.seconds(5)

@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// What all controllers of this process share: local copies of objects, and the list of their queues.
+/// The informers that all controllers of this process share, and the list of their work queues.
 struct Informers: Sendable {
     let queues: ControllerQueues
     let all: SharedInformers

@@ -22,11 +22,11 @@ package enum Defaults {
     ///
     /// Upstream: etcd server/storage/mvcc/watchable_store.go `chanBufLen` (128).
     package static let watcherBufferRevisions = 128
-    /// **Unit**: revisions of the past that a watch tells of at once.
+    /// **Unit**: past revisions that a watch delivers in one batch.
     ///
     /// Upstream: etcd server/storage/mvcc/watcher_group.go `watchBatchMaxRevs`.
     package static let watchBatchRevisions = 1000
-    /// How long a watch that asked for it is silent before it says how far it is.
+    /// How long a watch is idle before it sends a progress notification, if it asked for them.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/watch.go `GetProgressReportInterval`.
     package static let progressInterval: Duration = .seconds(600)
@@ -42,8 +42,8 @@ package enum Defaults {
     package static let indexChunkKeys = 256
     /// **Unit**: bytes of one page of the database file.
     package static let pageBytes: Int64 = 4096
-    /// **Unit**: members that a group may have; etcd advises no more, since each write waits for a
-    /// majority of them.
+    /// **Unit**: members; the largest group that etcd recommends, since each write waits for a
+    /// majority.
     package static let groupMembersMax = 7
     /// One tick of a group's Raft clock. Upstream: etcd server/embed/config.go `TickMs`.
     package static let raftTick: Duration = .milliseconds(100)
@@ -51,7 +51,8 @@ package enum Defaults {
     ///
     /// Upstream: etcd server/lease/lessor.go `expiredLeaseRetryInterval`.
     package static let leaseCheckTicks = 5
-    /// **Unit**: ticks without a leader after which a member's watches end, three elections' time.
+    /// **Unit**: ticks without a leader after which a member's watches end; three election
+    /// timeouts.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/interceptor.go `maxNoLeaderCnt`.
     package static let watchPatienceTicks = 30

@@ -1,6 +1,6 @@
 package import API
 
-/// What the API server knows of each kind: its defaults, its checks, and how it changes.
+/// Finds the strategy of each kind: its defaults, validation and update rules.
 ///
 /// Each family has a file: `WorkloadKinds`, `BatchKinds`, `ConfigKinds`, ... A kind that is missing
 /// from them is served by the general rules alone.

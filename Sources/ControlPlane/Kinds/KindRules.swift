@@ -66,7 +66,7 @@ struct KindRules: Strategy {
 
     func warnings(for object: Value, old: Value?, _ context: StrategyContext) -> [String] {
         if context.subresource == "status" { return [] }
-        // Who changes something else need not hear of it again.
+        // Warnings are not repeated for updates that keep the generation.
         if let old, !generationMembers.isEmpty, !makesNewGeneration(object, old: old) { return [] }
         return warningTexts?(object, old) ?? []
     }
@@ -76,7 +76,7 @@ struct KindRules: Strategy {
     }
 }
 
-/// Names that are only the beginning of one.
+/// Helps to validate name prefixes (`generateName`).
 package enum NamePrefix {
     /// A prefix may end in a dash, since the server appends letters: it is checked as if it had.
     package static func masked(_ name: String, isPrefix: Bool) -> String {

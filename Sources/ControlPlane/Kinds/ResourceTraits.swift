@@ -44,10 +44,11 @@ package struct ResourceTraits: Sendable {
     ]
 }
 
-/// Where the objects of a resource lie under `/registry`.
+/// The etcd key prefix of a resource under `/registry`.
 ///
-/// Most lie under their plural; these are the names that history has left.
-/// Source: `truth/50-etcdctl.txt`. Upstream: kubernetes pkg/kubeapiserver/default_storage_factory_builder.go.
+/// Most use their plural name; the exceptions are historical.
+/// Source: `truth/50-etcdctl.txt`. Upstream: kubernetes
+/// pkg/kubeapiserver/default_storage_factory_builder.go.
 private enum StoragePrefix {
     private static let exceptions: [GroupResource: String] = [
         GroupResource(group: "", resource: "nodes"): "minions",

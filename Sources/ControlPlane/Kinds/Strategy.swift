@@ -54,7 +54,7 @@ package protocol Strategy: Sendable {
     /// The members of metadata that an update of the status leaves as they are; most kinds take any.
     var metadataKeptByStatus: [String] { get }
 
-    /// The top-level members that nobody becomes the manager of, whoever writes them and how.
+    /// The top-level fields that are never tracked in `managedFields`.
     ///
     /// Upstream: `GetResetFields`, as far as it says more than `hasStatus`.
     var unmanagedMembers: [String] { get }
@@ -67,7 +67,7 @@ package protocol Strategy: Sendable {
     /// has changed.
     func makesNewGeneration(_ object: Value, old: Value) -> Bool
 
-    /// The last change of an object that is asked to go; a finalizer that it sets keeps it.
+    /// Changes an object when its deletion is requested; a finalizer added here delays the removal.
     func prepareForDelete(_ object: inout Value, now: SimulatedInstant)
 
     /// Whether something other than `metadata.finalizers` keeps a deleted object.
@@ -91,7 +91,7 @@ package protocol Strategy: Sendable {
     func selectableField(_ field: String, of object: Value) -> String
 }
 
-/// The request that a strategy's answer is for.
+/// The request for which a strategy is called.
 package struct StrategyContext: Sendable {
     package var now: SimulatedInstant
     package var user: UserInfo

@@ -2,12 +2,13 @@ import API
 import Encoding
 package import Simulation
 
-/// What the client of a request is warned of, whatever comes of the request.
+/// Collects the warnings for a request's client; they are sent even if the request fails.
 ///
 /// It goes along with the request: each stage adds what it finds, and a later one that refuses does
 /// not take that back.
 ///
-/// Upstream: kubernetes apiserver/pkg/warning/context.go, apiserver/pkg/endpoints/filters/warning.go.
+/// Upstream: kubernetes apiserver/pkg/warning/context.go,
+/// apiserver/pkg/endpoints/filters/warning.go.
 package final class WarningRecorder: Sendable {
     /// **Unit**: characters, of all warnings together.
     private static let lengthMax = 4 * 1024

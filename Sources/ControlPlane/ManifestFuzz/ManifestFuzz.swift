@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Steps that a seed takes with a cluster: manifests of all kinds of workloads, odd but mostly valid.
+/// Generates fuzzing steps from a seed: unusual but mostly valid manifests of all workload kinds.
 struct ManifestFuzz {
     enum Step {
         /// Create the object, or send a merge patch to it, or delete it.

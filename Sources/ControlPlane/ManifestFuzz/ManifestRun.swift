@@ -2,7 +2,7 @@ package import API
 import Encoding
 package import Simulation
 
-/// Takes the steps of one seed with a booted cluster, and says afterwards what is wrong with it.
+/// Runs the steps of one seed against a booted cluster, then checks the cluster's health.
 package struct ManifestRun: Sendable {
     /// Answers by their status, to show that not everything was refused.
     package private(set) var answers: [Int: Int] = [:]
@@ -13,10 +13,10 @@ package struct ManifestRun: Sendable {
 
     package init() {}
 
-    /// Takes `count` steps as the owner of `certificateChain`, then lets the cluster go on for
-    /// `afterwards` and looks whether its parts are alive.
+    /// Runs `count` steps as the owner of `certificateChain`, lets the cluster run for
+    /// `afterwards`, then checks that its components are alive.
     ///
-    /// `note` is told of each step before it is taken: after a crash the last one is to blame.
+    /// `note` is called before each step, so after a crash the last step noted is the cause.
     package mutating func run(
         seed: UInt64, count: Int, afterwards: Duration, certificateChain: [[UInt8]],
         _ simulation: Simulation, note: @Sendable (String) -> Void = { _ in },
@@ -57,7 +57,7 @@ package struct ManifestRun: Sendable {
         return (0..<count).map { _ in fuzz.next().description }
     }
 
-    /// Every part of a cluster that lives renews a lease.
+    /// Checks the leases, which every live component renews.
     private mutating func examine(
         _ peer: APIRequest.Peer, _ now: SimulatedInstant, _ handle: Handler
     ) async {

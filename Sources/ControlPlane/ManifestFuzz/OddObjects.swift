@@ -1,6 +1,7 @@
 import API
 
-/// What stands beside workloads: their network, storage, limits, and records of times.
+/// Generates objects other than workloads: networking, storage, limits, and records with
+/// timestamps.
 extension OddValues {
     mutating func service() -> Value {
         var port: Value = ["port": .int(pick([1, 80, 65_535]))]

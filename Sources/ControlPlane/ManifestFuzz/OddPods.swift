@@ -2,7 +2,7 @@ import API
 
 /// Pods, and the templates of workloads.
 extension OddValues {
-    /// The spec of a pod that ends up somewhere, or nowhere.
+    /// The spec of a pod that may or may not be schedulable.
     mutating func podSpec(restarts: [String] = ["Always"]) -> Value {
         var spec: Value = ["restartPolicy": .string(pick(restarts))]
         spec["containers"] = .array((0..<(1 + int(2))).map { container("c\($0)") })

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The choices of one seed, and the odd values among which it chooses.
+/// Picks unusual field values at random, from one seed.
 struct OddValues {
     private var generator: SeededGenerator
 

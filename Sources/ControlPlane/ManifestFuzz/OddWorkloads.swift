@@ -1,6 +1,6 @@
 import API
 
-/// Everything that makes pods.
+/// Generates workloads: the kinds that create pods.
 extension OddValues {
     private static let labels: Value = ["app": "odd"]
 

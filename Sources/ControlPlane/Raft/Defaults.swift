@@ -1,6 +1,6 @@
 /// The limits and defaults of Raft, each with its unit and where it comes from.
 package enum Defaults {
-    /// **Unit**: ticks without a leader before an election; each time up to twice as many by lot.
+    /// **Unit**: ticks. The minimum election timeout; the randomized one is up to twice as long.
     ///
     /// Upstream: etcd server/embed/config.go, 1000 ms at 100 ms a tick.
     package static let electionTicks = 10
@@ -16,15 +16,15 @@ package enum Defaults {
     package static let snapshotRetryTicks = 50
 }
 
-/// How one member behaves; all members of a group should be alike.
+/// The settings of one member; all members of a group should use the same.
 package struct RaftSettings: Sendable {
     package var electionTicks = Defaults.electionTicks
     package var heartbeatTicks = Defaults.heartbeatTicks
     package var maxInflightMessages = Defaults.maxInflightMessages
     package var maxMessageBytes = Defaults.maxMessageBytes
     package var snapshotRetryTicks = Defaults.snapshotRetryTicks
-    /// A mistake to be made on purpose, to see whether the checkers notice it: an entry of an earlier
-    /// term is committed by counting, too (Raft §5.4.2, figure 8).
+    /// A deliberate bug, to test that the checkers catch it: entries of earlier terms are also
+    /// committed by counting replicas (Raft §5.4.2, figure 8).
     package var commitsEarlierTerms = false
 
     package init() {}

@@ -1,4 +1,4 @@
-/// Draws the patience of a member anew for each election, so that ties end (Raft §5.2).
+/// Draws a new randomized election timeout for each election, to resolve split votes (Raft §5.2).
 ///
 /// The same seed gives the same elections. Source: S. Vigna, splitmix64.
 struct ElectionLot: Sendable {

@@ -1,4 +1,4 @@
-/// What a replicated state machine is told to do.
+/// A command for the replicated state machine.
 package protocol RaftCommand: Sendable {
     /// **Unit**: bytes on the wire, roughly; messages are filled up to a limit by it.
     var byteCount: Int { get }
@@ -10,15 +10,15 @@ package struct Entry<Command: RaftCommand>: Sendable {
     package var index: LogIndex
     package var payload: Payload
 
-    /// What an entry asks for.
+    /// The content of an entry.
     package enum Payload: Sendable {
-        /// Nothing: a leader's first entry, by which it commits what earlier terms left behind.
+        /// A no-op: a leader's first entry, which commits the entries left from earlier terms.
         ///
         /// Source: Raft §8.
         case noOperation
         /// Something for the state machine.
         case command(Command)
-        /// A change of the group, and what the state machine has to know of it.
+        /// A membership change, with an optional command for the state machine.
         case configuration(ConfigurationChange, Command?)
     }
 
@@ -43,13 +43,13 @@ package struct Entry<Command: RaftCommand>: Sendable {
     }
 }
 
-/// What a member must never forget: it is on the disk before any message that follows from it.
+/// The state that a member must write to disk before it sends any message that depends on it.
 ///
-/// Source: Raft figure 2, "Persistent state on all servers". The commit index need not be kept, it
-/// only saves the wait for the next leader to say it again.
+/// Source: Raft figure 2, "Persistent state on all servers". Storing the commit index is optional;
+/// it only saves waiting for the next leader to announce it.
 package struct HardState: Hashable, Sendable {
     package var term: Term
-    /// Whom this member voted for in `term`.
+    /// The candidate that this member voted for in `term`.
     package var vote: NodeID?
     package var commitIndex: LogIndex
 
@@ -60,9 +60,9 @@ package struct HardState: Hashable, Sendable {
     }
 }
 
-/// What a snapshot stands for: every entry up to a position, and the group as of there.
+/// Describes a snapshot: the last log position it covers, and the membership at that position.
 ///
-/// The state itself is the driver's: it travels beside the message that carries this.
+/// The snapshot's data belongs to the driver, which sends it along with the message.
 package struct SnapshotMetadata: Hashable, Sendable {
     package var position: Position
     package var membership: Membership

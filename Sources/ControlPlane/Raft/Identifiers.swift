@@ -37,7 +37,7 @@ package struct LogIndex: Hashable, Comparable, Sendable {
     package init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
     package var next: LogIndex { LogIndex(rawValue + 1) }
-    /// The index before; there is none before 0.
+    /// The previous index; 0 for index 0.
     package var previous: LogIndex { LogIndex(rawValue == 0 ? 0 : rawValue - 1) }
 
     package static func < (left: LogIndex, right: LogIndex) -> Bool {

@@ -1,16 +1,17 @@
-/// Who belongs to the group: those who vote, and those who only listen.
+/// The members of the group: voters and learners.
 ///
-/// It changes by one member at a time: any majority of the old group and any of the new one then
-/// share a member, so that the two can never decide differently (dissertation §4.1).
+/// Membership changes by one member at a time. Any majority of the old group then overlaps any
+/// majority of the new one, so the two can never decide differently (dissertation §4.1).
 ///
-/// Differs: a change takes effect when it is applied, as in etcd, and not already when it is
-/// appended, as in the dissertation. This is safe because a leader proposes none before it has
-/// applied the one before, and nobody campaigns with a committed one unapplied. Its price: where
-/// one of two voters is removed and falls silent before the other knows that this is committed, the
-/// other waits for it forever; so a group of two should first become three, as etcd advises.
+/// Differs: a Raft membership change takes effect when it is applied, as in etcd, not when it is
+/// appended, as in the dissertation. This is safe because a leader proposes a change only after
+/// applying the previous one, and no member campaigns while a committed change is unapplied. The
+/// drawback: if one of two voters is removed and stops before the other learns that the removal is
+/// committed, the other waits forever. So a group of two should first grow to three, as etcd
+/// advises.
 package struct Membership: Hashable, Sendable {
     package private(set) var voters: [NodeID]
-    /// They get the log, and count for nothing (dissertation §4.2.1).
+    /// Learners receive the log but do not count toward a quorum (dissertation §4.2.1).
     package private(set) var learners: [NodeID]
 
     package init(voters: [NodeID] = [], learners: [NodeID] = []) {
@@ -26,7 +27,7 @@ package struct Membership: Hashable, Sendable {
         voters.contains(node) || learners.contains(node)
     }
 
-    /// The group after `change`; a change that asks for what is so already changes nothing.
+    /// The membership after `change`; a change that is already in effect is ignored.
     package func applying(_ change: ConfigurationChange) -> Membership {
         switch change {
         case .addVoter(let node):
@@ -34,7 +35,7 @@ package struct Membership: Hashable, Sendable {
                 voters: voters.filter { $0 != node } + [node],
                 learners: learners.filter { $0 != node })
         case .addLearner(let node):
-            // Nobody loses a vote by this: that would be a removal.
+            // Adding a voter as a learner does not demote it: that would be a removal.
             if voters.contains(node) { return self }
             return Membership(
                 voters: voters, learners: learners.filter { $0 != node } + [node])
@@ -45,7 +46,7 @@ package struct Membership: Hashable, Sendable {
     }
 }
 
-/// One step from a group to the next.
+/// A membership change that affects one member.
 package enum ConfigurationChange: Hashable, Sendable {
     /// A new voter, or a learner that is promoted.
     case addVoter(NodeID)

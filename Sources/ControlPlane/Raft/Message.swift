@@ -1,14 +1,14 @@
-/// What one member says to another.
+/// A Raft message from one member to another.
 ///
-/// Messages may be lost, doubled, delayed and overtaken; nothing but speed depends on them.
+/// Messages may be lost, duplicated, delayed or reordered; that affects speed, never safety.
 package struct Message<Command: RaftCommand>: Sendable {
     package var from: NodeID
     package var to: NodeID
-    /// The sender's term; in the matter of a pre-vote, the term that the candidate would begin.
+    /// The sender's term; for a pre-vote, the term that the candidate would begin.
     package var term: Term
     package var body: Body
 
-    /// The kinds of messages, questions before their answers.
+    /// The kinds of messages, each request followed by its responses.
     package enum Body: Sendable {
         /// RequestVote (Raft §5.2). `isPreVote`: would you vote for me, if I asked? (dissertation §9.6)
         /// `isTransfer`: the leader itself asked for this election (dissertation §3.10).
@@ -16,19 +16,20 @@ package struct Message<Command: RaftCommand>: Sendable {
         case voteResponse(isGranted: Bool, isPreVote: Bool)
         /// AppendEntries (Raft §5.3): what follows `previous`, and how far all is committed.
         case append(previous: Position, entries: [Entry<Command>], commitIndex: LogIndex)
-        /// The follower's log is the leader's up to `matched`.
+        /// The follower's log matches the leader's up to `matched`.
         case appendAccepted(matched: LogIndex)
-        /// The follower does not have the entry before `rejected`'s successor; `hint` is the last place where its log may
-        /// be the leader's.
+        /// The follower has no matching entry at `rejected`; `hint` is the last position where its
+        /// log may match the leader's.
         case appendRejected(rejected: LogIndex, hint: Position)
-        /// I still lead; `round` numbers the reads that want to know whether I do (dissertation §6.4).
+        /// Asserts leadership; `round` ties the responses to pending reads (dissertation §6.4).
         case heartbeat(commitIndex: LogIndex, round: UInt64)
         case heartbeatResponse(round: UInt64)
-        /// InstallSnapshot (Raft §7). The driver adds the state, and names in the metadata the place it is of.
+        /// InstallSnapshot (Raft §7). The driver attaches the state and puts its position in the
+        /// metadata.
         case installSnapshot(SnapshotMetadata)
         /// Begin an election now: you are to take over (dissertation §3.10).
         case timeoutNow
-        /// A follower passes on what its clients want.
+        /// A follower forwards its clients' requests to the leader.
         case propose([Entry<Command>.Payload])
         case readIndex(ReadID)
         case readIndexResponse(ReadID, LogIndex)
@@ -42,7 +43,7 @@ package struct Message<Command: RaftCommand>: Sendable {
         self.body = body
     }
 
-    /// Only a leader says such a thing, so the sender leads its term.
+    /// Whether only a leader sends this kind of message, so that the sender leads its term.
     var isFromLeader: Bool {
         switch body {
         case .append, .heartbeat, .installSnapshot: true
@@ -50,7 +51,7 @@ package struct Message<Command: RaftCommand>: Sendable {
         }
     }
 
-    /// Speaks of a term that has not begun, and must not begin it.
+    /// Whether the message carries a term that has not begun, which the receiver must not adopt.
     var isAboutFutureTerm: Bool {
         switch body {
         case .requestVote(_, let isPreVote, _): isPreVote
@@ -61,7 +62,7 @@ package struct Message<Command: RaftCommand>: Sendable {
     }
 }
 
-/// A read that waits for its index, numbered by the driver of the member where it was asked for.
+/// Identifies a ReadIndex request; assigned by the driver of the member that received the read.
 package struct ReadID: Hashable, Sendable {
     package var rawValue: UInt64
 

@@ -10,18 +10,18 @@
 /// ```
 /// Upstream: etcd raft tracker/progress.go, whose three states these are.
 package struct Progress: Sendable {
-    /// How the member is sent to.
+    /// How the leader replicates to the member.
     package enum State: Hashable, Sendable {
         case probe, replicate
         case snapshot(LogIndex)
     }
 
     package internal(set) var state = State.probe
-    /// The highest entry known to be the same, and safe, at the member.
+    /// The highest index known to match the leader's log and to be on the member's disk.
     package internal(set) var match: LogIndex = 0
     /// The entry to send next.
     package internal(set) var next: LogIndex
-    /// Whether the member was heard since the leader last counted its followers.
+    /// Whether the leader has heard from the member since the last quorum check.
     var isActive: Bool
     /// Whether the one message of `probe` is on its way.
     var isProbeSent = false
@@ -72,7 +72,7 @@ package struct Progress: Sendable {
         switch state {
         case .probe: isProbeSent = true
         case .replicate where !isEmpty:
-            // They will arrive, as far as anybody knows; a rejection will tell if not.
+            // Assume that the entries arrive; a rejection corrects `next` if they do not.
             next = last.next
             inflight.append(last)
         case .replicate, .snapshot: break
@@ -105,8 +105,8 @@ package struct Progress: Sendable {
         case .probe:
             guard index == next.previous else { return false }
             let earlier = max(min(index, hint.next), match.next)
-            // Nothing is left to try: the member has forgotten what it acknowledged. It is asked
-            // again with each heartbeat, and not in a frenzy.
+            // No earlier index is left to try: the member lost entries that it acknowledged. Retry
+            // with each heartbeat instead of at once.
             guard earlier < next else { return false }
             next = earlier
             isProbeSent = false

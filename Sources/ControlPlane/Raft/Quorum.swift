@@ -1,4 +1,4 @@
-/// What a majority of the voters agrees on.
+/// Computes what a majority of the voters agrees on.
 ///
 /// ```
 /// match   1: 7   2: 5   3: 9        sorted downwards  9 7 5

@@ -1,4 +1,4 @@
-/// Something that a member did or decided, told in the words of etcd's log.
+/// An action or decision of a member, worded as in etcd's log.
 package enum RaftEvent: Hashable, Sendable {
     case becameFollower(Term)
     case becamePreCandidate(Term)

@@ -1,4 +1,4 @@
-/// The log of one member: what is compacted away, what it holds, and how far it has come.
+/// The log of one member: its entries, and how far they are compacted, applied and committed.
 ///
 /// ```
 ///  index   1 … 7   8   9  10  11  12  13
@@ -89,7 +89,7 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
         return Array(entries[(start - base.index)..<(end - base.index)])
     }
 
-    /// The last place at or before `position` where a log that has it may agree with this one.
+    /// The last position at or before `position` where the other member's log may match this one.
     ///
     /// Leader and follower skip each other's whole terms in this way, instead of trying entry by
     /// entry (Raft §5.3, the optimization at its end).
@@ -103,16 +103,16 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
 
     // MARK: - Growing
 
-    /// Adds what a leader has been asked for.
+    /// Appends a proposal at the leader.
     mutating func append(_ payload: Entry<Command>.Payload, term: Term) {
         entries.append(Entry(term: term, index: lastIndex.next, payload: payload))
     }
 
-    /// Takes what a leader sent after `previous`. Nil if this log does not have `previous`, or if
-    /// the leader contradicts what is committed: there is no such leader, unless a disk forgot.
+    /// Appends the entries that a leader sent after `previous`. Nil if this log lacks `previous`,
+    /// or if they conflict with committed entries, which happens only if a disk lost data.
     ///
-    /// Source: Raft figure 2, AppendEntries steps 2 to 4. Only a conflict shortens the log: an old
-    /// message, which holds less than is here already, must not take anything away.
+    /// Source: Raft figure 2, AppendEntries steps 2 to 4. Only a conflict truncates the log: a
+    /// stale message with fewer entries must not remove any.
     mutating func take(_ arrived: [Entry<Command>], after previous: Position) -> LogIndex? {
         guard contains(previous) else { return nil }
         let fresh = arrived.drop { contains($0.position) }
@@ -146,7 +146,7 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
         base = Position(term: term, index: index)
     }
 
-    /// Puts a snapshot in the place of everything.
+    /// Replaces the whole log with a snapshot.
     mutating func restore(_ position: Position) {
         base = position
         entries = []

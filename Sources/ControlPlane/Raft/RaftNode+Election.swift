@@ -1,20 +1,19 @@
-/// How a group finds its leader (Raft §5.2, §5.4.1; dissertation §3.10, §6.2, §9.6).
+/// Leader election (Raft §5.2, §5.4.1; dissertation §3.10, §6.2, §9.6).
 ///
-/// A member whose patience is over asks first whether it could win (pre-vote), so that one that
-/// was cut off does not come back with a high term and disturb everybody. Only if a majority would
-/// vote for it does it begin a new term and ask in earnest.
+/// When its election timeout expires, a member first asks whether it could win (pre-vote). This
+/// keeps a partitioned member from returning with a high term and disrupting the group. The member
+/// begins a new term and requests real votes only if a majority grants the pre-vote.
 extension RaftNode {
-    /// Whether this member may stand for election.
+    /// Whether this member may start an election.
     ///
-    /// A committed change of the group that is not applied yet could mean that it counts the
-    /// wrong votes.
+    /// With a committed membership change still unapplied, it could count the wrong votes.
     var canCampaign: Bool {
         guard role != .leader, membership.isVoter(id), restored == nil else { return false }
         return !log.entries(after: log.appliedIndex, upTo: log.commitIndex)
             .contains(where: \.isConfigurationChange)
     }
 
-    /// Stands for election at once, as a member does that knows to be alone.
+    /// Starts an election at once, for example when this member is the only one.
     package mutating func campaign() {
         if canCampaign { campaign(isPreVote: true) }
     }
@@ -23,7 +22,7 @@ extension RaftNode {
         events.append(.startedElection(term, isPreVote: isPreVote))
         let asked = term.next
         if isPreVote {
-            // Neither term nor vote change: nothing has happened yet.
+            // A pre-vote changes neither the term nor the vote.
             enter(term, .preCandidate)
             setLeader(nil)
         } else {
@@ -39,22 +38,22 @@ extension RaftNode {
         count(true, from: id, isPreVote: isPreVote)
     }
 
-    /// The leader asked this member to take over: no pre-vote, for all should vote now.
+    /// Starts an election without a pre-vote, because the leader asked this member to take over.
     mutating func takeOver() {
         if canCampaign { campaign(isPreVote: false, isTransfer: true) }
     }
 
-    /// Whether this member has heard of its leader within the shortest patience of all.
+    /// Whether this member has heard from its leader within the minimum election timeout.
     ///
-    /// While that is so for a majority, nobody else can be elected, and the leader can rely on
-    /// it for as long (check-quorum; dissertation §6.2).
+    /// While this holds for a majority, no other member can be elected, and the leader can rely on
+    /// that (check-quorum; dissertation §6.2).
     var isLeaderAlive: Bool { leader != nil && electionElapsed < settings.electionTicks }
 
     // MARK: - Voting
 
     /// RequestVote, receiver's side (Raft figure 2).
     ///
-    /// A learner votes if it is asked: who asks knows of its promotion, and it may not yet.
+    /// A learner votes if asked: the candidate may know of its promotion before the learner does.
     mutating func answerVoteRequest(
         _ message: Message<Command>, last: Position, isPreVote: Bool
     ) {
@@ -83,7 +82,7 @@ extension RaftNode {
             events.append(
                 .receivedVote(from: voter, isGranted: isGranted, isPreVote: isPreVote))
         }
-        // The first answer counts: a repeated message is no second vote.
+        // Only a voter's first response counts; duplicates are ignored.
         if votes[voter] == nil { votes[voter] = isGranted }
         switch membership.quorum.verdict(votes) {
         case .won where isPreVote: campaign(isPreVote: false)
@@ -100,15 +99,15 @@ extension RaftNode {
             leadership.progress[member] = Progress(next: log.lastIndex.next)
         }
         leadership.progress[id]?.match = log.stableIndex
-        // One of the entries of earlier terms may be a change of the group.
+        // An entry from an earlier term may be a membership change.
         leadership.pendingChange = log.lastIndex
         append([.noOperation])
     }
 
     // MARK: - Staying leader
 
-    /// A leader that does not hear a majority for as long as an election takes steps down: there
-    /// may be another one, and its clients should look for it (dissertation §6.2).
+    /// A leader steps down if it has not heard from a majority for one election timeout: there may
+    /// be a new leader, which clients should look for (dissertation §6.2).
     mutating func checkQuorum() {
         let active = membership.voters.count { voter in
             voter == id || leadership.progress[voter]?.isActive == true

@@ -1,4 +1,4 @@
-/// How a follower does what its leader says (Raft §5.3, §7).
+/// How a follower handles messages from its leader (Raft §5.3, §7).
 extension RaftNode {
     /// Takes in what the leader of this term sent.
     mutating func follow(_ message: Message<Command>) {
@@ -46,7 +46,7 @@ extension RaftNode {
         send(.appendAccepted(matched: matched), to: leader)
     }
 
-    /// InstallSnapshot (Raft figure 13). Returns up to where this log is now the leader's.
+    /// InstallSnapshot (Raft figure 13). Returns the last index known to match the leader's log.
     private mutating func restore(_ metadata: SnapshotMetadata) -> LogIndex {
         let position = metadata.position
         if position.index <= log.commitIndex { return log.commitIndex }

@@ -1,13 +1,14 @@
-/// Reads that see everything acknowledged before them, without writing to the log.
+/// Linearizable reads (ReadIndex): they see every acknowledged write, without a log entry.
 ///
-/// A leader may have been replaced without knowing it, so before it answers it asks a majority
-/// whether it still leads: a read gets the commit index of its arrival, and waits for a round of
-/// heartbeats that began after it. The one who asked waits until it has applied that index.
+/// A leader may have been replaced without knowing it, so it confirms its leadership with a
+/// majority before it answers. A read records the commit index when it arrives, and waits for a
+/// heartbeat round that began later. The requesting member then waits until it has applied that
+/// index.
 /// ```
 ///   read a  commit 7 ─▶ round 3 ─┐       acknowledged rounds   1: 4   2: 3   3: 2
 ///   read b  commit 9 ─▶ round 4  │       a majority is at 3: a is answered with 7, b waits
 /// ```
-/// Source: dissertation §6.4. Safe whatever the clocks do; the lease of §6.4.1 is not used.
+/// Source: dissertation §6.4. Safety does not depend on clocks; the lease of §6.4.1 is not used.
 package struct PendingReads: Sendable {
     struct Read: Sendable {
         var id: ReadID
@@ -43,7 +44,7 @@ extension RaftNode {
         return true
     }
 
-    /// Takes in what clients of other members want, and the answers to what this one's want.
+    /// Handles requests forwarded by other members, and responses to this member's own.
     mutating func serve(_ message: Message<Command>) {
         switch message.body {
         case .propose(let payloads) where role == .leader: _ = propose(payloads)

@@ -4,7 +4,7 @@ package struct Ready<Command: RaftCommand>: Sendable {
     package var hardState: HardState?
     /// To be installed, before anything that follows.
     package var snapshot: SnapshotMetadata?
-    /// To be written; whatever the disk has from the first one's index on goes.
+    /// To be written, replacing all entries on disk from the first one's index on.
     package var entries: [Entry<Command>] = []
     /// To be sent once all of the above is safe.
     package var messages: [Message<Command>] = []
@@ -12,7 +12,7 @@ package struct Ready<Command: RaftCommand>: Sendable {
     package var committed: [Entry<Command>] = []
     /// Reads to be answered once their index is applied.
     package var reads: [ReadState] = []
-    /// What happened meanwhile, for those who watch.
+    /// Events since the last `Ready`, for logging.
     package var events: [RaftEvent] = []
     /// Whether the disk has to be flushed; a commit index alone may be lost.
     package var mustSync = false
@@ -57,15 +57,15 @@ extension RaftNode {
         if let last = ready.entries.last { log.stabilize(to: last.position) }
         if let last = ready.committed.last { log.applied(to: last.index) }
         guard role == .leader else { return }
-        // A leader counts itself among those who have an entry once its own disk has it.
+        // A leader counts toward an entry's quorum only once the entry is on its own disk.
         let stable = log.stableIndex
         if leadership.progress[id]?.accepted(stable) == true, advanceCommit() {
             broadcastAppend()
         }
     }
 
-    /// Makes the group what a committed `configuration` entry says. **Order**: when the driver
-    /// applies that entry; nil for one that the state machine refused.
+    /// Applies the membership change of a committed `configuration` entry. **Order**: call it when
+    /// the driver applies that entry; pass nil if the state machine rejected it.
     package mutating func apply(_ change: ConfigurationChange?) {
         guard let change else { return }
         let old = membership
@@ -74,17 +74,17 @@ extension RaftNode {
         events.append(.changed(membership))
         guard role == .leader else { return }
         for member in membership.everyone where leadership.progress[member] == nil {
-            // It counts as heard of, to have time for its first answer.
+            // A new member starts as active, to give it time for its first response.
             leadership.progress[member] = Progress(next: log.lastIndex.next, isActive: true)
         }
         for member in old.everyone where !membership.contains(member) {
             leadership.progress[member] = nil
             if leadership.transferee == member { abortTransfer() }
         }
-        // A smaller group may have committed more; everybody should know that it changed.
+        // A smaller quorum may commit more entries, and all members should learn of the change.
         _ = advanceCommit()
         broadcastAppend()
-        // A leader that is not part of the group any more leaves it to itself (§4.2.2).
+        // A leader that is no longer a voter steps down (§4.2.2).
         if !membership.isVoter(id) { becomeFollower(term: term, leader: nil) }
     }
 

@@ -1,6 +1,6 @@
-/// How a leader makes the others' logs equal to its own (Raft §5.3, §5.4.2, §7).
+/// How a leader replicates its log to the other members (Raft §5.3, §5.4.2, §7).
 extension RaftNode {
-    /// What became of a proposal. Accepted is not committed: the leader may still fall.
+    /// The outcome of a proposal. Accepted does not mean committed: the leader may still fail.
     package enum Outcome: Hashable, Sendable {
         /// In this leader's log, the last of them at this index.
         case appended(LogIndex)
@@ -13,7 +13,7 @@ extension RaftNode {
         case noLeader
         /// The leader is handing over.
         case transferring
-        /// Another change of the group is under way, or it is not known whether one is.
+        /// Another membership change is pending, or may be.
         case changePending
     }
 
@@ -22,7 +22,7 @@ extension RaftNode {
         propose(commands.map { .command($0) })
     }
 
-    /// Asks for a change of the group, of which `command` tells the state machine.
+    /// Proposes a membership change; `command` describes it to the state machine.
     package mutating func propose(
         _ change: ConfigurationChange, command: Command? = nil
     ) -> Outcome {
@@ -61,9 +61,9 @@ extension RaftNode {
         for peer in peers { sendAppend(to: peer, evenIfEmpty: true) }
     }
 
-    /// Sends `peer` the next entries, or a snapshot where they are compacted away.
+    /// Sends `peer` the next entries, or a snapshot if they have been compacted.
     ///
-    /// Returns whether there was anything to send, and leave to send it.
+    /// Returns false if there was nothing to send, or sending is paused.
     @discardableResult
     mutating func sendAppend(to peer: NodeID, evenIfEmpty: Bool) -> Bool {
         guard let progress = leadership.progress[peer],
@@ -85,8 +85,8 @@ extension RaftNode {
         return true
     }
 
-    /// Asks with no entries whether those on their way have arrived: if not, the rejection
-    /// brings the sending back to where they were lost.
+    /// Sends an empty append to check whether the entries in flight arrived. If they did not, the
+    /// rejection restarts replication from where they were lost.
     private mutating func probeStream(to peer: NodeID) {
         guard let progress = leadership.progress[peer], progress.state == .replicate else {
             return
@@ -112,7 +112,7 @@ extension RaftNode {
         leadership.progress[peer]?.becomeSnapshot(index)
     }
 
-    /// Takes up again what a lost snapshot, or its lost acknowledgement, has stopped.
+    /// Resumes replication that stalled because a snapshot or its acknowledgement was lost.
     mutating func retrySnapshots() {
         for peer in peers {
             guard case .snapshot = leadership.progress[peer]?.state else { continue }
@@ -160,7 +160,7 @@ extension RaftNode {
     }
 
     private mutating func accepted(_ index: LogIndex, by peer: NodeID) {
-        // Nobody can have more than the leader; such an answer is not of this log.
+        // Ignore a match beyond the leader's last index: it cannot refer to this log.
         guard index <= log.lastIndex else { return }
         let wasPaused = leadership.progress[peer]?
             .isPaused(maxInflight: settings.maxInflightMessages)

@@ -1,9 +1,9 @@
-/// How a leader hands over without an interregnum (dissertation §3.10).
+/// Leadership transfer: how a leader hands over without a timeout (dissertation §3.10).
 ///
-/// It takes no more proposals, brings the other's log up to its own, and tells it to begin an
-/// election at once. If nothing comes of it within an election timeout, all is as before.
+/// The leader stops accepting proposals, brings the target's log up to date, and tells it to start
+/// an election at once. A transfer that does not finish within an election timeout is aborted.
 extension RaftNode {
-    /// Asks for `target` to lead; whoever leads now is told.
+    /// Requests a transfer of leadership to `target`; a follower forwards it to the leader.
     package mutating func transferLeadership(to target: NodeID) {
         guard role == .leader else {
             if let leader { send(.transferLeadership(to: target), to: leader) }
@@ -21,7 +21,7 @@ extension RaftNode {
         }
     }
 
-    /// Lets the other go ahead once it has everything.
+    /// Tells the transferee to start its election once its log is up to date.
     mutating func completeTransfer() {
         guard let target = leadership.transferee,
             leadership.progress[target]?.match == log.lastIndex

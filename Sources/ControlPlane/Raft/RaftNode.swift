@@ -1,4 +1,4 @@
-/// One member of a Raft group, as a value: what happens goes in, what must be done comes out.
+/// One member of a Raft group, as a pure value: events go in, work for the driver comes out.
 ///
 /// ```
 ///             ┌──────────────────── driver ─────────────────────┐
@@ -9,15 +9,15 @@
 ///             │                      advance(ready) ◀── all of it is done
 ///             └─────────────────────────────────────────────────┘
 ///
-///              no leader for a while        a majority would vote
+///              election timeout             a majority would vote
 ///   follower ──────────────────▶ preCandidate ──────────▶ candidate ──────▶ leader
 ///      ▲                              │                      │   a majority    │
 ///      └──────────────────────────────┴──────────────────────┴── has voted ────┘
-///                a leader, or a later term, was heard of
+///                discovers a leader or a later term
 /// ```
-/// It has no clock, no disk, no network and no chance but a seed; the same inputs in the same order
-/// give the same outputs. Read it beside D. Ongaro and J. Ousterhout, "In Search of an
-/// Understandable Consensus Algorithm" (cited as *Raft*), and Ongaro's dissertation.
+/// It has no clock, disk or network, and its only randomness comes from a seed: the same inputs in
+/// the same order give the same outputs. Read it beside D. Ongaro and J. Ousterhout, "In Search of
+/// an Understandable Consensus Algorithm" (cited as *Raft*), and Ongaro's dissertation.
 ///
 /// **Invariants** (Raft figure 3), which `RaftSimulation` checks at every step
 /// 1. Election Safety: at most one leader in a term.
@@ -28,33 +28,34 @@
 ///
 /// **Rules for the driver**
 /// - One `Ready` at a time: between `takeReady()` and `advance(_:)` anything else may be called.
-/// - No message of a `Ready` leaves before its hard state and entries are safe on the disk.
-/// - A committed `configuration` entry is answered by `apply(_:)` when its turn comes.
+/// - Send the messages of a `Ready` only after its hard state and entries are safe on the disk.
+/// - Call `apply(_:)` when applying a committed `configuration` entry.
 ///
-/// Upstream: etcd raft raft.go, whose division of labour (Step, Tick, Ready, Advance) this is.
+/// Upstream: etcd raft raft.go, which has the same interface (Step, Tick, Ready, Advance).
 package struct RaftNode<Command: RaftCommand>: Sendable {
     package let id: NodeID
     let settings: RaftSettings
 
-    // What survives a crash.
+    // Persistent state: survives a crash.
     package internal(set) var term: Term
     package internal(set) var vote: NodeID?
     package internal(set) var log: RaftLog<Command>
     package internal(set) var membership: Membership
 
-    // What does not.
+    // Volatile state: lost in a crash.
     package internal(set) var role = Role.follower
-    /// Who leads the term, as far as this member knows.
+    /// The leader of the current term, if this member knows it.
     package internal(set) var leader: NodeID?
     /// The answers to this member's candidacy.
     package internal(set) var votes: [NodeID: Bool] = [:]
     /// What only a leader has to know.
     package internal(set) var leadership = Leadership()
 
-    /// **Unit**: ticks since a leader was heard, or since the leader counted its followers.
+    /// **Unit**: ticks since the last message from the leader; on a leader, since its last quorum
+    /// check.
     var electionElapsed = 0
     var heartbeatElapsed = 0
-    /// **Unit**: ticks; drawn anew for each term.
+    /// **Unit**: ticks. The election timeout, chosen at random for each term.
     var patience: Int
     private var lot: ElectionLot
 
@@ -73,13 +74,13 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         case follower, preCandidate, candidate, leader
     }
 
-    /// What a leader knows and waits for; it begins empty with each term.
+    /// The state that only a leader keeps; reset with each term.
     package struct Leadership: Sendable {
         /// What it knows of each member, itself included.
         package internal(set) var progress: [NodeID: Progress] = [:]
-        /// To whom it hands over.
+        /// The target of a leadership transfer in progress.
         package internal(set) var transferee: NodeID?
-        /// No other change of the group is proposed before this is applied.
+        /// No other membership change is proposed before this index is applied.
         var pendingChange: LogIndex = 0
         var reads = PendingReads()
     }
@@ -137,7 +138,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
 
     // MARK: - Messages
 
-    /// Takes in what another member says; what makes no sense (any more) is ignored.
+    /// Handles a message from another member; stale or invalid messages are ignored.
     package mutating func step(_ message: Message<Command>) {
         if message.term > term {
             guard heedLaterTerm(message) else { return }
@@ -157,7 +158,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         }
     }
 
-    /// Rules for Servers (Raft figure 2): a later term makes a follower of anybody.
+    /// Rules for Servers (Raft figure 2): a member that sees a later term becomes a follower.
     ///
     /// Returns false for a message that must not do so.
     private mutating func heedLaterTerm(_ message: Message<Command>) -> Bool {
@@ -174,7 +175,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         return true
     }
 
-    /// Tells one who lives in the past of the present, if that can help.
+    /// Answers a message from an older term if the sender can use the answer.
     private mutating func answerFromLaterTerm(_ message: Message<Command>) {
         switch message.body {
         case .append, .heartbeat, .installSnapshot:

@@ -1,4 +1,4 @@
-/// What will happen, soonest first; things of the same moment in the order they were planned.
+/// Scheduled events, earliest first; simultaneous ones in the order they were scheduled.
 struct EventQueue<Event> {
     private struct Planned {
         var milliseconds: Int

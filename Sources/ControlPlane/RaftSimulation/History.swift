@@ -26,11 +26,10 @@ struct History {
     /// It was refused, and certainly not done.
     mutating func refuse(_ id: Int) { operations[id] = nil }
 
-    /// The operations on `register` that can be judged, in the order of their calls.
+    /// The operations on `register` that can be checked, in the order of their calls.
     ///
-    /// A read without an answer says nothing. A write without one may be done at any time, or
-    /// never: if nobody read it, it was never; else it was done before the first who read it
-    /// had his answer.
+    /// An unanswered read is dropped. An unanswered write may take effect at any time, or never. If
+    /// no read saw it, it is dropped; otherwise it took effect before the first such read returned.
     func judged(register: Int) -> [Operation] {
         let mine = operations.values.filter { $0.register == register }
         var seen: [Int: Int] = [:]

@@ -1,6 +1,6 @@
 import Raft
 
-/// Looks at the members after every step, and says which promise of Raft was broken.
+/// Checks Raft's invariants after every step, and reports the one that was violated.
 ///
 /// It knows more than any member: every leader there was, every entry that was ever written or
 /// applied. Each check costs only what the step changed.
@@ -88,7 +88,7 @@ struct InvariantChecker<Command: RaftCommand & Equatable> {
         }
     }
 
-    /// A snapshot stands for what the others have applied.
+    /// An installed snapshot must match the state that other members had at its index.
     mutating func installed(_ position: Position, fingerprint: UInt64, by id: NodeID) {
         if let known = applied[position.index], known.fingerprint != fingerprint {
             fail("state machine safety: \(id) got another state at \(position.index)")

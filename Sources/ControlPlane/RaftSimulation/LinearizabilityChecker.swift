@@ -1,21 +1,21 @@
-/// Whether a register could have behaved as its clients saw it.
+/// Checks whether the history of one register is linearizable.
 ///
-/// It could if each operation can be given a moment between its call and its answer, so that in
-/// the order of those moments each read finds the last write. The search tries, again and again,
-/// every operation that may come first, and remembers where it has been.
+/// It is if each operation can be given a moment between its call and its return, such that in this
+/// order every read returns the latest write. At each step the search tries every operation that
+/// may come next, and skips states it has already visited.
 ///
-/// Source: J. Wing and C. Gong, "Testing and Verifying Concurrent Objects"; G. Lowe's memory.
+/// Source: J. Wing and C. Gong, "Testing and Verifying Concurrent Objects"; G. Lowe's memoization.
 struct LinearizabilityChecker {
     private let operations: [History.Operation]
 
     /// `operations` of one register, in the order of their calls, all with an end.
     init(_ operations: [History.Operation]) { self.operations = operations }
 
-    /// A place in the search: what has been given its moment, and the value after it.
+    /// A search state: the operations linearized so far, and the register's value after them.
     private struct Place: Hashable {
-        /// The first operation without a moment; all before it have one.
+        /// The first operation that is not linearized yet.
         var first: Int
-        /// Which of those after `first` have one already.
+        /// Which operations after `first` are already linearized.
         var done: UInt128
         var value: Int
     }
@@ -33,7 +33,7 @@ struct LinearizabilityChecker {
 
     private func successors(of place: Place) -> [Place] {
         var candidates: [Int] = []
-        // Whoever is first was called before any of the others had come back.
+        // An operation can come next only if it was called before any remaining one returned.
         var earliestEnd = Int.max
         for offset in 0..<128 where place.first + offset < operations.count {
             if place.done >> UInt128(offset) & 1 == 1 { continue }

@@ -1,6 +1,6 @@
 import Raft
 
-/// What the clients of the simulation ask for: a value in a register.
+/// A simulated client's command: write a value to a register.
 struct RegisterCommand: RaftCommand, Hashable {
     /// Unique; it is also the value, so that a read tells which write it saw.
     var operation: Int

@@ -1,13 +1,14 @@
 import Raft
 
-/// What the clients do: one thing after the other, at any member, and never the same write twice.
+/// The simulated clients: each sends one request at a time, to any member, and never repeats a
+/// write.
 extension Swarm {
     mutating func request(_ client: Int) {
         operations += 1
         let operation = operations
         let register = random(0...(plan.registers - 1))
         let isWrite = chance(percent: 50)
-        // One that was removed may not have heard of it; in the calm nobody asks it any more.
+        // A removed member may not know of its removal; clients avoid it in the calm phase.
         let group = isCalm ? newestLeader?.membership : nil
         let up = nodes.filter { node in
             members[node]?.node?.membership.contains(node) == true

@@ -1,12 +1,12 @@
 import Raft
 
-/// What goes wrong, and how it ends.
+/// Fault injection, and the checks at the end of a run.
 extension Swarm {
     mutating func misfortune() {
         guard let node = nodes.randomElement(using: &lot),
             let other = nodes.randomElement(using: &lot)
         else { return }
-        // Half of the time something becomes whole again.
+        // Half of the time, repair a fault instead of adding one.
         if chance(percent: 25) { return restart(node) }
         if chance(percent: 33) {
             tell("the network is whole")
@@ -18,7 +18,7 @@ extension Swarm {
         case .crashLeader: crash(leader)
         case .reboot:
             crash(node)
-            // It comes back before anybody has missed it.
+            // The member restarts before the others notice.
             events.plan(.restart(node), at: now + random(1...50))
         case .cutOff: part([node])
         case .cutLeaderOff: part([leader])
@@ -50,7 +50,7 @@ extension Swarm {
         if plan.sabotage == .forgottenVote { members[id]?.disk.forgetVote() }
     }
 
-    /// Time jumps for one member: it believes that it has heard nobody for long.
+    /// Makes one member's clock jump ahead, as if it had received nothing for a long time.
     private mutating func leap(_ id: NodeID) {
         tell("the clock of \(id) leaps")
         for _ in 0..<random(10...30) { members[id]?.node?.tick() }
@@ -93,7 +93,7 @@ extension Swarm {
         for node in nodes { restart(node) }
     }
 
-    /// In the end: does the group agree, and was it all true?
+    /// The final check: the members must agree, and the histories must be linearizable.
     func verdict() -> String? {
         if let disagreement = disagreement() { return "convergence: \(disagreement)" }
         for register in 0..<plan.registers
@@ -103,13 +103,13 @@ extension Swarm {
         return nil
     }
 
-    /// Of those who lead, or believe so, the one of the newest term.
+    /// The leader with the highest term; stale leaders may exist too.
     var newestLeader: RaftNode<RegisterCommand>? {
         nodes.compactMap { members[$0]?.node }.filter { $0.role == .leader }
             .max { $0.term < $1.term }
     }
 
-    /// Why the members are not of one mind yet; nil if they are, and serve their clients.
+    /// Why the members have not converged yet; nil if they have and are serving clients.
     func disagreement() -> String? {
         guard let leader = newestLeader else { return "nobody leads" }
         if answeredInCalm < 3 { return "only \(answeredInCalm) requests were answered" }

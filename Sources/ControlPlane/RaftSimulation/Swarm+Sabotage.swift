@@ -1,6 +1,6 @@
 import Raft
 
-/// A mistake that is made on purpose.
+/// Deliberate bugs that test the checkers.
 extension Swarm {
     /// Lets a candidate count a vote twice.
     mutating func repeatVote(_ message: Message<RegisterCommand>) {
@@ -13,7 +13,7 @@ extension Swarm {
         members[message.to]?.node?.step(forged)
     }
 
-    /// Lets a member die before it has said anything of what it has just written.
+    /// Crashes a member after it has written entries, but before it has sent them.
     ///
     /// Returns whether it did. Leaders whose first entry is on their own disk only are how figure 8
     /// begins.
@@ -26,7 +26,7 @@ extension Swarm {
         return true
     }
 
-    /// Lets a member die at the worst moment for what is done wrong, so that few seeds suffice.
+    /// Crashes a member when that is most likely to expose the bug, so that few seeds suffice.
     mutating func aggravate(_ id: NodeID, after ready: Ready<RegisterCommand>) {
         guard !isCalm else { return }
         switch plan.sabotage {

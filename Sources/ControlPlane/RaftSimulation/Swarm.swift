@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// A world of misfortunes for a Raft group, all of it decided by one seed.
+/// Runs a Raft group under random faults, all determined by one seed.
 ///
 /// ```
 ///  ├────────── storm ──────────┤────── calm ──────┤ verdict
@@ -22,7 +22,7 @@ package struct Swarm {
         case misfortune
         case restart(NodeID)
         case calm
-        /// In the calm: is everybody of one mind?
+        /// In the calm phase: check whether the members have converged.
         case inspect
     }
 
@@ -43,7 +43,7 @@ package struct Swarm {
     var step = 0
     var isCalm = false
     var isOver = false
-    /// Told what happens; nil where nobody listens.
+    /// Receives a description of each event; nil to run silently.
     var narrator: ((String) -> Void)?
 
     package init(seed: UInt64, sabotage: Sabotage? = nil) {
@@ -54,9 +54,9 @@ package struct Swarm {
 
     var nodes: [NodeID] { (1...plan.nodes).map { NodeID(UInt64($0)) } }
 
-    /// Runs to the end, or to the first broken promise.
+    /// Runs to the end, or to the first violated invariant.
     ///
-    /// `narrator` hears of everything, for one who looks for the reason of a failure.
+    /// `narrator` receives every event, for debugging a failure.
     package mutating func run(narrator: ((String) -> Void)? = nil) -> SwarmReport {
         self.narrator = narrator
         found()
@@ -127,7 +127,7 @@ package struct Swarm {
 
     // MARK: - Driving the members
 
-    /// Does what the member's node wants done, until it wants nothing or waits for its disk.
+    /// Processes the member's `Ready`s until none is left or it must wait for its disk.
     mutating func pump(_ id: NodeID) {
         while var member = members[id], member.ready == nil, member.node?.hasReady == true {
             guard let ready = member.node?.takeReady() else { return }
@@ -204,7 +204,7 @@ package struct Swarm {
         guard let member = members[id], let node = member.node, member.ready == nil,
             node.log.entries.count > plan.logEntries, let image = member.image
         else { return }
-        // A few entries stay for those who are only a little behind.
+        // Keep a few entries for followers that are only slightly behind.
         let keep = plan.logEntries / 2
         guard node.log.appliedIndex - node.log.base.index > keep else { return }
         members[id]?.disk.compact(to: image)
@@ -218,7 +218,7 @@ package struct Swarm {
         var message = message
         var image: SwarmDisk.Image?
         if case .installSnapshot = message.body {
-            // The state has gone on since Raft asked for it.
+            // The state may have advanced since Raft asked for the snapshot.
             guard let current = members[message.from]?.image else { return }
             message.body = .installSnapshot(current.metadata)
             image = current
@@ -228,7 +228,7 @@ package struct Swarm {
         else { return }
         var copies = 1
         if case .propose = message.body {
-            // A client's wish comes over a connection that doubles nothing.
+            // Client requests come over a connection that never duplicates them.
         } else if !isCalm, chance(percent: plan.duplicatePercent) {
             copies = 2
         }
@@ -243,7 +243,7 @@ package struct Swarm {
 
     private mutating func deliver(_ message: Message<RegisterCommand>, _ image: SwarmDisk.Image?) {
         let to = message.to
-        // A cut loses what is on its way, too.
+        // A cut link also drops messages in flight.
         guard members[to]?.node != nil, network.carries(from: message.from, to: to) else { return }
         if let image { members[to]?.arrived[image.metadata.position] = image }
         members[to]?.node?.step(message)

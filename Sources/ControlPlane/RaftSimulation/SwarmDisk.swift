@@ -1,9 +1,9 @@
 import Raft
 
-/// A member's disk: what is on the platter, and the one write that is on its way there.
+/// A member's simulated disk: its durable contents, and at most one write in progress.
 ///
-/// A power cut in the middle of a write leaves the first records of it, never a later one without
-/// those before: a torn record fails its checksum and is not there.
+/// A power cut during a write keeps only a prefix of its records. A torn record fails its checksum
+/// and counts as missing.
 struct SwarmDisk {
     /// One write, in the order of its records.
     struct Write {
@@ -16,7 +16,7 @@ struct SwarmDisk {
         }
     }
 
-    /// The state machine at some place of the log.
+    /// A snapshot of the state machine at some log position.
     struct Image {
         var metadata: SnapshotMetadata
         var registers: Registers

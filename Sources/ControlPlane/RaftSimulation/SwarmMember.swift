@@ -1,6 +1,6 @@
 import Raft
 
-/// One member in the simulation: a `RaftNode`, its disk, its state machine, and those who wait.
+/// One member in the simulation: a `RaftNode`, its disk, its state machine and pending requests.
 ///
 /// It drives the node as a real driver must: write, then send, then apply.
 struct SwarmMember {
@@ -8,7 +8,7 @@ struct SwarmMember {
     var disk: SwarmDisk
     /// Nil while the member is down.
     var node: RaftNode<RegisterCommand>?
-    /// Grows with each crash, so that what was planned for an earlier life is left alone.
+    /// Incremented on each crash, so that events scheduled before the crash are ignored.
     var life = 0
     var registers: Registers
     var appliedIndex: LogIndex = 0
@@ -22,7 +22,7 @@ struct SwarmMember {
     var readers: [(operation: Int, index: LogIndex)] = []
     var clock = TickClock()
 
-    /// Each member's seconds are a little longer or shorter.
+    /// A member's clock, which runs slightly fast or slow.
     struct TickClock {
         var milliseconds = 100
     }

@@ -1,6 +1,6 @@
 import Raft
 
-/// Which member can be heard by which.
+/// The simulated network: which members can send to which.
 struct SwarmNetwork {
     private struct Link: Hashable {
         var from: NodeID

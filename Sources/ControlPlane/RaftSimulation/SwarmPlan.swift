@@ -1,10 +1,10 @@
 import Raft
 import Simulation
 
-/// How bad a world is: drawn from its seed, so that each seed tries another mixture.
+/// The parameters of a run, drawn from its seed so that each seed tries a different mix of faults.
 package struct SwarmPlan: Sendable {
     var founders: Int
-    /// Those who may join later have the next numbers.
+    /// The number of members including later joiners, which are numbered after the founders.
     var nodes: Int
     /// **Unit**: percent of all messages.
     var dropPercent: Int
@@ -14,19 +14,19 @@ package struct SwarmPlan: Sendable {
     var slowMilliseconds: Int
     /// **Unit**: milliseconds a write to the disk takes at most.
     var diskMilliseconds: Int
-    /// **Unit**: milliseconds between two misfortunes at most.
+    /// **Unit**: milliseconds between two faults at most.
     var faultMilliseconds: Int
     /// **Unit**: entries that a member keeps before it takes a snapshot.
     var logEntries: Int
-    /// What goes wrong: each seed has only some of all the misfortunes, and so more of those.
+    /// The enabled faults. Each seed enables only some, so that those occur more often.
     var misfortunes: [Misfortune]
     var clients: Int
     var registers: Int
-    /// **Unit**: milliseconds of misfortunes, and of peace after them.
+    /// **Unit**: milliseconds with faults, and without faults afterwards.
     package var stormMilliseconds = 8000
     package var calmMilliseconds = 6000
     var settings = RaftSettings()
-    /// What is done wrong on purpose, to see whether it is noticed.
+    /// The deliberate bug that the checkers should catch, if any.
     var sabotage: Sabotage?
 
     package init(seed: UInt64, sabotage: Sabotage? = nil) {
@@ -80,16 +80,16 @@ package struct SwarmPlan: Sendable {
     }
 }
 
-/// Something that goes wrong.
+/// A kind of fault to inject.
 enum Misfortune: CaseIterable {
     case crash, crashLeader, reboot, cutOff, cutLeaderOff, partition, cutOneWay, transfer, leap
     case changeMembership
 }
 
-/// A mistake made on purpose around an honest `RaftNode`: a test of the checkers.
+/// A deliberate bug around a correct `RaftNode`, used to test the checkers.
 ///
-/// All but the last need no switch in Raft itself: each is a way in which a driver, a disk or a
-/// network can betray it.
+/// Only the last needs a switch in Raft itself. The others are ways in which a driver, a disk or a
+/// network can break Raft's assumptions.
 package enum Sabotage: String, CaseIterable, Sendable {
     /// A candidate hears each vote a second time, as if from another voter.
     case doubleVote

@@ -1,7 +1,7 @@
-/// What came of one seed.
+/// The result of running one seed.
 package struct SwarmReport: Sendable {
     package var seed: UInt64
-    /// The promise that was broken; nil if all were kept.
+    /// The violated invariant; nil if all held.
     package var violation: String?
     /// How many things happened.
     package var steps: Int

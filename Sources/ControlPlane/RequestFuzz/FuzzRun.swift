@@ -1,15 +1,15 @@
 package import API
 import Simulation
 
-/// Sends the requests of one seed to a server, and says which of its answers are none.
+/// Sends the requests of one seed to a server, and collects the invalid responses.
 package struct FuzzRun: Sendable {
-    /// Answers by their status, to show that not everything was refused at the door.
+    /// Response counts by status, to show that not every request failed the first check.
     package private(set) var answers: [Int: Int] = [:]
-    /// What the server should not have said, each with the number of its case.
+    /// The invalid responses, each with the number of its case.
     package private(set) var complaints: [String] = []
 
-    /// What upstream, too, answers with 500: patches that do not fit the schema, a read at a version
-    /// that is no number, and options of a delete that are none. In JSON and in protobuf.
+    /// Errors that upstream also answers with 500: patches that do not fit the schema, a read at a
+    /// non-numeric version, and malformed delete options. In JSON and in protobuf.
     private static let blamedOnServer = [
         "failed to create typed patch object", "The order in patch list:",
         " does not contain declared merge key: ", "unknown patch type: ",
@@ -36,7 +36,7 @@ package struct FuzzRun: Sendable {
         }
     }
 
-    /// Ends what `response` began; what is wrong with it, if anything.
+    /// Closes any stream that `response` opened; returns what is wrong with it, if anything.
     private static func complaint(_ response: APIResponse) -> String? {
         var bytes: [UInt8] = []
         switch response.body {

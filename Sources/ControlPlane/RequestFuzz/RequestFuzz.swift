@@ -2,10 +2,10 @@ package import API
 import Encoding
 import Simulation
 
-/// Requests that nobody in their right mind sends, the same ones for the same seed.
+/// Generates malformed requests, the same ones for the same seed.
 ///
-/// Each begins as a good request and is spoiled a few times: bytes are changed, cut out, doubled
-/// or nested. So most of them get past the first check, which plain noise would not.
+/// Each begins as a valid request and is mutated a few times: bytes are changed, removed,
+/// duplicated or nested. So most of them get past the first check, which random bytes would not.
 package struct RequestFuzz {
     private var generator: SeededGenerator
     private let bodies: [Body]
@@ -101,7 +101,7 @@ package struct RequestFuzz {
         }
     }
 
-    /// Thousands of brackets: what recurses without a bound falls over them.
+    /// Inserts thousands of brackets, which crash a parser with unbounded recursion.
     private mutating func nest(_ bytes: inout [UInt8], at place: Int) {
         let opening = ["[", "{\"a\":", "- ", "(", "{a: "][int(5)]
         let text = String(repeating: opening, count: 20_000)

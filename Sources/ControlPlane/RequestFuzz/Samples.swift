@@ -1,6 +1,6 @@
 import API
 
-/// Good requests, and the pieces with which they are spoiled.
+/// Valid requests, and the fragments used to mutate them.
 enum Samples {
     struct Body {
         var method: String

@@ -4,15 +4,15 @@ import API
 enum Defaults {
     static let backoffFirst: Duration = .seconds(1)
     static let backoffLimit: Duration = .seconds(10)
-    /// After this a hopeless pod is tried again even if nothing seems to have changed.
+    /// After this time an unschedulable pod is retried even if nothing seems to have changed.
     static let unschedulableTimeout: Duration = .seconds(300)
     /// What scoring counts for a container that has no request. Upstream: DefaultMilliCPURequest.
     static let unrequested = ResourceAmounts(["cpu": "100m", "memory": "200Mi"] as Value)
     /// How long a pod's volumes may take to be bound. Upstream: VolumeBindingArgs.
     static let volumeBindLimit: Duration = .seconds(600)
     static let volumeBindPoll: Duration = .seconds(1)
-    /// What a neighbour's demand for a pod counts where places are compared. Upstream:
-    /// InterPodAffinityArgs.
+    /// The score weight of an existing pod's required affinity to the incoming pod.
+    /// Upstream: InterPodAffinityArgs.
     static let hardPodAffinityWeight = 1
     /// More of a resource than any node has: 4 PiB, or as many thousandths of a CPU. A pod may ask for
     /// as much as fits in a number; what it asks beyond this is cut off, so that sums stay exact.

@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Makes the victims of a preemption go.
+/// Evicts the victims of a preemption.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/preemption/executor.go.
 struct PreemptionExecutor: Sendable {
@@ -10,10 +10,10 @@ struct PreemptionExecutor: Sendable {
     let events: SchedulingEvents
     let schedulerName: String
 
-    /// Ends the candidate's victims, each with the time that its own grace period gives it.
+    /// Deletes the candidate's victims, each with its own grace period.
     ///
-    /// The condition comes first, so that whoever sees the pod end can tell why: a Job may not
-    /// count it as a failure.
+    /// The condition is set first, so that controllers can see why the pod ends: a Job may choose
+    /// not to count it as a failure.
     func evict(_ candidate: PreemptionCandidate, for pod: Pod) async {
         for victim in candidate.victims.map(\.pod) {
             let name = victim.namespacedName

@@ -1,8 +1,8 @@
 import Encoding
 
-/// What the scheduler counts of its work.
+/// The scheduler's metrics.
 ///
-/// Differs: no durations, as a cycle takes no time of the cluster's clock.
+/// Differs: the scheduler has no duration metrics, because a cycle takes no simulated time.
 /// Upstream: kubernetes pkg/scheduler/metrics/metrics.go.
 struct SchedulerMetrics: Sendable {
     enum Result: String {

@@ -12,7 +12,8 @@ import Simulation
 /// One pod at a time: the next is decided when the binding of the last has been written, unless
 /// that one waits for its volumes.
 ///
-/// Differs: upstream writes bindings beside the next cycle.
+/// Differs: the scheduler writes a binding before it starts the next cycle, unless the pod waits
+/// for volumes; upstream always binds concurrently.
 package final class SchedulerProcess: Sendable {
     package let name = "kube-scheduler"
     /// Serves only pods whose `spec.schedulerName` is this.
@@ -60,10 +61,10 @@ package final class SchedulerProcess: Sendable {
         work = WaitQueue(simulation)
     }
 
-    /// Whether it has seen the cluster and gives pods their nodes.
+    /// Whether the informers have synced and scheduling has started.
     package var isReady: Bool { state.value.hasSynced }
 
-    /// What there is to measure of its work.
+    /// The current values of the scheduler's metrics.
     package var metrics: [MetricFamily] {
         let gated = pods.list().count {
             $0.spec.nodeName == nil && !$0.spec.schedulingGates.isEmpty
@@ -120,7 +121,7 @@ package final class SchedulerProcess: Sendable {
         }
     }
 
-    /// Somebody else may have promised a node: this scheduler before it was started again.
+    /// Picks up a `nominatedNodeName` set elsewhere, such as by this scheduler before a restart.
     private func noteNomination(_ change: Informer<Pod>.Change) {
         let node = change.object.status.nominatedNodeName
         if case .updated(let old, _) = change, old.status.nominatedNodeName == node { return }
@@ -128,7 +129,7 @@ package final class SchedulerProcess: Sendable {
         state.value.cache.nominate(change.object, to: node)
     }
 
-    /// Whether a pod has come to a node, or looks different to those who choose by labels.
+    /// Whether a pod was newly bound to a node or its labels changed.
     private func isNewNeighbour(_ change: Informer<Pod>.Change) -> Bool {
         guard case .updated(let old, let new) = change else { return true }
         return old.spec.nodeName == nil
@@ -224,7 +225,8 @@ package final class SchedulerProcess: Sendable {
         }
     }
 
-    /// Less important pods that hoped for the same room must look elsewhere.
+    /// Nominates the pod and evicts the victims; lower-priority pods lose their nomination to the
+    /// node.
     private func makeRoom(for pod: Pod, _ candidate: PreemptionCandidate) async {
         state.value.metrics.preempted(candidate.victims.count)
         let losers = state.value.cache.nominated(to: candidate.node, below: pod)
@@ -270,7 +272,7 @@ package final class SchedulerProcess: Sendable {
         }
     }
 
-    /// `promised` is the node on which room is being made for the pod.
+    /// `promised` is the pod's nominated node.
     private func reject(
         _ pod: Pod, because error: FitError, promised: String? = nil
     ) async {
@@ -319,7 +321,7 @@ package final class SchedulerProcess: Sendable {
 }
 
 extension PodSpec {
-    /// Whether a pod that comes to some node may open a place for this one.
+    /// Whether binding another pod may make this one schedulable.
     fileprivate var mindsNeighbours: Bool {
         affinity?.podAffinity != nil || !topologySpreadConstraints.isEmpty
     }

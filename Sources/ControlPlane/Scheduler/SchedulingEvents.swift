@@ -2,10 +2,10 @@ import API
 import Client
 import Simulation
 
-/// Tells what became of pods, in the Events of `events.k8s.io`.
+/// Records scheduling results as `events.k8s.io` Events.
 ///
-/// What comes again about an object that has not changed becomes a series of the first Event. It is
-/// written when it begins, and again when it has been quiet for a while:
+/// Repeats for an unchanged object become a series on the first Event. The series is written when
+/// it begins, and again when it has been quiet for a while:
 /// ```
 ///   FailedScheduling, resourceVersion 7  ─▶ a new Event
 ///   the same                             ─▶ its series: count 2
@@ -30,7 +30,7 @@ final class SchedulingEvents: Sendable {
         outbox = Mailbox(client.simulation)
     }
 
-    /// What makes two Events the same; the note does not.
+    /// The fields that identify repeats of an Event; the note is not one of them.
     private struct Key: Hashable, Sendable {
         var regarding: Value
         var related: Value?
@@ -92,7 +92,7 @@ final class SchedulingEvents: Sendable {
         }
     }
 
-    /// Forgets what has been quiet, and writes how often it came in the end.
+    /// Ends the series that have been quiet and writes their final counts.
     private func finish() {
         let now = client.simulation.now
         let over = series.value.filter { $0.value.last.duration(to: now) >= Self.quietTime }

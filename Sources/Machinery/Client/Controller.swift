@@ -1,21 +1,22 @@
 package import API
 package import Simulation
 
-/// What came of looking at one object.
+/// The result of reconciling one object.
 package enum ReconcileResult: Sendable {
     case done
     /// Look again after this time, for a deadline that no event announces.
     case requeue(after: Duration)
 }
 
-/// Looks at one object and makes the world fit it; called again until it does.
+/// Brings the actual state in line with one object's desired state; called until they match.
 ///
-/// It gets a name, not an object: what it must do follows from what is there when it looks.
+/// It gets a name, not an object, so it always acts on the state at the time of the call.
 package protocol Reconciler: Sendable {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult
 }
 
-/// The loop that every controller shares: names from the queue to the reconciler, failures back.
+/// The loop that all controllers share: passes queued names to the reconciler and requeues
+/// failures.
 package struct Controller: Sendable {
     package let name: String
     package let queue: WorkQueue<NamespacedName>

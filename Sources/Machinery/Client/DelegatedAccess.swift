@@ -1,7 +1,8 @@
 package import API
 import Encoding
 
-/// Who may use a server that leaves the question to the API server: a kubelet's port, a scheduler's.
+/// Authentication and authorization for servers that delegate both to the API server, such as the
+/// kubelet and the scheduler.
 ///
 /// ```
 ///   certificate ── of an authority that we trust ──┐
@@ -15,22 +16,22 @@ package struct DelegatedAccess: Sendable {
 
         package init(name: String, groups: [String]) { (self.name, self.groups) = (name, groups) }
 
-        /// Whoever says nothing of himself, where that is allowed.
+        /// The user of a request without credentials, where that is allowed.
         package static let anonymous = User(
             name: "system:anonymous", groups: ["system:unauthenticated"])
     }
     private let client: KubeClient
     private let holder: @Sendable ([[UInt8]]) -> User?
 
-    /// `holder` tells whose certificate a connection has shown; nil if nobody we trust vouches.
+    /// `holder` returns the user of a client certificate; nil if no trusted authority signed it.
     package init(client: KubeClient, holder: @escaping @Sendable ([[UInt8]]) -> User?) {
         (self.client, self.holder) = (client, holder)
     }
 
-    /// Whether a request says who it is by, rightly or not.
+    /// Whether a request carries a bearer token, valid or not.
     package static func hasToken(_ request: APIRequest) -> Bool { token(of: request) != nil }
 
-    /// Who a request is by; nil if it does not say, or says what is not true.
+    /// The authenticated user; nil without valid credentials.
     package func user(of request: APIRequest) async -> User? {
         if !request.peer.certificateChain.isEmpty, let user = holder(request.peer.certificateChain)
         {

@@ -1,7 +1,7 @@
 import Simulation
 
-/// Decides how a happening is told: as an Event of its own, by counting one that was told before, as
-/// one of many alike, or not at all.
+/// Decides how an occurrence is recorded: as a new Event, as a higher count on an existing one,
+/// combined with similar ones, or not at all.
 ///
 /// ```
 ///   Created pod: a                 ─▶ a new Event
@@ -12,7 +12,7 @@ import Simulation
 /// ```
 /// Upstream: kubernetes client-go/tools/record/events_cache.go EventCorrelator.
 struct EventCorrelator {
-    /// What happened to which object; `message` is empty for those that are told together.
+    /// What happened to which object; `message` is empty for combined Events.
     struct Key: Hashable, Sendable {
         /// Kind, name and uid.
         var object: String
@@ -25,7 +25,7 @@ struct EventCorrelator {
     struct Telling: Sendable {
         var key: Key
         var message: String
-        /// How often it has happened, what was not told included.
+        /// The number of occurrences, including dropped ones.
         var count: Int
         /// When it happened first.
         var first: SimulatedInstant
@@ -40,21 +40,21 @@ struct EventCorrelator {
         var refilled: SimulatedInstant
     }
 
-    /// So many texts of a kind are told one by one, less one.
+    /// Similar Events are combined once they have this many different messages.
     private static let similarMax = 10
     private static let similarFor = Duration.minutes(10)
     /// So many Events of an object at once, and one more each `refill`.
     private static let burst = 25
     private static let refill = Duration.minutes(5)
 
-    /// Of so many happenings and objects it knows what was told.
+    /// How many occurrences and objects the correlator remembers.
     static let memory = 4096
 
     private var groups = RecentValues<Key, Group>(capacity: memory)
     private var told = RecentValues<Key, Telling>(capacity: memory)
     private var budgets = RecentValues<String, Budget>(capacity: memory)
 
-    /// How to tell of what `key` names; nil if its object has been told of too often.
+    /// How to record the occurrence `key`; nil if its object is over the rate limit.
     mutating func observe(_ key: Key, at now: SimulatedInstant) -> Telling? {
         let isCombined = hasManyLike(key, at: now)
         let series = isCombined ? Self.group(of: key, isCombined: true) : key

@@ -1,7 +1,7 @@
 package import API
 package import Simulation
 
-/// What all Events have in common, whoever writes them.
+/// Helpers shared by all writers of Events.
 extension Event {
     /// The object that an Event is about, as it was then.
     package static func reference<Kind: APIObject>(to object: Kind) -> Value {
@@ -33,10 +33,10 @@ extension Event {
     }
 }
 
-/// Names the Events of one writer: each after its object and the nanosecond at which it was made.
+/// Names the Events of one writer: the object's name plus the creation time in nanoseconds.
 ///
-/// Lists are in the order of names, so that what has happened at one instant of the cluster's clock
-/// is shown in the order in which it was told.
+/// Lists are sorted by name, so Events of the same simulated instant appear in the order in which
+/// they were recorded.
 package struct EventNames: Sendable {
     private let simulation: Simulation
     private let last: Confined<UInt64>

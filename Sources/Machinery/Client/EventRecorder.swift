@@ -1,7 +1,7 @@
 package import API
 import Simulation
 
-/// Writes Events about objects, counting those that repeat instead of writing them anew.
+/// Writes Events about objects. A repeat increases the count of the existing Event.
 ///
 /// What becomes of each is decided by `EventCorrelator`.
 ///
@@ -36,7 +36,7 @@ package final class EventRecorder: Sendable {
         var timestamp: String
     }
 
-    /// Tells of something that happened to `object`; returns at once, `run` writes.
+    /// Records an Event about `object`. Returns at once; `run` does the writing.
     ///
     /// `fieldPath` names the part it happened to: `spec.containers{main}`.
     package func record<Kind: APIObject>(
@@ -95,7 +95,7 @@ package final class EventRecorder: Sendable {
         event.value["count"] = .int(Int64(telling.count))
         event.value["type"] = .string(telling.key.severity.rawValue)
         event.value["eventTime"] = .null
-        // Upstream forgets them in what it combines.
+        // Upstream leaves these fields empty in combined Events.
         let isCombined = telling.key.isCombined
         event.value["reportingComponent"] = .string(isCombined ? "" : component)
         event.value["reportingInstance"] = .string(isCombined ? "" : host)

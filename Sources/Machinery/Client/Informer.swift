@@ -1,12 +1,12 @@
 package import API
 import Simulation
 
-/// A local copy of all objects of a kind, kept true by a reflector.
+/// A local cache of all objects of a kind, kept up to date by a reflector.
 ///
 /// Reading costs nothing and never waits; what is read may be a moment old. All informers of a
 /// component share the objects' trees with the API server: nothing is copied.
 package final class Informer<Kind: APIObject>: Sendable {
-    /// One change of the copy.
+    /// One change to the cache.
     package enum Change: Sendable {
         case added(Kind)
         case updated(old: Kind, new: Kind)
@@ -49,7 +49,7 @@ package final class Informer<Kind: APIObject>: Sendable {
         for object in list() { handler(.added(object)) }
     }
 
-    /// Keeps the copy true until the task is cancelled.
+    /// Keeps the cache up to date until the task is cancelled.
     package func run() async {
         await reflector.run { [self] delta in
             switch delta {

@@ -1,12 +1,12 @@
 package import Simulation
 
-/// The lines in which Kubernetes' programs log.
+/// The log line format of Kubernetes components.
 ///
 /// ```
 /// I0315 22:10:07.512034       1 leaderelection.go:271] successfully acquired lease ...
 /// ```
 /// Upstream: klog's header.
-/// Differs: the process id is always 1, as in a container.
+/// Differs: the process id in klog lines is always 1, as in a container.
 package enum Klog {
     package enum Severity: String, Sendable {
         case info = "I"

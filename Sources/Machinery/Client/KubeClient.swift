@@ -12,7 +12,7 @@ package struct KubeClient: Sendable {
     package let userAgent: String
     /// Sent with each request besides: a bearer token, impersonation.
     package var headers: HTTPHeaders
-    /// Makes requests wait that come too fast; nil for a client without limits.
+    /// Delays requests that come too fast; nil for a client without limits.
     package var limiter: RateLimiter?
 
     package init(

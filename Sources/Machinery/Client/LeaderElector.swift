@@ -1,28 +1,28 @@
 import API
 import Simulation
 
-/// Lets one of several equal processes do the work: the one that holds a Lease in `kube-system`.
+/// Elects one of several replicas to do the work: the one that holds a Lease in `kube-system`.
 ///
 /// ```
-///             free, or 15 s without a word            12 s without a renewal
+///             free, or unchanged for 15 s             12 s without a renewal
 ///   waiting ───────────────────────────▶ leading ──────────────────────────▶ lost
-///    ▲   │ looks again                    ▲   │ renews
+///    ▲   │ retries                        ▲   │ renews
 ///    └───┘ after 2 to 4.4 s               └───┘ every 5 s ──resign()──▶ resigned
 /// ```
 /// **Invariants**
-/// 1. Silence is counted from when this process saw the Lease change, on its own clock: hosts'
-///    clocks differ, and `renewTime` is for people.
-/// 2. A leader that cannot renew stops before anybody else may begin.
+/// 1. Expiry is measured on this process's own clock, from when it saw the Lease change: hosts'
+///    clocks differ, and `renewTime` is only informational.
+/// 2. A leader that cannot renew stops before another candidate may take over.
 ///
-/// Cancelling `run` is the process's sudden death: the Lease stays, and others wait until it is over.
+/// Cancelling `run` acts as a crash: the Lease stays, and other candidates wait until it expires.
 ///
 /// Upstream: kubernetes client-go/tools/leaderelection/leaderelection.go.
-/// Differs: a leader renews every 5 s instead of 2.
+/// Differs: an elected leader renews its Lease every 5 s instead of every 2 s.
 package final class LeaderElector: Sendable {
     package struct Configuration: Sendable {
         /// The Lease's name.
         package var lease: String
-        /// Who writes the Events.
+        /// The source component of the Events.
         package var component: String
         /// The machine it runs on.
         package var host: String
@@ -35,7 +35,7 @@ package final class LeaderElector: Sendable {
         }
     }
 
-    /// Why somebody leads no more.
+    /// Why leadership ended.
     package enum Ending: Sendable {
         case resigned
         case lost
@@ -96,7 +96,7 @@ package final class LeaderElector: Sendable {
                 await release()
                 events.finish()
             } else {
-                // Who leaves without a word has no time for Events either.
+                // Without a graceful release, pending Events are dropped.
                 group.cancelAll()
             }
             return ending
@@ -176,7 +176,7 @@ package final class LeaderElector: Sendable {
         return true
     }
 
-    /// The leader needs not look, as long as nobody else has written.
+    /// The leader can renew without reading the Lease first, unless another client changed it.
     private func renewAsSeen() async -> Bool {
         guard isLeader, !isOver, let lease = state.value.lease else { return false }
         do throws(Status) { try await write(lease) } catch {

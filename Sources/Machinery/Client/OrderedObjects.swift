@@ -1,6 +1,6 @@
 import API
 
-/// Objects by name and in the order of their names, kept in order change by change.
+/// Objects indexed and sorted by name; the order is maintained on each change.
 ///
 /// Controllers list after nearly every change: sorting a thousand pods each time would cost a
 /// hundred times the change itself.

@@ -1,6 +1,6 @@
 package import Simulation
 
-/// Spreads requests over time: a burst passes at once, the others so many a second.
+/// A token bucket: a burst of requests passes at once, further ones at a fixed rate.
 ///
 /// ```
 ///   20 a second, burst 30:   requests 1 to 30 at 0 s, 31 at 0.05 s, 32 at 0.10 s ...

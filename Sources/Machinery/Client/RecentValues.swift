@@ -1,7 +1,7 @@
-/// A dictionary that forgets what has long not been used.
+/// A dictionary that evicts entries that were not used recently.
 ///
-/// It has two halves. What is used moves to the young one; when that is full it becomes the old one,
-/// whose content goes. So at least `capacity` values are kept, and at most twice as many.
+/// It has two generations. An entry that is used moves to the young one. When that is full, it
+/// replaces the old one. So at least `capacity` values are kept, and at most twice as many.
 struct RecentValues<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private let capacity: Int
     private var young: [Key: Value] = [:]

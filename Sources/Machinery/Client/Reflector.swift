@@ -17,7 +17,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
 
     package init(client: KubeClient) { self.client = client }
 
-    /// What the reflector has learnt.
+    /// An update from the reflector: a full list or one watch event.
     package enum Delta: Sendable {
         /// All there is, after a list.
         case replace([Kind])
@@ -42,7 +42,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
         }
     }
 
-    /// Watches, again and again, until the server says that it must be listed anew.
+    /// Keeps reopening the watch until the server requires a relist.
     private func watch(
         from start: String, _ apply: @Sendable (Delta) async -> Void
     ) async throws {

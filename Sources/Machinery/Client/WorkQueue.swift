@@ -1,6 +1,6 @@
 package import Simulation
 
-/// Names of things to look at, each at most once, in the order in which they came.
+/// A first-in, first-out queue of names to process, without duplicates.
 ///
 /// **Invariants**
 /// 1. A name is being processed by at most one worker at a time.
@@ -18,7 +18,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
         var totals = Totals()
     }
 
-    /// What has come to the queue since it was made.
+    /// Counts of adds and retries since the queue was created.
     package struct Totals: Sendable {
         package var adds = 0
         /// Names that were put off, because they failed or were to be looked at later.
@@ -65,7 +65,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
         add(name, after: min(firstRetry * (1 << min(failures, 18)), retryLimit))
     }
 
-    /// Says that a name is well again.
+    /// Resets the failure count of a name.
     package func forget(_ name: Name) { state.value.failures[name] = nil }
 
     package var count: Int { state.value.waiting.count }

@@ -1,4 +1,4 @@
-/// Where a text stops being base64, which the API server tells.
+/// Finds the position of an error in base64 text, which the API server reports.
 extension Base64 {
     /// Where base64 went wrong: the offset of the first byte that does not fit.
     package struct Corruption: Error, Hashable {

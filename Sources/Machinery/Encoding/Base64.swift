@@ -1,4 +1,4 @@
-/// Base64 in the two alphabets of RFC 4648: as Secrets are written, and as tokens are.
+/// Base64 in the two alphabets of RFC 4648: standard for Secrets, URL-safe for tokens.
 package enum Base64 {
     private static let alphabet = Array(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)

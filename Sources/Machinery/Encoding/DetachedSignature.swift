@@ -1,7 +1,7 @@
 import Crypto
 
-/// Signs a text for whoever shares a secret: a JSON Web Signature (RFC 7515) with HMAC-SHA-256, whose
-/// payload is left out, since the reader has it.
+/// Signs a text with a shared secret: a JSON Web Signature (RFC 7515) with HMAC-SHA-256. The
+/// payload is left out, since the verifier already has it.
 package enum DetachedSignature {
     /// `header..signature`; the header names the secret by `keyID`.
     package static func make(of payload: [UInt8], keyID: String, secret: [UInt8]) -> String {

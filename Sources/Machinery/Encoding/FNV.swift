@@ -31,6 +31,6 @@ package struct FNV1a64: Sendable {
         for byte in bytes { value = (value ^ UInt64(byte)) &* Self.prime }
     }
 
-    /// Mixes a whole number in at one stroke: quicker than its bytes, and not FNV by the book.
+    /// Mixes a whole number in with one step: faster than byte by byte, but not standard FNV.
     package mutating func combine(number: UInt64) { value = (value ^ number) &* Self.prime }
 }

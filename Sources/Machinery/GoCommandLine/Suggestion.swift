@@ -1,4 +1,4 @@
-/// Commands that somebody may have meant.
+/// Suggests commands for a mistyped name.
 package enum Suggestion {
     /// Those within two changes of `word`, or beginning with it; sorted.
     package static func near(_ word: String, among names: [String]) -> [String] {

@@ -5,7 +5,7 @@ package import Simulation
 import SwiftASN1
 import X509
 
-/// A certificate with its private key: who a component or user is.
+/// The credentials of a component or user: a certificate and its private key.
 package struct Identity: Sendable {
     /// DER, leaf first; the authority's own certificate is not part of it.
     package var chain: [[UInt8]]
@@ -51,34 +51,35 @@ package struct Identity: Sendable {
     }
 }
 
-/// A certificate authority whose keys follow from the cluster's seed.
+/// A certificate authority whose keys are derived from the cluster's seed.
 ///
-/// All keys are Ed25519: its signatures are a function of key and message, so that one seed gives
-/// one `ca.crt` on every machine; RSA and ECDSA draw random numbers of their own.
+/// All keys are Ed25519: its signatures depend only on key and message, so one seed gives the same
+/// `ca.crt` on every machine. RSA and ECDSA draw random numbers of their own.
 ///
-/// A kept cluster has one authority in all its lives, and issues the certificates of its components
-/// at each start, for a year from then on:
+/// A cluster that is kept on disk has the same authority across restarts. At each start (a "life")
+/// it issues new certificates for its components, valid for a year:
 /// ```
 ///   authority   ├──────────── ten years, or more if a leaf needs them ────────────┤
 ///   leaves      ├─ first life ─┤        ├─ second life ─┤
 /// ```
 ///
-/// Differs: kubeadm makes RSA-2048 keys; certificates and tokens here are Ed25519 and shorter.
+/// Differs: the cluster's certificates and tokens use Ed25519 keys and are shorter; kubeadm makes
+/// RSA-2048 keys.
 package final class CertificateAuthority: Sendable {
     package let commonName: String
     /// DER of the self-signed certificate.
     package let certificate: [UInt8]
     let privateKey: Certificate.PrivateKey
     let issuer: DistinguishedName
-    /// The world that its key is from.
+    /// The simulation that the authority's key is derived from.
     let birth: Simulation
     private let random: RandomStream
     let simulation: Simulation
 
     /// An authority called `commonName` (`kubernetes`, `etcd-ca`), valid for ten years.
     ///
-    /// `birth` is the world of the cluster's first life, if this is a later one: the key is drawn
-    /// there, and the leaves' keys and dates come from `simulation`.
+    /// After a restart, `birth` is the simulation of the cluster's first start. The authority's key
+    /// is derived from it; the leaves' keys and dates come from `simulation`.
     package init(
         commonName: String, simulation: Simulation, birth: Simulation? = nil
     ) throws(PKIError) {
@@ -204,7 +205,7 @@ extension CertificateAuthority.Purpose {
     }
 }
 
-/// Something about keys or certificates that cannot be done; the text says what and why.
+/// A failed operation on keys or certificates; the text says what failed and why.
 package struct PKIError: Error, Sendable, CustomStringConvertible {
     package var description: String
 

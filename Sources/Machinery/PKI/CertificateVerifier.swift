@@ -3,7 +3,7 @@ package import Simulation
 import SwiftASN1
 import X509
 
-/// Judges the certificates that the other end of a connection has shown.
+/// Verifies the certificates that the peer of a connection presented.
 ///
 /// It walks from the leaf to one of its roots by issuer name and signature; the cryptography and
 /// the parsing are swift-certificates'. Its reasons are OpenSSL's, because curl prints them.
@@ -52,7 +52,7 @@ package struct CertificateVerifier: Sendable {
         }
     }
 
-    /// Who a certificate says its owner is.
+    /// The owner that a certificate names.
     package struct Subject: Hashable, Sendable {
         package var commonName: String
         package var organizations: [String]
@@ -76,7 +76,7 @@ package struct CertificateVerifier: Sendable {
         if !matches { throw .nameMismatch(hostname: hostname) }
     }
 
-    /// Accepts a client's chain and tells who it is.
+    /// Verifies a client's chain and returns its subject.
     package func verifyClient(chain: [[UInt8]], now: SimulatedInstant) throws(Failure) -> Subject {
         Self.subject(of: try verify(chain, now: now, usage: .clientAuth))
     }

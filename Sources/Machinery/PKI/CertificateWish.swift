@@ -3,8 +3,8 @@ import Simulation
 import SwiftASN1
 import X509
 
-/// A request for a certificate (PKCS #10): a name, a public key, and the proof that whoever asks has
-/// the private one.
+/// A certificate signing request (PKCS #10): a name, a public key, and proof that the requester has
+/// the private key.
 package struct CertificateWish: Sendable {
     package let commonName: String
     package let organizations: [String]
@@ -13,8 +13,8 @@ package struct CertificateWish: Sendable {
     package let addresses: [String]
     fileprivate let request: CertificateSigningRequest
 
-    /// Base64 of PEM text, as `spec.request` of a CertificateSigningRequest holds it; nil if it is no
-    /// request, or not signed with its own key.
+    /// Parses base64 of PEM text, as `spec.request` of a CertificateSigningRequest holds it; nil if
+    /// the request is malformed or not signed with its own key.
     package init?(base64: String) {
         guard let data = Data(base64Encoded: base64),
             let text = String(bytes: data, encoding: .utf8)
@@ -22,7 +22,7 @@ package struct CertificateWish: Sendable {
         self.init(pem: text)
     }
 
-    /// PEM text; nil if it is no request, or not signed with its own key.
+    /// Parses PEM text; nil if the request is malformed or not signed with its own key.
     package init?(pem: String) {
         guard let der = PEM.decode(pem, type: "CERTIFICATE REQUEST").first,
             let request = try? CertificateSigningRequest(derEncoded: der),
@@ -56,7 +56,7 @@ package struct CertificateWish: Sendable {
 }
 
 extension CertificateAuthority {
-    /// Fulfils a wish: the certificate (DER) for its name and key, as long as `lifetime`.
+    /// Issues a certificate (DER) for the request's name and key, valid for `lifetime`.
     ///
     /// `usages` are those of `spec.usages`: `client auth`, `server auth`, `digital signature`, ...
     package func sign(

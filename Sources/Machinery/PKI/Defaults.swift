@@ -6,8 +6,8 @@ package enum Defaults {
     package static let authorityLifetime: Duration = .hours(24 * 365 * 10)
     /// Source: kubeadm, one year.
     package static let leafLifetime: Duration = .hours(24 * 365)
-    /// How far the clock of whoever makes certificates may be ahead of the cluster's: a busy cluster
-    /// follows the wall clock with a delay, and clients use what they have made at once.
+    /// How far an issuer's clock may be ahead of the cluster's: a busy cluster lags behind the wall
+    /// clock, and clients use new certificates at once.
     static let clockSkew: Duration = .minutes(1)
     /// Certificates between a leaf and its root, at most.
     static let chainDepthMax = 5

@@ -5,12 +5,11 @@ package import Simulation
 
 /// Signs and checks JSON Web Tokens (RFC 7519) with the cluster's service-account key.
 ///
-/// Knows nothing of what the claims mean: they are JSON bytes, made and read by the API server.
-/// The order of the claims is the caller's, so that a seed gives the same token everywhere; that is
-/// why this is no library.
+/// The claims are opaque JSON bytes, made and read by the API server. No JWT library is used,
+/// because the claims must keep the caller's order for a seed to give the same token everywhere.
 ///
-/// Differs: signed with EdDSA (RFC 8037), because RS256 needs an RSA key and ES256 a random number
-/// for each signature.
+/// Differs: service account tokens are signed with EdDSA (RFC 8037), because RS256 needs an RSA key
+/// and ES256 a random number for each signature.
 package struct SignedTokenKey: Sendable {
     private let key: Curve25519.Signing.PrivateKey
     /// The `kid` of the header: the hash of the public key.

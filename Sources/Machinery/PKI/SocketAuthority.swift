@@ -4,7 +4,7 @@ package import Simulation
 import SwiftASN1
 import X509
 
-/// The authority of what stands on real sockets: ECDSA on P-256, which every TLS client knows.
+/// The certificate authority for real sockets: ECDSA on P-256, which every TLS client supports.
 ///
 /// The cluster's own authority signs with Ed25519, so that a seed gives the same bytes; browsers,
 /// gRPC's C core, .NET and older Java cannot check that. Both vouch for the same key:
@@ -30,7 +30,7 @@ package final class SocketAuthority: Sendable {
     private let random: RandomStream
     private static let organization = "Kubarium"
 
-    /// When a certificate is good by the cluster's clock and by the clients'.
+    /// Validity periods that hold by both the cluster's clock and the clients'.
     private struct Validity {
         var authorityStart: Date
         var authorityEnd: Date
@@ -38,7 +38,7 @@ package final class SocketAuthority: Sendable {
         var leafEnd: Date
     }
 
-    /// The one beside `authority`; `clientsNow` is the time on the clients' clock.
+    /// Creates the companion of `authority`; `clientsNow` is the time on the clients' clock.
     package init(
         beside authority: CertificateAuthority, clientsNow: SimulatedInstant
     ) throws(PKIError) {
@@ -123,7 +123,7 @@ package final class SocketAuthority: Sendable {
         } catch { throw PKIError("cannot issue a certificate for \(commonName): \(error)") }
     }
 
-    /// One number in 2^32 is no key of this curve; then the next is taken.
+    /// One number in 2^32 is not a valid key for this curve; the next one is then tried.
     private static func key(from random: RandomStream) throws -> P256.Signing.PrivateKey {
         for _ in 0..<8 {
             let raw = random.bytes(32)

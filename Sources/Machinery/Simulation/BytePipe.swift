@@ -2,7 +2,7 @@
 package protocol ByteSource: Sendable {
     /// The next bytes, at most `limit` of them and at least one; nil at the end.
     ///
-    /// `limit` may be `.max`, for whatever is there: it is no size for a buffer.
+    /// `limit` may be `.max`, meaning all that is available, so do not use it as a buffer size.
     ///
     /// **Throws** `CancellationError` if the reading task is cancelled.
     func read(upTo limit: Int) async throws(CancellationError) -> [UInt8]?

@@ -1,4 +1,4 @@
-/// A date and time of day at a fixed distance from UTC, in the proleptic Gregorian calendar.
+/// A date and time of day at a fixed offset from UTC, in the proleptic Gregorian calendar.
 ///
 /// Source: H. Hinnant, "chrono-compatible low-level date algorithms" (days from civil).
 package struct CivilTime: Hashable, Sendable {
@@ -73,7 +73,7 @@ package struct CivilTime: Hashable, Sendable {
         CivilTime(secondsSinceEpoch: secondsSinceEpoch, nanosecond: nanosecond)
     }
 
-    /// Whether it is the first moment of the year 1, which Go takes for no time at all.
+    /// Whether this is Go's zero time, the first moment of the year 1.
     package var isGoZero: Bool { secondsSinceEpoch == -62_135_596_800 && nanosecond == 0 }
 
     /// 0 for Sunday to 6 for Saturday.

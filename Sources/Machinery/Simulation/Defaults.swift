@@ -2,8 +2,8 @@
 package enum Defaults {
     /// Where every cluster's clock starts: 2023-03-15T22:10:00Z.
     ///
-    /// The document's `ls` shows files of "Mar 15 22:12" in a container; containers run on UTC, so
-    /// the cluster starts at 22:10:00Z. Source: `document.zh.txt`, Downward API volumes.
+    /// Chosen for the labs, so that `ls` in a Downward API volume shows times such as "Mar 15
+    /// 22:12". Containers run on UTC.
     package static let start = CivilTime(year: 2023, month: 3, day: 15, hour: 22, minute: 10)
         .instant
     /// **Unit**: bytes; what a pipe holds before its writer waits. Source: Linux pipe(7).
@@ -15,9 +15,9 @@ package enum Defaults {
     /// How far the clock moves in the middle of endless work, and how many jobs run between.
     static let endlessStep = Duration.milliseconds(100)
     static let jobsPerStep = 10_000
-    /// **Unit**: turns at one instant; fewer do not make a controller a suspect.
+    /// **Unit**: turns at one instant; a controller with fewer is not blamed for endless work.
     static let suspiciousTurns = 50
-    /// **Unit**: jobs; how long those that wake others are counted to find the busiest task.
+    /// **Unit**: jobs; for how long wake-ups are counted to find the busiest task.
     static let jobsOfCensus = 1_000
     /// **Unit**: names; beyond it endless work goes on unnamed.
     static let culpritsNamed = 100

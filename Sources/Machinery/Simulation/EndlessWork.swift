@@ -1,8 +1,8 @@
-/// Somebody whose work makes more work at one and the same instant, without end.
+/// Reports a livelock: a component whose work keeps creating more work at the same instant.
 ///
 /// The clock moves only when nothing is left to do, so such work would stop it: no timer would fire
-/// and no request would be answered. The simulation therefore allows an instant a number of jobs
-/// (`Defaults.jobsPerInstant`), then moves the clock on in small steps and says who it was.
+/// and no request would be answered. The simulation therefore limits the jobs per instant
+/// (`Defaults.jobsPerInstant`), then moves the clock in small steps and reports the component.
 package struct EndlessWork: Sendable, Hashable, CustomStringConvertible {
     package var instant: SimulatedInstant
     /// The controller, or the name of the task.
@@ -22,7 +22,7 @@ package struct EndlessWork: Sendable, Hashable, CustomStringConvertible {
     package var description: String { description(secondsFromUTC: 0) }
 }
 
-/// How much has been done at the present instant, and who had most turns.
+/// Counts the jobs of the current instant and the turns of each component, to detect endless work.
 ///
 /// ```
 ///   00.000  2,000,000 jobs, and more are ready     the allowance is used up: who was it?
@@ -53,10 +53,10 @@ struct InstantWork {
         max(0, (isEndless ? Defaults.jobsPerStep : limit) - jobs)
     }
 
-    /// Whether the allowance is used up, and who did it has not been asked yet.
+    /// Whether the allowance is used up and the cause has not been identified yet.
     var isSuspicious: Bool { !isEndless && jobs >= limit }
 
-    /// How many more run while those that wake others are counted.
+    /// How many more jobs run while wake-ups are counted.
     var censusAllowance: Int { limit + Defaults.jobsOfCensus - jobs }
 
     mutating func add(jobs count: Int) {
@@ -81,7 +81,8 @@ struct InstantWork {
         isEndless = false
     }
 
-    /// Names who had most turns, or else the task that woke others most often; nil if it is known.
+    /// Names the component with the most turns, or else the task that woke others most often; nil
+    /// if it was already reported.
     mutating func accuse(
         at instant: SimulatedInstant, tasks: [String: Int]
     ) -> EndlessWork? {

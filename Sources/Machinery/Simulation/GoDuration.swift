@@ -4,7 +4,7 @@ package enum GoDuration {
         ("ns", 1), ("us", 1e3), ("µs", 1e3), ("ms", 1e6), ("s", 1e9), ("m", 6e10), ("h", 3.6e12),
     ]
 
-    /// Nil if `text` is no duration, or one of more than 292 years.
+    /// Nil if `text` is not a valid duration, or exceeds 292 years.
     package static func parse(_ text: String) -> Duration? {
         var rest = text[...]
         let isNegative = rest.hasPrefix("-")

@@ -1,4 +1,4 @@
-/// A small fast generator whose whole future follows from its seed.
+/// A small, fast random number generator whose output depends only on its seed.
 ///
 /// Source: S. Vigna, splitmix64. Not for secrets; the cluster's keys are drawn from it on purpose,
 /// because a lab must print the same bytes on every machine.

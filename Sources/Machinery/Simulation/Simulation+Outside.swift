@@ -1,12 +1,12 @@
-/// Asking the world outside, whose threads and clock are not the cluster's.
+/// Calls to the outside world, which has its own threads and runs in real time.
 ///
 /// ```
 ///   cluster's time  ────────●                     ●────────▶
 ///                           │ outside { ... }     │ answer
 ///   real time       ────────┴─────────────────────┴────────▶
 /// ```
-/// For the cluster the answer takes no time, so that no timeout of its own can run out over it. What
-/// comes back differs from run to run: a simulation that asks outside is not reproducible.
+/// A call takes no simulated time, so no timeout in the cluster can expire during it. Results
+/// differ from run to run: a simulation that calls outside is not reproducible.
 extension Simulation {
     /// Runs `body` on the world's own threads while the cluster's time stands still.
     ///
@@ -25,9 +25,9 @@ extension Simulation {
         }
     }
 
-    /// Lets the cluster's time stand still until `releaseTime` was called as often as this.
+    /// Stops the cluster's clock until every call is matched by a `releaseTime`.
     ///
-    /// **Order** Whoever holds time must see to it that it is released, in bounded real time.
+    /// **Order** The caller must release the clock within bounded real time.
     package func holdTime() { changeHolds(by: 1) }
 
     package func releaseTime() { changeHolds(by: -1) }

@@ -10,15 +10,15 @@
 /// **Invariants**
 /// 1. Time moves only when no job is ready, or when an instant does not end (`EndlessWork`).
 /// 2. Timers of one instant fire in the order in which they were set.
-/// 3. Time stands still while an answer of the outside world is awaited (`outside`).
-/// 4. What a run prints is a function of the seed and of what came from outside, and when.
+/// 3. Time stands still during a call to the outside world (`outside`).
+/// 4. A run's output depends only on the seed, and on outside input and its timing.
 ///
-/// Whoever owns a simulation drives it, on its own thread: a test calls `run`, the prompt calls
-/// `advance` at the pace of the wall clock. There is no thread in here: a task that never suspends
-/// (`while true {}`) keeps the driver for good, and nothing here can take it away.
+/// The owner of a simulation drives it on the owner's thread: a test calls `run`, the prompt calls
+/// `advance` at the pace of the wall clock. The simulation has no thread of its own and cannot
+/// preempt: a task that never suspends (`while true {}`) blocks the driver forever.
 package final class Simulation: Sendable {
     package let seed: UInt64
-    /// How many worlds were before this one on the same disks; 0 for a fresh one.
+    /// How many earlier simulations ran on the same disks; 0 for a fresh one.
     package let life: Int
     package let trace: Trace
     let executor = SimulationExecutor()
@@ -119,12 +119,12 @@ package final class Simulation: Sendable {
         return stream
     }
 
-    /// Adds to the trace what `source` has to tell.
+    /// Adds a message from `source` to the trace.
     package func note(_ source: String, _ message: String) {
         trace.record(TraceEvent(instant: now, source: source, message: message))
     }
 
-    /// Says that `component` now looks at `object`; both are named if that never ends.
+    /// Records that `component` is processing `object`, to name both if the work is endless.
     package func noteTurn(of component: String, at object: String) {
         state.value.work.addTurn(component, object)
     }
@@ -215,13 +215,13 @@ package final class Simulation: Sendable {
     /// How many jobs the busiest instant has had so far, to be compared with what one may have.
     package var jobsOfBusiestInstant: Int { state.value.work.most }
 
-    /// Sets what is called, on the thread that drives, for each one whose work does not end.
+    /// Sets the handler for reports of endless work; it runs on the driving thread.
     package func onEndlessWork(_ tell: (@Sendable (EndlessWork) -> Void)?) {
         state.value.onEndlessWork = tell
     }
 
-    /// Sets what is called, on the thread that did it, when a task was made ready by a thread that
-    /// does not drive; while nobody drives, that is any thread.
+    /// Sets the handler that runs when a thread other than the driver makes a task ready. It runs
+    /// on that thread. While there is no driver, every thread counts.
     package func onForeignWork(_ wake: (@Sendable () -> Void)?) { executor.onForeignJob(wake) }
 
     /// Starts a task of the cluster from any thread: how the outside world comes in.
@@ -282,7 +282,7 @@ package final class Simulation: Sendable {
     }
 }
 
-/// Nothing can happen any more, or not within the time allowed, and what was awaited has not come.
+/// Thrown when a run cannot finish: nothing is left to happen, or its time limit has passed.
 package struct SimulationStalled: Error, CustomStringConvertible {
     package var at: SimulatedInstant
 

@@ -52,7 +52,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         wake?()
     }
 
-    /// Sets what is called, on the adding thread, when one that does not drive has added a job.
+    /// Sets the handler that runs when a thread other than the driver adds a job, on that thread.
     func onForeignJob(_ wake: (@Sendable () -> Void)?) {
         state.withLock { $0.wake = wake }
     }

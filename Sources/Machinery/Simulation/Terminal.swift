@@ -1,8 +1,8 @@
-/// The person in front of a program: reads lines they type, shows bytes, passes on Ctrl-C.
+/// The user's terminal: reads typed lines, shows output, and delivers Ctrl-C.
 ///
-/// One terminal is shared by a shell, the program it runs in the foreground, and the shell inside
-/// a container that this program may have opened (`kubectl exec -it`). Whoever reads a line says
-/// with which prompt; whoever is in front is told of Ctrl-C.
+/// One terminal is shared by a shell, the program it runs in the foreground, and the shell inside a
+/// container that this program may have opened (`kubectl exec -it`). Each reader supplies its own
+/// prompt; Ctrl-C goes to the foreground program.
 ///
 /// Implementations: the prompt (GNU readline), a transcript being replayed, a WebSocket.
 package protocol Terminal: Sendable {
@@ -12,7 +12,7 @@ package protocol Terminal: Sendable {
     /// Shows bytes. Never waits.
     func show(_ bytes: [UInt8])
 
-    /// Suspends a program that shows more than can be looked at; most terminals take everything.
+    /// Suspends a program that writes faster than the terminal accepts; most terminals never wait.
     func waitForRoom() async throws(CancellationError)
 
     /// Shows `prompt` and reads a line, without its newline; nil on Ctrl-D.
@@ -20,7 +20,7 @@ package protocol Terminal: Sendable {
     /// **Throws** `.interrupted` on Ctrl-C while the line is typed, `.cancelled` if the task is.
     func readLine(prompt: String) async throws(TerminalReadError) -> String?
 
-    /// The stack of those who want to know of Ctrl-C; only the last is told.
+    /// The stack of Ctrl-C handlers; only the top one is called.
     var interrupts: InterruptStack { get }
 }
 
@@ -43,7 +43,7 @@ package enum TerminalReadError: Error, Sendable {
     case cancelled
 }
 
-/// Who is told of Ctrl-C: the program in front.
+/// A stack of Ctrl-C handlers, with the foreground program's on top.
 package final class InterruptStack: Sendable {
     private struct State {
         var nextToken = 0
@@ -63,7 +63,7 @@ package final class InterruptStack: Sendable {
 
     package func remove(_ token: Int) { state.value.handlers.removeAll { $0.token == token } }
 
-    /// Ctrl-C was pressed. Returns false if nobody was there to be told.
+    /// Delivers Ctrl-C. Returns false if there is no handler.
     @discardableResult
     package func interrupt() -> Bool {
         guard let last = state.value.handlers.last else { return false }

@@ -6,7 +6,7 @@
     import Darwin
 #endif
 
-/// A number that tells the calling thread from every other live thread; never 0.
+/// A number that is unique to the calling thread among live threads; never 0.
 func currentThreadIdentity() -> UInt {
     #if canImport(Darwin)
         UInt(bitPattern: pthread_self())

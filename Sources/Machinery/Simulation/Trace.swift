@@ -1,7 +1,7 @@
-/// One thing that happened, for whoever asks why.
+/// One entry in the trace of a cluster.
 package struct TraceEvent: Sendable {
     package var instant: SimulatedInstant
-    /// The component that tells: `scheduler`, `kubelet server5-node1`.
+    /// The reporting component: `scheduler`, `kubelet server5-node1`.
     package var source: String
     package var message: String
 }

@@ -53,14 +53,14 @@ package final class WaitQueue: Sendable {
         throw CancellationError()
     }
 
-    /// Wakes everyone who waits now.
+    /// Wakes all waiting tasks.
     package func wakeAll() {
         let turns = waiting.value
         waiting.value = []
         for turn in turns { turn.end(fired: true) }
     }
 
-    /// Wakes the one who has waited longest and was not cancelled.
+    /// Wakes the task that has waited longest and was not cancelled.
     package func wakeOne() {
         while !waiting.value.isEmpty {
             let turn = waiting.value.removeFirst()

@@ -1,17 +1,17 @@
 /// Limits and times of the container runtime.
 enum Defaults {
-    /// What containerd needs to make a sandbox and its namespaces.
+    /// How long containerd takes to create a sandbox and its namespaces.
     static let sandboxStartTime: Duration = .milliseconds(180)
-    /// What containerd needs to take down a sandbox and its network.
+    /// How long containerd takes to tear down a sandbox and its network.
     static let sandboxStopTime: Duration = .seconds(1)
-    /// What containerd needs from a created container to its first instruction.
+    /// How long containerd takes to start a created container.
     static let containerStartTime: Duration = .milliseconds(60)
     /// **Unit**: microseconds in which a container may use up its CPU limit. Source: the kubelet's
     /// default `cpuCFSQuotaPeriod`, 100ms.
     static let quotaPeriod = 100_000
     /// **Unit**: microseconds of a CPU in each period. Upstream: `minQuotaPeriod`.
     static let quotaMin = 1000
-    /// What a registry needs before its first byte.
+    /// How long a registry takes to send its first byte.
     static let registryLatency: Duration = .milliseconds(900)
     /// **Unit**: bytes a second from the registry.
     static let registryBandwidth = 24 << 20

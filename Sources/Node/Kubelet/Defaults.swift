@@ -27,14 +27,14 @@ enum Defaults {
     /// From the final status of a pod's containers to the removal of its object: the sync loop and the
     /// PLEG's relist come once a second each, then volumes are unmounted.
     static let cleanUpTime: Duration = .seconds(2)
-    /// How long a failed write of a pod's status rests.
+    /// The delay before a failed write of a pod's status is retried.
     static let statusRetry: Duration = .seconds(10)
     /// How often containers are listed although no event came. Upstream: the evented PLEG's 300 s
     /// and the generic one's 1 s; events suffice here.
     static let relistPeriod: Duration = .seconds(10)
     /// How often `/etc/kubernetes/manifests` is read. Upstream: `fileCheckFrequency`.
     static let fileCheckFrequency: Duration = .seconds(20)
-    /// **Unit**: bytes that may be typed ahead, or shown and not sent, at a terminal far away.
+    /// **Unit**: bytes of unread input, or of unsent output, that a remote terminal may buffer.
     static let terminalBytesMax = 65_536
     /// **Unit**: thousandths of a CPU; no limit of a container is written higher.
     static let cpuMilliMax = 1 << 40

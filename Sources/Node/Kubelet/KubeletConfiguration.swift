@@ -4,7 +4,7 @@ package import Machine
 package import PodNetwork
 import Simulation
 
-/// What a kubelet is told about its node and its cluster.
+/// A kubelet's settings for its node and its cluster.
 package struct KubeletConfiguration: Sendable {
     package var nodeName: String
     package var address: IPv4Address
@@ -31,13 +31,13 @@ package struct KubeletConfiguration: Sendable {
     package var hostNetwork: NetworkNamespace
     /// How often the machine was started before.
     package var bootCount = 0
-    /// Runs what its manifests say, and tells no API server of it or of itself.
+    /// Runs only static pods, and reports neither them nor the node to an API server.
     ///
     /// Upstream: a kubelet without `--kubeconfig`, kubernetes cmd/kubelet/app/server.go
     /// standaloneMode.
     package var isStandalone = false
     package var staticPodPath = "/etc/kubernetes/manifests"
-    /// Whose certificates the kubelet's own port takes.
+    /// The CA whose client certificates the kubelet's server accepts.
     package var clientCAFile = "/etc/kubernetes/pki/ca.crt"
     /// Reads one manifest, in YAML or JSON; nil if it is neither.
     package var decodeManifest: @Sendable ([UInt8]) -> Value?

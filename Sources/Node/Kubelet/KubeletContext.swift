@@ -47,7 +47,7 @@ struct KubeletContext: Sendable {
             network: configuration.hostNetwork)
     }
 
-    /// The node as the API server told of it last; nil if it has none.
+    /// The cached Node object; nil if the API server has no such node.
     var node: Node? { nodes.get(name: configuration.nodeName) }
 
     /// What the runtime has of a pod.
@@ -77,7 +77,7 @@ struct KubeletContext: Sendable {
     }
 }
 
-/// Why containers wait, as long as they do: what `kubectl get pods` shows in STATUS.
+/// The reasons why containers are waiting, which `kubectl get pods` shows in STATUS.
 ///
 /// Upstream: kubernetes pkg/kubelet/reason_cache.go.
 final class FailureTable: Sendable {

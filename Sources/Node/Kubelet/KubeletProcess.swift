@@ -3,21 +3,22 @@ package import Client
 package import ContainerRuntime
 import Simulation
 
-/// The kubelet of one node: makes the containers that the API server's pods ask for.
+/// The kubelet of one node: runs the containers of the pods assigned to it.
 ///
 /// ```
 ///   pods of this node (watch) ─┐                      ┌─▶ runtime: sandboxes, containers
 ///   manifests of this node ────┼─▶ a worker per pod ──┤
 ///   runtime events, probes ────┘                      └─▶ status manager ─▶ API server
 /// ```
-/// Reading order: `PodWorker` (a pod's life), `PodSyncer` (what is done in each phase),
-/// `PodActions` (the plan), `ContainerLauncher` (one container), `PodStatusGenerator` (what is told).
+/// Reading order: `PodWorker` (a pod's lifecycle), `PodSyncer` (what is done in each phase),
+/// `PodActions` (the plan), `ContainerLauncher` (one container), `PodStatusGenerator` (the status).
 ///
 /// **Invariants**
-/// 1. It writes only the status of pods, its node and lease, mirrors, tokens and events.
-/// 2. Stopping it (a crash) leaves the containers running; a new one finds them by their pods' uids.
+/// 1. It writes only the status of pods, its node and lease, mirror pods, tokens and events.
+/// 2. Stopping it (a crash) leaves the containers running; a new one finds them by their pods'
+///    uids.
 ///
-/// Differs: no eviction, no device or CPU managers.
+/// Differs: the kubelet has no eviction, no device manager and no CPU manager.
 /// Upstream: kubernetes pkg/kubelet/kubelet.go.
 package final class KubeletProcess: Sendable {
     package let name: String
@@ -122,7 +123,7 @@ package final class KubeletProcess: Sendable {
     // MARK: - Static pods
 
     private func followManifests() async {
-        // A changed manifest is another pod of the same name, which must not meet the last one.
+        // A changed manifest is a new pod of the same name; it waits until the old one is gone.
         var waiting: [Pod] = []
         while !Task.isCancelled {
             let changes = staticPods.read(seen: timestamp())

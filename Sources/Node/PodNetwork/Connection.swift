@@ -11,7 +11,7 @@ package import Simulation
 /// not enciphered, since nobody can tap a wire that does not exist.
 package final class Connection: ByteSource, ByteSink, Sendable {
     package let local: Endpoint
-    /// Whom this end thinks it talks to: for a client of a Service, the Service's address.
+    /// The peer's address as this end sees it: for a client of a Service, the Service's address.
     package let remote: Endpoint
     let inbound: Wire
     let outbound: Wire

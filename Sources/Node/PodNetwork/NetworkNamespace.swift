@@ -1,7 +1,7 @@
 package import Encoding
 import Simulation
 
-/// The network as one host or one pod sees it: its addresses, who listens, and the way out.
+/// The network as one host or one pod sees it: its addresses, listeners and outgoing connections.
 ///
 /// Upstream: Linux network namespaces(7). All containers of a pod share one.
 package final class NetworkNamespace: Sendable {
@@ -80,7 +80,7 @@ package final class NetworkNamespace: Sendable {
         state.value.listeners[listener.local.port]?.removeAll { $0 === listener }
     }
 
-    /// Who would answer a connection to `endpoint` in this namespace.
+    /// The listener that would accept a connection to `endpoint` in this namespace.
     func listener(at endpoint: Endpoint) -> Listener? {
         state.value.listeners[endpoint.port]?.first {
             $0.local.address == .any || $0.local.address == endpoint.address

@@ -95,7 +95,7 @@ package final class PacketRules: Sendable {
         }
     }
 
-    /// What the host's pods may take and open, by their addresses; others may all.
+    /// The ingress and egress rules of the host's pods, by address; other pods are unrestricted.
     package var policies: [IPv4Address: PodPolicy] {
         get { state.value.policies }
         set { state.value.policies = newValue }

@@ -1,9 +1,9 @@
 package import Encoding
 
-/// Which connections one pod may take and open: what Calico writes into its host's packet filter.
+/// The ingress and egress rules of one pod, which Calico writes into its host's packet filter.
 ///
-/// A direction without rules (nil) is open; one with rules passes what a rule allows, and the rest
-/// vanishes without an answer.
+/// A direction without rules (nil) is open. With rules, traffic that no rule allows is silently
+/// dropped.
 package struct PodPolicy: Hashable, Sendable {
     package var ingress: [Rule]?
     package var egress: [Rule]?
@@ -12,7 +12,7 @@ package struct PodPolicy: Hashable, Sendable {
         (self.ingress, self.egress) = (ingress, egress)
     }
 
-    /// Allows some others at some ports.
+    /// Allows traffic with the given peers on the given ports.
     package struct Rule: Hashable, Sendable {
         /// Nil is everybody.
         package var peers: Peers?

@@ -101,10 +101,10 @@ package final class SimulatedNetwork: Sendable {
         }
         let host = source.owns(target.address) ? source : owner(of: target.address)
         if let host, host.host == nil {
-            // Whoever leads on must be reached first.
+            // The host that forwards the packet must itself be reachable.
             let start = source.host ?? source
             if !host.isUp || isCut(start.name, host.name) { throw .timedOut }
-            // On the host itself its loopback address leads on as well, with iptables.
+            // With iptables, the host's own loopback address is forwarded too.
             try follow(rules(of: host).receive(target.port, transport, from: source), &target)
             if let pod = host.hostPort(target, transport) { target = pod }
         }
@@ -139,9 +139,9 @@ package final class SimulatedNetwork: Sendable {
         }
     }
 
-    /// How long one message from `source` takes to whoever listens at `remote`; nil if it gets lost.
+    /// The latency of one message from `source` to the listener at `remote`; nil if it is lost.
     ///
-    /// Nothing comes back on this way, so it is open even where packets pass in one direction only.
+    /// No reply is needed, so this works even where packets pass in only one direction.
     package func passage(from source: NetworkNamespace, to remote: Endpoint) -> Duration? {
         guard source.isUp, let target = owner(of: remote.address), target.isUp,
             target.listener(at: remote) != nil, !isCut(source.name, target.name)

@@ -65,14 +65,14 @@ final class Wire: Sendable {
         return .bytes(Array(bytes.prefix(limit)))
     }
 
-    /// The sender sends no more.
+    /// Closes the sending side.
     func end() {
         state.value.isEnded = true
         readers.wakeAll()
         writers.wakeAll()
     }
 
-    /// The receiver reads no more: later writes fail.
+    /// Closes the receiving side: later writes fail.
     func breakOff() {
         state.value.isBroken = true
         state.value.segments = []

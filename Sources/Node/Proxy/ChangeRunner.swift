@@ -1,7 +1,7 @@
 import Simulation
 
-/// Makes one sync of all changes of a moment, as upstream's bounded-frequency runner makes one of a
-/// burst.
+/// Batches all changes of one instant into one sync, as upstream's bounded-frequency runner batches
+/// a burst.
 final class ChangeRunner: Sendable {
     private let simulation: Simulation
     private let isDirty: Confined<Bool>

@@ -26,7 +26,7 @@ package final class KubeProxyProcess: Sendable {
     package init(client: KubeClient, host: NetworkNamespace, nodeName: String) {
         (self.host, self.nodeName) = (host, nodeName)
         simulation = client.simulation
-        // Others care for those with one of these labels, or nobody.
+        // Objects with one of these labels belong to another proxy, or need no proxy.
         let selector =
             "!service.kubernetes.io/service-proxy-name,!service.kubernetes.io/headless"
         informers = SharedInformers(client)

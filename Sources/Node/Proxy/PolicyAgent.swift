@@ -5,7 +5,7 @@ import Simulation
 
 /// Felix, the agent of calico-node: turns network policies into the packet filter of its node.
 ///
-/// Pods and namespaces are watched from the first policy on: most clusters have none.
+/// It watches pods and namespaces only once a policy exists, since most clusters have no policies.
 package final class PolicyAgent: Sendable {
     private let policies: Informer<NetworkPolicy>
     private let informers: SharedInformers

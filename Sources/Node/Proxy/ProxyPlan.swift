@@ -2,13 +2,13 @@ package import API
 import Encoding
 package import PodNetwork
 
-/// What the packet rules of one node should be, from the services and their endpoints.
+/// Computes the packet rules of one node from the services and their endpoints.
 ///
 /// Worked example: a service `web` (10.96.0.20:80) with slices for 10.244.1.5:8080 (ready) and
 /// 10.244.2.7:8080 (not ready) becomes one rule 10.96.0.20:80 → [10.244.1.5:8080].
 ///
 /// Upstream: kubernetes pkg/proxy/iptables/proxier.go syncProxyRules, pkg/proxy/topology.go.
-/// Differs: no topology hints; load balancers' addresses count as external ones.
+/// Differs: kube-proxy ignores topology hints and treats load balancer addresses as external IPs.
 package struct ProxyPlan: Sendable {
     package private(set) var services: [PacketRules.ServiceRule] = []
     package private(set) var nodePorts: [PacketRules.ServiceRule] = []
@@ -57,7 +57,7 @@ package struct ProxyPlan: Sendable {
         let spec = view.service.spec
         services.append(
             view.rule(at: view.address, isLocal: spec.internalTrafficPolicy == "Local"))
-        // Whoever is in the cluster may use all endpoints, whatever the external policy.
+        // Clients inside the cluster may use all endpoints, whatever the external traffic policy.
         for address in view.externalAddresses { services.append(view.rule(at: address)) }
         if let nodePort = view.port.nodePort, nodePort > 0 {
             var rule = view.rule(at: .any, port: nodePort)
@@ -78,8 +78,8 @@ private struct ServicePortView {
     let slices: [EndpointSlice]
     let node: String
 
-    /// Ready endpoints, perhaps only of this node; if there is none, those that still serve while
-    /// they end.
+    /// The ready endpoints (only this node's if `isLocal`). Falls back to terminating endpoints
+    /// that are still serving.
     func backends(isLocal: Bool) -> [PodNetwork.Endpoint] {
         var ready: Set<PodNetwork.Endpoint> = []
         var ending: Set<PodNetwork.Endpoint> = []

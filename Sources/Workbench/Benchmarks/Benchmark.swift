@@ -22,7 +22,7 @@ package struct Benchmark: Sendable {
     }
 }
 
-/// What came out.
+/// The result of a benchmark.
 package struct Measurement: Sendable {
     package var median: Duration
     package var note: String

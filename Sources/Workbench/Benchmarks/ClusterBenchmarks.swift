@@ -54,7 +54,7 @@ enum ClusterBenchmarks {
         return pod
     }
 
-    /// What moving the clock costs: leases, heartbeats, and whoever looks at them.
+    /// The cost of advancing the clock: leases, heartbeats, and the components that watch them.
     static let hour = Benchmark("an hour of an idle cluster") {
         let cluster = try Cluster(simulation: Simulation(seed: 1))
         try cluster.boot()

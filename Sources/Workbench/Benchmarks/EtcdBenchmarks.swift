@@ -12,7 +12,7 @@ enum EtcdBenchmarks {
     private static let keys = 10_000
     private static let watchers = 1_000
 
-    /// Who is asked.
+    /// The etcd that is measured.
     enum Server: String, CaseIterable {
         case memory = "in memory"
         case disk = "on SQLite"
@@ -33,7 +33,7 @@ enum EtcdBenchmarks {
         var isOnDisk: Bool { self == .disk || self == .threeOnDisk }
     }
 
-    /// Keeps what serves alive; nil for a program that is not installed.
+    /// Starts the server, which lives as long as `holder`; nil if its program is not installed.
     private static func start(
         _ server: Server, _ keys: EtcdKeys
     ) throws -> (holder: AnyObject, ports: [Int])? {
@@ -72,7 +72,7 @@ enum EtcdBenchmarks {
         }
     }
 
-    /// One client after another's answer, then 32 at once.
+    /// Puts from one client in sequence, then from 32 clients at once.
     private static func puts(_ server: Server) -> Benchmark {
         row("put", server) { simulation, etcd in
             let value = BytesPayload(Array(repeating: 120, count: 1024))

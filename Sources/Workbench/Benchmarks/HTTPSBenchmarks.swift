@@ -1,10 +1,10 @@
 import NIOCore
 import NIOHTTP1
 
-/// Rows about real sockets: clients on the loopback, HTTP/1.1 over TLS, connections that are kept.
+/// Benchmarks over real sockets: loopback clients, HTTP/1.1 over TLS, keep-alive connections.
 ///
-/// The aims are what a real kube-apiserver with etcd gave on a machine of this kind; several times as
-/// much is wanted.
+/// The aims were measured on a real kube-apiserver with etcd on a similar machine. Kubarium should
+/// be several times faster.
 enum HTTPSBenchmarks {
     static let all = [get, manyGets, post, manyPosts, patch, list, watch, memory]
 

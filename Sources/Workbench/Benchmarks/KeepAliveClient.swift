@@ -4,7 +4,7 @@ import NIOPosix
 import NIOSSL
 import PKI
 
-/// A client with one connection that is kept: HTTP/1.1 over TLS, one request at a time.
+/// A client with one keep-alive connection: HTTP/1.1 over TLS, one request at a time.
 ///
 /// It does as little as a client can, so that what is measured is the server.
 final class KeepAliveClient: Sendable {
@@ -66,23 +66,23 @@ final class KeepAliveClient: Sendable {
         return send(request(count)).flatMap { _ in self.send(count - 1, request) }
     }
 
-    /// Says farewell, and does not wait for the answer: a server in the middle of a watch is silent,
-    /// and TLS would be patient with it for five seconds.
+    /// Closes without waiting for the server's reply: a server in the middle of a watch does not
+    /// reply, and TLS would wait five seconds.
     func close() { channel.close(promise: nil) }
 }
 
-/// A request, and whom to tell when its answer has come.
+/// A request and the promise for its response.
 private struct Question: Sendable {
     var request: KeepAliveClient.Request
     var answered: EventLoopPromise<Int>
 }
 
-/// The server said something else than 200 or 201, or nothing more at all.
+/// The server returned a status other than 200 or 201, or stopped responding.
 private struct UnexpectedAnswer: Error {
     var status: Int
 }
 
-/// Keeps the promise of a question when the end of the answer is read.
+/// Fulfills a request's promise when the whole response has been read.
 private final class AnswerReader: ChannelDuplexHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias OutboundIn = Question
@@ -136,7 +136,7 @@ private final class AnswerReader: ChannelDuplexHandler {
         guard status == 200 || status == 201 else {
             return fail(UnexpectedAnswer(status: status))
         }
-        // Who is told may ask the next question at once.
+        // The promise's callback may send the next request immediately.
         let done = answered
         answered = nil
         done?.succeed(bytes)

@@ -3,8 +3,8 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// The port of the API server, a kubelet or another component on the simulated network: HTTPS for
-/// whoever sits in a pod or on a host.
+/// The HTTPS port of the API server, a kubelet or another component on the simulated network, for
+/// clients in pods and on hosts.
 ///
 /// It carries bytes between connections and the server's pipeline, as the gateway does for real
 /// sockets. Components of the cluster come by `ComponentTransport` or `KubeletDirectory` instead.

@@ -97,11 +97,10 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// Waits, for a while, until the pods of a kept cluster have been started again and it is up
-    /// and led.
+    /// Waits a limited time until a restored cluster has restarted its pods, is up and has leaders.
     ///
-    /// What the API server shows of pods before is from another life; and what a learner has made
-    /// of the cluster may never be up as a new one is.
+    /// Until then, pod statuses are from the previous run. The wait is limited because a cluster
+    /// that a learner has changed may never become fully ready.
     func waitForRecalled(since boot: SimulatedInstant) async throws {
         let client = cluster.client("admin", userAgent: "kubeadm/v1.36.2")
         let end = cluster.simulation.now.advanced(by: Defaults.recallLimit)
@@ -116,7 +115,7 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// Whether the control plane works again: it waits until the leases of its last life are over.
+    /// Whether the control plane has leaders again; the previous run's leases must expire first.
     private func isLed(_ client: KubeClient, since boot: SimulatedInstant) async throws -> Bool {
         let components =
             ["kube-controller-manager"] + (cluster.topology.hasNodes ? ["kube-scheduler"] : [])

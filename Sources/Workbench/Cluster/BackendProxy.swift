@@ -4,7 +4,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// Passes a request of the API server's on to a server in the cluster's network.
+/// Proxies a request from the API server to a server in the cluster's network.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/proxy/upgradeaware.go.
 struct BackendProxy: Sendable {
@@ -76,7 +76,7 @@ struct BackendProxy: Sendable {
         return message
     }
 
-    /// The length of a body that does not come is all that tells of it.
+    /// A response to HEAD has no body, so its Content-Length is kept.
     private static func headers(of response: HTTPResponse, isHead: Bool) -> HTTPHeaders {
         var ofConnection: Set<String> = [
             "connection", "keep-alive", "transfer-encoding", "upgrade",
@@ -101,7 +101,7 @@ private final class ResponseBody: ByteSource, Sendable {
         self.body = Confined(simulation, body)
     }
 
-    /// Pieces are as the server sent them; `limit` is no more than a wish.
+    /// Returns chunks as the server sent them; they may exceed `limit`.
     func read(upTo limit: Int) async throws(CancellationError) -> [UInt8]? {
         var reader = body.value
         let piece = try? await reader.next()

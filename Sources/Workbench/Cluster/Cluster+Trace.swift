@@ -1,8 +1,8 @@
 import APIServer
 
 extension Cluster {
-    /// The way of the last request that somebody made, as lines; nil if there was none since the
-    /// API server started.
+    /// The trace of the last request, as lines; nil if there was no request since the API server
+    /// started.
     package var lastRequestTrace: [String]? { apiServer?.traces.last?.lines }
 
     /// Whether requests are traced; true while no server runs.

@@ -103,8 +103,8 @@ package final class Cluster: Sendable {
 
     /// The etcd that the API server uses.
     ///
-    /// Differs: with `--store` the control plane's etcd pod only holds its port; the data are the
-    /// real etcd's, and stay in reach when the pod is killed.
+    /// Differs: with `--store`, the control plane's etcd pod only holds its port; the data is in
+    /// the real etcd and stays available when the pod is killed.
     package var etcd: any EtcdService {
         if let external { return external.etcd }
         if let balancer { return balancer }
@@ -194,7 +194,7 @@ package final class Cluster: Sendable {
     }
 }
 
-/// Why there is no cluster; a sentence for whoever wanted one.
+/// An error in creating or starting a cluster, with a message for the user.
 package struct ClusterError: Error, Sendable, CustomStringConvertible {
     package var description: String
 

@@ -90,7 +90,7 @@ package final class ClusterNode: Sendable {
         }
     }
 
-    /// Holds the kubelet's port, with a certificate of the kubelet's own making.
+    /// Serves the kubelet's port with a self-signed certificate.
     ///
     /// Upstream: kubernetes cmd/kubelet/app/server.go InitializeTLS.
     private func serve(_ kubelet: KubeletProcess) async {

@@ -22,8 +22,8 @@ package struct ClusterPKI: Sendable {
     /// By the names of the machines; empty if etcd is a pod of the master.
     private let etcdMembers: [String: Identity]
 
-    /// `birth` is the world of the cluster's first life: the authorities and the key of service
-    /// accounts are from there, and everybody else gets a certificate of today.
+    /// `birth` is the simulation of the cluster's first run: the CAs and the service account key
+    /// come from it. All other certificates are issued at the current time.
     package init(
         topology: Topology, simulation: Simulation, birth: Simulation
     ) throws(PKIError) {

@@ -1,7 +1,7 @@
 package import Etcd
 package import Simulation
 
-/// Where a cluster's etcd keeps what it is told.
+/// Where a cluster's etcd stores its data.
 package enum ClusterStorage: Sendable {
     /// Gone with the process.
     case memory
@@ -20,9 +20,9 @@ package enum ClusterStorage: Sendable {
     }
 }
 
-/// A real etcd somewhere.
+/// A real etcd outside this process.
 package struct ExternalStore: Sendable {
-    /// As whoever named it has written it.
+    /// The address as the user wrote it.
     package var description: String
     /// Sees to it that no other process has a cluster there.
     let claim: @Sendable (Simulation) async throws(ClusterError) -> Void

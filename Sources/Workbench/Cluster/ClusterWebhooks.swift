@@ -4,11 +4,11 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// The API server's way to admission webhooks: from its host over the simulated network.
+/// Calls admission webhooks for the API server, from its host over the simulated network.
 ///
-/// A Service is reached at its cluster address, as upstream's server does; its certificate must be
-/// for `NAME.NAMESPACE.svc` and of the configuration's authorities. What lies at a URL is outside of
-/// the cluster: only where real sockets are open is there anybody to carry that.
+/// A Service is reached at its cluster IP, as upstream does. Its certificate must be for
+/// `NAME.NAMESPACE.svc` and signed by a CA in the webhook configuration. A URL is outside the
+/// cluster and can be reached only when real sockets are open.
 package final class ClusterWebhooks: WebhookTransport {
     private let simulation: Simulation
     private let cluster: WeakCluster
@@ -19,7 +19,7 @@ package final class ClusterWebhooks: WebhookTransport {
         outside = Confined(simulation, nil)
     }
 
-    /// Who carries requests to URLs; nil while nobody does.
+    /// The transport for webhooks given by URL; nil if not available.
     package var outsideTransport: (any WebhookTransport)? {
         get { outside.value }
         set { outside.value = newValue }
@@ -36,7 +36,7 @@ package final class ClusterWebhooks: WebhookTransport {
         }
         let endpoint = try address(of: service)
         let serverName = "\(service.name).\(service.namespace).svc"
-        // Whoever is first, the answer or the clock, decides.
+        // The response races against the timeout.
         let outcome = await withTaskGroup(of: Result<[UInt8], WebhookFailure>.self) { group in
             group.addTask { [self] in
                 do throws(WebhookFailure) {

@@ -7,12 +7,12 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// The port at which a component of the control plane tells how it is: kube-scheduler's 10259,
-/// kube-controller-manager's 10257.
+/// The health and metrics port of a control plane component: 10259 for kube-scheduler, 10257 for
+/// kube-controller-manager.
 ///
 /// ```
 ///   /healthz (/livez /readyz)     anybody
-///   /metrics /metrics/slis        whoever may `get` that path, by the API server's word
+///   /metrics /metrics/slis        users that the API server authorizes to `get` that path
 /// ```
 /// kubeadm lets them listen on 127.0.0.1 only: they are asked on the host itself or through
 /// `kubectl port-forward`.
@@ -70,7 +70,7 @@ struct ComponentServer: Sendable {
 
     // MARK: - Access
 
-    /// The answer to somebody who may not; nil for who may.
+    /// The error response for a caller without access; nil if the request is allowed.
     private func refusal(of request: APIRequest) async -> APIResponse? {
         let access = DelegatedAccess(client: client, holder: holder)
         var user = DelegatedAccess.User.anonymous

@@ -12,8 +12,8 @@ enum Defaults {
     ///
     /// Upstream: kubernetes client-go/transport/cache.go, the dialer's timeout.
     static let dialTimeout: Duration = .seconds(30)
-    /// How long the machines of a kept cluster take to come up again, after the last that their
-    /// data directory knows of.
+    /// How long a restored cluster's machines take to reboot, counted from the last time recorded
+    /// in the data directory.
     static let rebootTime: Duration = .seconds(30)
     /// How long a cluster that comes up again waits for its pods.
     static let recallLimit: Duration = .seconds(60)

@@ -3,8 +3,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// HTTP/1.1 on one connection, spoken by something that answers API requests: the API server behind
-/// its TLS, or `kubectl proxy` in front of it.
+/// The server side of one HTTP/1.1 connection, used by the API server and by `kubectl proxy`.
 struct HTTPConversation: Sendable {
     let simulation: Simulation
 
@@ -44,7 +43,7 @@ struct HTTPConversation: Sendable {
         return answer
     }
 
-    /// Writes an answer; false if the connection is of no more use.
+    /// Writes a response; false if the connection cannot be reused.
     private func write(
         _ response: APIResponse, to connection: Connection, isHead: Bool
     ) async -> Bool {

@@ -4,7 +4,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// The files of a host: what kubeadm has laid under `/etc/kubernetes`, and what any Linux has.
+/// The files of a host: kubeadm's files in `/etc/kubernetes`, and the standard Linux files.
 struct HostFiles {
     let topology: Topology
     let pki: ClusterPKI

@@ -1,7 +1,7 @@
 import Encoding
 package import PKI
 
-/// The text of a kubeconfig: where a cluster is, and who one is there.
+/// The text of a kubeconfig: a cluster's address and a user's credentials.
 package struct KubeconfigText: Sendable {
     package var server: String
     /// PEM of the cluster's authority.

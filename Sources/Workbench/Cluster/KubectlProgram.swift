@@ -7,7 +7,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// kubectl as a program of a machine, be it the master or a container: its files, its network, its
+/// kubectl as a program on the master or in a container, using that machine's files, network and
 /// terminal.
 package struct KubectlProgram: Program {
     private let cluster: WeakCluster
@@ -30,7 +30,7 @@ package struct KubectlProgram: Program {
     }
 }
 
-/// Finds the server that a kubeconfig names, and checks that it is the one.
+/// Finds the server that a kubeconfig names and verifies its identity.
 private struct KubectlDialer {
     let cluster: Cluster
     let process: Process
@@ -83,7 +83,7 @@ private struct KubectlDialer {
     }
 }
 
-/// Nobody answers.
+/// A transport to an unreachable server: every request fails.
 private struct Unreachable: APITransport {
     let reason: String
 
@@ -92,7 +92,7 @@ private struct Unreachable: APITransport {
     }
 }
 
-/// Shows a token with each request.
+/// Adds a bearer token to each request.
 private struct BearerTransport: APITransport {
     let base: ComponentTransport
     let token: String

@@ -5,7 +5,7 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// The API server's way to the kubelets: over the network to port 10250 of the node.
+/// Connects the API server to kubelets, over the network to port 10250 of each node.
 struct KubeletDirectory: KubeletConnection {
     let cluster: WeakCluster
     let simulation: Simulation

@@ -4,8 +4,8 @@ import Encoding
 import Machine
 import Simulation
 
-/// Has a component of the control plane work only while it leads, as `--leader-elect=true` says:
-/// of several control planes only one may schedule a pod. Without the flag it works at once.
+/// Runs a control plane component only while it is the leader (`--leader-elect=true`), so that only
+/// one of several control planes schedules a pod. Without the flag the component starts at once.
 ///
 /// Upstream: kubernetes cmd/kube-scheduler/app/server.go,
 /// cmd/kube-controller-manager/app/controllermanager.go.
@@ -47,7 +47,7 @@ struct LeaderElection: Sendable {
     func run(_ work: @escaping @Sendable () async -> Void) async throws(ClusterError) {
         guard let elector else { return await work() }
         if configuration.releasesLease {
-            // Who gives the lease back does not just die of these.
+            // Handle these signals, so that the lease is released before the process exits.
             for signal in [Signal.terminate, .interrupt] {
                 process.handle(signal) { elector.resign() }
             }

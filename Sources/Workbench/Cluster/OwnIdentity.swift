@@ -2,8 +2,7 @@ import PKI
 import Simulation
 
 extension Identity {
-    /// A server's certificate of its own making, as Kubernetes' components have it where nobody
-    /// gives them one.
+    /// A self-signed server certificate, as Kubernetes components generate when not given one.
     ///
     /// Upstream: kubernetes client-go/util/cert/cert.go GenerateSelfSignedCertKey.
     static func selfMade(

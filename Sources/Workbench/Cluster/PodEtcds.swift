@@ -2,10 +2,10 @@ import Etcd
 import PodNetwork
 import Simulation
 
-/// The etcds that run in pods of their own, beside the cluster's.
+/// The etcd instances that run in ordinary pods, separate from the cluster's etcd.
 ///
-/// What they keep is gone with their container. Who reaches port 2379 in the same pod gets the etcd
-/// itself rather than its gRPC, as the cluster's API server does.
+/// Their data is lost when the container ends. A client of port 2379 in the same pod calls the etcd
+/// directly, without gRPC, as the cluster's API server does.
 final class PodEtcds: Sendable {
     private let members: Confined<[ObjectIdentifier: EtcdMember]>
 

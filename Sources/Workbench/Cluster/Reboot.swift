@@ -4,7 +4,7 @@ import ContainerRuntime
 import Etcd
 package import Simulation
 
-/// All machines of a kept cluster come up again, as after a power cut.
+/// Restarts all machines of a cluster from stored data, as after a power cut.
 ///
 /// ```
 ///   etcd's data ──▶ what ran where ──▶ each node's runtime: sandboxes gone, containers dead (255)
@@ -14,8 +14,8 @@ package import Simulation
 /// On real machines the container runtime finds its containers on its own disk. Only etcd's disk is
 /// kept here, so the runtimes are told what the pods' last statuses say.
 ///
-/// Differs: of the machines' disks only etcd's is kept: files of hosts, of containers and of
-/// `emptyDir` volumes, and logs, are new.
+/// Differs: only etcd's disk survives a cluster restart; logs and the files of hosts, containers
+/// and `emptyDir` volumes do not.
 struct Reboot {
     let cluster: Cluster
 
@@ -120,12 +120,12 @@ struct Reboot {
 }
 
 extension Cluster {
-    /// The world for a cluster: a fresh one, or one that goes on where `storage` ends.
+    /// The simulation for a cluster: a new one, or one that continues from `storage`.
     ///
-    /// Its clock never begins before the newest instant that the storage knows, else objects would
-    /// be from the future; and what is random in it differs from what was drawn before.
+    /// Its clock never starts before the latest time in the storage, or objects would be from the
+    /// future. Its random values differ from those of earlier runs.
     ///
-    /// **Throws** if the storage cannot be used, with a sentence that says why.
+    /// **Throws** if the storage cannot be used, with a message that says why.
     package static func world(
         seed: UInt64, start: SimulatedInstant? = nil, storage: ClusterStorage
     ) throws(ClusterError) -> Simulation {
@@ -138,7 +138,7 @@ extension Cluster {
                 past = try EtcdProcess.history(of: path).map { ($0.newest, $0.starts) }
             } catch { throw ClusterError(error.description) }
         case .external(let store):
-            // Somebody has to ask; nothing of this world is kept.
+            // A temporary simulation, used only to read the record.
             let record = try record(in: store, Simulation(seed: seed)).record
             past = record.map { ($0.newest.advanced(by: Defaults.worldRecordInterval), $0.lives) }
         }
@@ -159,7 +159,7 @@ extension Cluster {
         } catch { throw error as? ClusterError ?? ClusterError("\(error)") }
     }
 
-    /// Connects with the real etcd, and notes there that another life has begun.
+    /// Connects to the real etcd and records that a new run has started.
     static func openExternal(
         _ storage: ClusterStorage, _ simulation: Simulation
     ) throws(ClusterError) -> (etcd: any EtcdService, record: WorldRecord)? {
@@ -177,7 +177,7 @@ extension Cluster {
         return (etcd, record)
     }
 
-    /// The world in which the cluster's authorities were made: they are the same in all its lives.
+    /// The simulation in which the cluster's CAs were created, so that all runs have the same CAs.
     static func birthplace(_ origin: DiskOrigin, _ simulation: Simulation) -> Simulation {
         simulation.life == 0 ? simulation : Simulation(seed: origin.seed, start: origin.start)
     }

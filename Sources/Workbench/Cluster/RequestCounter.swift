@@ -3,7 +3,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// How often a component has asked the API server, and what the answers were.
+/// Counts a component's requests to the API server by their result.
 ///
 /// Upstream: kubernetes component-base/metrics/prometheus/restclient/metrics.go.
 final class RequestCounter: Sendable {

@@ -15,8 +15,8 @@ import Simulation
 /// It is this project's own API server with other resources: flunders, which have a namespace, and
 /// fischers, which have none.
 ///
-/// Differs: `v1beta1` is not served, and whether a user may do something is left to the server in
-/// front, which has decided it already.
+/// Differs: the sample API server does not serve `v1beta1`, and leaves authorization to the API
+/// server in front of it.
 /// Upstream: kubernetes/sample-apiserver.
 struct SampleAPIServer: Sendable {
     let cluster: Cluster
@@ -66,7 +66,7 @@ struct SampleAPIServer: Sendable {
         return PEM.decode(String(decoding: text, as: UTF8.self), type: "CERTIFICATE")
     }
 
-    /// Whom to believe; only who is bound to the role for it may read that.
+    /// The front proxy's CA. Reading it requires a binding to the role that allows this.
     private func frontProxyAuthority() async throws -> [UInt8]? {
         do {
             let found = try await client.value("GET", Self.authentication)

@@ -3,7 +3,7 @@ package import PKI
 import PodNetwork
 package import Simulation
 
-/// What the cluster shows on real sockets, and what its clients there show.
+/// The server and client certificates used on real sockets.
 ///
 /// The cluster inside does not know these certificates: its pods, hosts and labs have those of
 /// `ClusterPKI`.

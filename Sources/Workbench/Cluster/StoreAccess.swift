@@ -1,6 +1,6 @@
 import Etcd
 
-/// Whether the client of a real etcd with authentication may do there what a cluster does.
+/// Checks that the client of a real etcd with authentication has the permissions a cluster needs.
 ///
 /// Asked before anything is written: later, a missing permission would only show as a cluster that
 /// does not come up.

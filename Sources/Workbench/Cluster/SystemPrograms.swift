@@ -55,7 +55,7 @@ enum SystemPrograms {
 
     /// The value of `--quota-backend-bytes`; nil without it.
     ///
-    /// **Throws** for what is no number, in the words of Go's flags.
+    /// **Throws** Go's flag error if the value is not a number.
     private static func quotaBytes(_ process: Process) throws -> Int64? {
         guard let word = flag("quota-backend-bytes", process).last else { return nil }
         guard let bytes = Int64(word) else {
@@ -282,7 +282,7 @@ private struct ComponentProgram: Program {
     }
 }
 
-/// A cluster that is not kept alive by what runs in it.
+/// A weak reference to a cluster, so that its own components do not keep it alive.
 struct WeakCluster: Sendable {
     weak let value: Cluster?
 

@@ -1,7 +1,7 @@
 package import Encoding
 import PodNetwork
 
-/// Other addresses and rules than the document's, as clients' own test set-ups ask for them.
+/// Address ranges and rules that differ from the default cluster's, for clients' test setups.
 extension Topology {
     /// The addresses of the machines, which no range may have.
     private static let machines = IPv4Block(IPv4Address(192, 168, 2, 0), prefixLength: 24)

@@ -1,9 +1,9 @@
 package import Encoding
 import PodNetwork
 
-/// Who is who in a cluster: nodes, addresses, networks, versions.
+/// The layout of a cluster: nodes, addresses, networks, versions.
 ///
-/// The default is the document's cluster, as `docs/architecture.md` lists it.
+/// `docs/architecture.md` describes the default cluster.
 package struct Topology: Sendable {
     package struct Node: Sendable {
         package var name: String
@@ -11,8 +11,8 @@ package struct Topology: Sendable {
         package var isControlPlane: Bool
         /// The node's block of pod addresses.
         package var podBlock: IPv4Block
-        /// How many addresses of the block are passed over before the first pod gets one: the
-        /// document's cluster had run pods before.
+        /// How many addresses of the block are skipped before the first pod gets one: the default
+        /// cluster is modelled on one that had run pods before.
         package var podOffset: Int
     }
 
@@ -23,8 +23,8 @@ package struct Topology: Sendable {
     }
 
     package var nodes: [Node]
-    /// False where the control plane is all there is: its machine is no node of the cluster, nothing
-    /// schedules, and pods stay as they were written. Kubernetes' own integration tests run so.
+    /// False for a control plane without nodes: its machine is not a node, no scheduler runs, and
+    /// pods stay as they were written. Kubernetes' integration tests run this way.
     package var hasNodes = true
     /// How many members etcd has: one, in a pod of the master, or several, on machines beside it.
     package var etcdMembers = 1
@@ -34,14 +34,14 @@ package struct Topology: Sendable {
     package var serviceNetwork = IPv4Block(IPv4Address(10, 96, 0, 0), prefixLength: 12)
     package var kubernetesService = IPv4Address(10, 96, 0, 1)
     package var dnsService = IPv4Address(10, 96, 0, 10)
-    /// Who resolves names for the hosts: the router of the machine room.
+    /// The hosts' DNS server: the router of their local network.
     package var nameServer = IPv4Address(192, 168, 2, 1)
     package var clusterDomain = "cluster.local"
     package var apiPort = 6443
     package var kubernetesVersion = "v1.36.2"
     /// Admission plugins of the API server that are on besides the usual ones.
     package var enableAdmissionPlugins = ["NodeRestriction"]
-    /// Usual admission plugins that are off.
+    /// Default admission plugins to disable.
     package var disableAdmissionPlugins: [String] = []
     /// How the API server decides who may do what, as its flag `--authorization-mode` says.
     package var authorizationModes = ["Node", "RBAC"]
@@ -50,7 +50,7 @@ package struct Topology: Sendable {
     /// **Unit**: seconds east of UTC on the hosts: Asia/Shanghai.
     package var hostSecondsFromUTC = 8 * 3600
 
-    /// The document's cluster: one master, two workers.
+    /// The default cluster: one master, two workers.
     package static let document = Topology(nodes: [
         Node(
             name: "server4-master", address: IPv4Address(192, 168, 2, 204), isControlPlane: true,
@@ -68,9 +68,9 @@ package struct Topology: Sendable {
         self.nodes = nodes
     }
 
-    /// The document's master with `count` nodes in all; beyond three they are `serverN-nodeM`.
+    /// The default cluster with `count` nodes in total; nodes after the third are `serverN-nodeM`.
     ///
-    /// Of 0 nodes the master is a machine that runs the control plane, and no more than that.
+    /// With 0 nodes, the master only runs the control plane and is not a node.
     package init(nodeCount count: Int, etcdMembers: Int = 1) {
         var nodes = Array(Self.document.nodes.prefix(max(1, count)))
         for index in nodes.count..<max(nodes.count, count) {

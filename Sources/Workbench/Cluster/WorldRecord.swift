@@ -1,10 +1,10 @@
 import Etcd
 import Simulation
 
-/// What a cluster on a real etcd leaves there, so that it can be started again: the world in which
-/// its keys were made, and how far its time went.
+/// The record that a cluster stores in a real etcd so that it can restart: the seed and time from
+/// which its keys were generated, and the latest time on its clock.
 ///
-/// It stands beside the registry, where nobody but Kubarium looks:
+/// It is stored outside `/registry`, where only Kubarium reads:
 /// ```
 /// /kubarium/world    seed=7 born=1678918200000000000 lives=2 newest=1678921800000000000
 /// /kubarium/lock     host lab-3, process 4711, since 2026-12-24T07:41:10Z

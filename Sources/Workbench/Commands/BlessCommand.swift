@@ -4,7 +4,7 @@ import Foundation
 import Labs
 import Transcript
 
-/// `kubarium bless N`: makes a lab's transcript true again.
+/// `kubarium bless N`: updates a lab's transcript to match the current output.
 struct BlessCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bless", abstract: "Rewrite what no longer matches in lab N's transcript.",

@@ -4,8 +4,8 @@ import REPL
 import Session
 import Transcript
 
-/// Plays a lab on a real terminal: keys and the clock to the `DemoPlayer`, its wishes to the screen
-/// and the session.
+/// Plays a lab on a real terminal: passes keys and clock ticks to the `DemoPlayer`, and applies its
+/// operations to the screen and the session.
 @MainActor
 final class DemoStage {
     private let lab: Lab

@@ -60,7 +60,7 @@ package struct Kubarium: ParsableCommand {
     }
 }
 
-/// Why a command cannot go on: a sentence for whoever typed it.
+/// An error that ends a command, with a message for the user.
 package struct Failure: Error {
     var message: String
     var code: Int32

@@ -5,7 +5,7 @@ import Labs
 import Session
 import Transcript
 
-/// `kubarium labs`: what there is to do.
+/// `kubarium labs`: lists the labs.
 struct LabsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "labs", abstract: "List the labs.")

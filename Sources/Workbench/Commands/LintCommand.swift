@@ -3,7 +3,7 @@ import Cluster
 import Foundation
 import Labs
 
-/// `kubarium lint [N...]`: proves labs.
+/// `kubarium lint [N...]`: checks labs for mistakes.
 struct LintCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lint",

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A bar on standard error for what takes longer than a second; nothing where that is no terminal.
+/// A progress bar for work longer than a second, shown on standard error if that is a terminal.
 ///
 /// It is drawn on one line and taken away at the end. A dumb terminal, which cannot go back, and a
 /// screen reader, to which a redrawn line is noise, get none.

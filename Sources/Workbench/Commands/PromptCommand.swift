@@ -67,7 +67,7 @@ struct RunCommand: ParsableCommand {
     }
 }
 
-/// What is kept of a session: options of commands that a learner types in.
+/// Options for saving a session, shared by the commands that open a prompt.
 struct KeptOptions: ParsableArguments {
     @Option(help: "Write a proof of the session to this file when it ends.")
     var proof: String?

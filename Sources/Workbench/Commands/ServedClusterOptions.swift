@@ -3,7 +3,7 @@ package import Cluster
 import Encoding
 import PodNetwork
 
-/// The options of `serve` that are named as upstream's components name them.
+/// The options of `serve` that have the same names as flags of upstream components.
 package struct ServedClusterOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp("The addresses of services; 10.96.0.0/12 by default.", valueName: "cidr")

@@ -131,7 +131,7 @@ package struct SessionOptions: ParsableArguments {
     }
 }
 
-/// Whether something is kept of the learner between runs.
+/// Whether the learner's state is saved between runs.
 struct StateOptions: ParsableArguments {
     @Flag(help: "Keep nothing between runs: no progress, no unfinished sessions.")
     var noState = false

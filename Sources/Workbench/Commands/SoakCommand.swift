@@ -1,7 +1,7 @@
 package import ArgumentParser
 
-/// Looks for a seed in whose world Raft breaks a promise, for a request that the API server cannot
-/// bear, or for manifests that a cluster cannot.
+/// Searches for seeds with which Raft violates an invariant, a request breaks the API server, or
+/// manifests break a cluster.
 package struct SoakCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "soak",

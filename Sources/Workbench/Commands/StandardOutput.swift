@@ -1,10 +1,9 @@
 import Foundation
 import Labs
 
-/// Standard output, behind which there may be a full disk.
+/// Writes to standard output and reports failures such as a full disk.
 ///
-/// `print` keeps text back and says nothing when it cannot be written; `FileHandle` ends the process
-/// with a stack trace.
+/// `print` buffers text and ignores write errors; `FileHandle` ends the process with a stack trace.
 enum StandardOutput {
     /// Brings out what `print` has kept back. **Order**: before the process ends.
     ///

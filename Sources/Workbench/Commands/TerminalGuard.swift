@@ -1,9 +1,9 @@
 import Foundation
 
-/// Keeps a terminal safe while something draws on it with raw keys.
+/// Restores the terminal after a program has used it in raw mode.
 ///
-/// The drawing is done by a copy of this process; this one only waits, and puts the terminal back
-/// as it was, whatever becomes of the copy: its end, a crash, a signal.
+/// A forked child does the drawing. The parent only waits, and restores the terminal whether the
+/// child exits, crashes or is killed by a signal.
 enum TerminalGuard {
     /// Runs `body` in a copy; gives its exit code, or 128 and the signal that ended it.
     ///
@@ -52,7 +52,7 @@ enum TerminalGuard {
 struct RawKeyboard {
     private let original: termios
 
-    /// Nil if standard input is no terminal.
+    /// Nil if standard input is not a terminal.
     init?() {
         var settings = termios()
         guard tcgetattr(STDIN_FILENO, &settings) == 0 else { return nil }

@@ -51,7 +51,7 @@ enum Defaults {
     ///
     /// Longer than a pause of ten seconds, in which etcd may count on while it cannot be asked.
     static let lockSeconds: Int64 = 20
-    /// How often the lock is renewed; who waits for it sees by that whether its holder lives.
+    /// How often the lock is renewed. Renewals show a waiting process that the holder is alive.
     static let lockRenewal = Duration.seconds(2)
     /// How often a process that waits for the lock looks at it.
     static let lockPoll = Duration.milliseconds(250)

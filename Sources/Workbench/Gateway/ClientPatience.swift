@@ -1,9 +1,9 @@
 import NIOCore
 
-/// How long the gateway waits for its clients, in wall time.
+/// The gateway's timeouts for clients, in wall-clock time.
 ///
-/// A client that pauses while it reads an answer has all the time it wants, as upstream: what waits
-/// for it is bounded, and a watch that falls behind is ended by the API server.
+/// Reading a response has no timeout, as upstream: buffered data is bounded, and the API server
+/// ends a watch that falls behind.
 package struct ClientPatience: Sendable {
     /// For TLS and for the first request's head.
     /// Source: kube-apiserver, `ReadHeaderTimeout` 32 s.

@@ -111,7 +111,7 @@ struct ConnectionPipeline: Sendable {
     }
 }
 
-/// The end of every pipeline: after an error nobody handled, the connection is of no more use.
+/// The last handler of every pipeline: closes the connection after an unhandled error.
 final class ErrorCloser: ChannelInboundHandler {
     typealias InboundIn = Any
 

@@ -1,9 +1,9 @@
 import API
 
-/// The last events as bytes: a hundred watchers are told of the same change one after another.
+/// A cache of recently encoded events, because many watchers receive the same event in turn.
 ///
-/// An event has its place by the version of its object, and drives out the one that was there; what is
-/// remembered is used only for the very same tree in the same form.
+/// The object's resource version selects the slot, and a new event evicts the old one. An entry is
+/// reused only for the same value tree in the same format.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/cacher/caching_object.go.
 struct FrameMemory {

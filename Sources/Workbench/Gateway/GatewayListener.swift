@@ -9,8 +9,8 @@ package import Simulation
 
 /// An HTTPS listener on 127.0.0.1 in front of an API server inside a simulation.
 ///
-/// It has threads of its own for the sockets; the simulation is driven by whoever calls
-/// `driver.run()`, and requests wait until somebody does.
+/// It has its own threads for the sockets. Requests wait until a call to `driver.run()` drives the
+/// simulation.
 package final class GatewayListener: Sendable {
     package let driver: RealTimeDriver
     /// The port on which it listens.
@@ -76,7 +76,7 @@ package final class GatewayListener: Sendable {
     }
 }
 
-/// Those who vouch for clients.
+/// The CAs for client certificates.
 package struct ClientAuthorities: Sendable {
     /// DER; TLS names them when it asks for a certificate.
     package var named: [[UInt8]]
@@ -89,7 +89,7 @@ package struct ClientAuthorities: Sendable {
     }
 }
 
-/// Why the gateway cannot serve; a sentence for whoever started it.
+/// An error that keeps the gateway from serving, with a message for the user.
 package struct GatewayError: Error, Sendable, CustomStringConvertible {
     package var description: String
 

@@ -15,7 +15,7 @@ package struct GatewayServer: Sendable {
 
     /// Looks for what would keep `run` from serving, before a cluster is started for it.
     ///
-    /// **Throws** `GatewayError` if the port is busy or the file is no kubeconfig.
+    /// **Throws** `GatewayError` if the port is busy or the file is not a kubeconfig.
     package static func check(port: Int, kubeconfigPath: String?) throws(GatewayError) {
         if let problem = LoopbackPort.problem(port) { throw problem }
         try kubeconfigPath.map(KubeconfigFile.init)?.check()

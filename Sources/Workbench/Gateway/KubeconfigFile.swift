@@ -40,7 +40,7 @@ struct KubeconfigFile {
     ]
     let path: String
 
-    /// **Throws** a sentence if there is something at `path` that is no kubeconfig.
+    /// **Throws** if `path` exists and is not a kubeconfig.
     func check() throws(GatewayError) {
         let lock = try FileLock(path)
         defer { lock.release() }
@@ -50,7 +50,7 @@ struct KubeconfigFile {
     /// Adds or replaces the cluster and makes it the current one; gives the name of its context if
     /// that is not the usual one.
     ///
-    /// **Throws** a sentence if the file is no kubeconfig or cannot be written; it is unchanged then.
+    /// **Throws** if the file is not a kubeconfig or cannot be written; the file stays unchanged.
     func add(_ entry: Entry) throws(GatewayError) -> String? {
         let lock = try FileLock(path)
         defer { lock.release() }
@@ -72,7 +72,7 @@ struct KubeconfigFile {
 
     /// What is in the file; nil if it is not there or empty.
     private func read() throws(GatewayError) -> Value? {
-        // What is no file, as /dev/stdout, is only written to.
+        // A special file, such as /dev/stdout, is only written, never read.
         guard PrivateFile.isRegular(path) else { return nil }
         let bytes: Data
         do { bytes = try Data(contentsOf: URL(fileURLWithPath: path)) } catch {

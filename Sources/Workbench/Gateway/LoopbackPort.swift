@@ -1,7 +1,7 @@
 import Foundation
 import NIOCore
 
-/// Whether a port of 127.0.0.1 can be had, asked before a cluster is started for it.
+/// Checks that a port of 127.0.0.1 is free before a cluster is started for it.
 package enum LoopbackPort {
     /// Why nobody can listen on `port` now; nil if one can. 0 stands for any port.
     package static func problem(_ port: Int) -> GatewayError? {

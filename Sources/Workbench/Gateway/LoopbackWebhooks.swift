@@ -5,7 +5,7 @@ import NIOPosix
 import NIOSSL
 package import Simulation
 
-/// Carries the API server's questions to webhooks that listen on this machine.
+/// Sends the API server's requests to webhooks that listen on this machine.
 ///
 /// ```
 ///   task of the cluster ──post──▶ event loop ──TLS, HTTP/1.1──▶ 127.0.0.1:8443

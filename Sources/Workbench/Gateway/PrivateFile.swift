@@ -73,19 +73,19 @@ package enum PrivateFile {
     }
 }
 
-/// What the system says of its last call that failed.
+/// The `errno` of the last failed system call.
 struct SystemError: Error, CustomStringConvertible {
     let number = errno
 
     var description: String { String(cString: strerror(number)) }
 }
 
-/// Keeps other programs from changing a kubeconfig meanwhile, as client-go does: with a file beside it.
+/// Locks a kubeconfig against other programs with a lock file, as client-go does.
 struct FileLock {
     /// The lock's own file; nil if none is needed.
     private let path: String?
 
-    /// Waits a moment for whoever has the lock. **Throws** if it is not given up.
+    /// Waits briefly for the lock. **Throws** if its holder does not release it.
     init(_ file: String) throws(GatewayError) {
         let lock = file + ".lock"
         // A device or a pipe is only written to.

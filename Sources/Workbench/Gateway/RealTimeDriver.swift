@@ -65,7 +65,7 @@ package final class RealTimeDriver: Sendable {
         wake()
     }
 
-    /// Makes the driver look for work; for whoever resumed a task of the cluster from outside.
+    /// Makes the driver look for work. Call it after resuming a cluster task from outside.
     package func wake() {
         if !isWoken.exchange(true, ordering: .acquiringAndReleasing) { alarm.signal() }
     }

@@ -3,9 +3,9 @@ import Encoding
 import NIOHTTP1
 import Simulation
 
-/// Connections that become something else: the streams of containers, over a WebSocket or SPDY.
+/// Connection upgrades: container streams over WebSocket or SPDY.
 ///
-/// What was asked for has been allowed by now; here only the form is judged.
+/// The request is already authorized; only the handshake is checked here.
 extension RequestPipeline {
     func begin(_ upgrade: RemoteUpgrade, _ request: APIRequest, _ channel: ResponseChannel) {
         guard let asked = request.headers["Upgrade"] else {
@@ -130,7 +130,7 @@ extension RequestPipeline {
             version: .http1_1, status: .switchingProtocols, headers: NIOHTTP1.HTTPHeaders(fields))
     }
 
-    /// Tells that what was asked for is no WebSocket.
+    /// Rejects a request that is not a valid WebSocket handshake.
     private func refuse(_ refusal: WebSocketHandshake.Refusal, _ channel: ResponseChannel) {
         let response = APIResponse(
             status: refusal.status,

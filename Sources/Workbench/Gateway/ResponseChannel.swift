@@ -3,7 +3,7 @@ import NIOCore
 import NIOHTTP1
 import Synchronization
 
-/// The way of one answer from the simulation's thread to its connection's thread.
+/// Carries one response from the simulation's thread to its connection's thread.
 ///
 /// Rules for the caller: in the simulation, `write` does not wait; ask `waitUntilWritable` before
 /// each write, and what is under way stays bounded. Once the client is gone writes do nothing.

@@ -3,10 +3,10 @@ import NIOSSL
 import PKI
 import Synchronization
 
-/// How the gateway shows itself and what it asks of clients.
+/// The gateway's TLS configuration.
 ///
-/// A client certificate is asked for, and handed to the API server unjudged: who a client is, is
-/// decided in one place, at the cluster's time.
+/// The gateway requests a client certificate and passes it to the API server unverified, so that
+/// authentication happens in one place and by the cluster's clock.
 enum TLSSettings {
     /// The signatures that either side may make; BoringSSL offers Ed25519 only to those who ask.
     static let signatures: [SignatureAlgorithm] = [

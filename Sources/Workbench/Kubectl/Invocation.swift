@@ -2,14 +2,14 @@ import API
 import Encoding
 import Simulation
 
-/// One run of a command: its words, its streams, and the way to the server, opened when needed.
+/// One run of a command: its arguments, its streams, and an API client created on first use.
 final class Invocation: Sendable {
     let environment: KubectlEnvironment
     /// `kubectl create configmap`.
     let commandPath: String
     let flags: FlagValues
-    /// The flags without those that the command uses for something of its own: in `create
-    /// rolebinding --user=ann`, ann is no user of the kubeconfig.
+    /// The flags without those that the command redefines: in `create rolebinding --user=ann`, ann
+    /// is not a kubeconfig user.
     let globalFlags: FlagValues
     let arguments: [String]
     /// How many arguments came before `--`; nil without one.
@@ -148,7 +148,7 @@ final class Invocation: Sendable {
     }
 }
 
-/// How far a changing command goes.
+/// The `--dry-run` mode of a command that changes objects.
 enum DryRun: Sendable {
     case none
     /// Only shows what would be sent.

@@ -1,7 +1,7 @@
 import GoCommandLine
 import Simulation
 
-/// The entrance: runs one command line of kubectl.
+/// The entry point: runs one kubectl command line.
 ///
 /// ```
 /// words ─▶ CommandResolution ─▶ FlagParser ─▶ Invocation ─▶ the command's body

@@ -52,7 +52,7 @@ package struct KubectlEnvironment: Sendable {
     }
 }
 
-/// The machine that kubectl runs on, for what it does as a server and with other programs.
+/// The machine that kubectl runs on, used to listen on ports and to run other programs.
 package protocol KubectlHost: Sendable {
     /// Runs a program of the machine on kubectl's own streams and gives its exit code.
     ///
@@ -82,7 +82,7 @@ package protocol KubectlHost: Sendable {
         handle: @escaping @Sendable (APIRequest) async -> APIResponse
     ) async throws(KubectlError)
 
-    /// Whether texts have a place that a regular expression describes; nil if it is none.
+    /// A function that tests text against a regular expression; nil if the pattern is invalid.
     func matcher(of pattern: String) -> (@Sendable (String) -> Bool)?
 }
 
@@ -116,7 +116,7 @@ extension KubectlFiles {
     }
 }
 
-/// What `stat` tells of a file, as far as an archive wants to know.
+/// The part of a file's `stat` result that an archive needs.
 package struct KubectlFileStatus: Hashable, Sendable {
     package enum Kind: Hashable, Sendable {
         case file

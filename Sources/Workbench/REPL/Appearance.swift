@@ -1,4 +1,4 @@
-/// How the prompt looks: with colours or without, on a screen or for those who hear it.
+/// How the prompt looks: with or without colours, for a screen or for a screen reader.
 package struct Appearance: Sendable, Equatable {
     /// When to use colours.
     package enum ColourChoice: String, Sendable, CaseIterable {

@@ -1,10 +1,11 @@
 import Foundation
 import Synchronization
 
-/// What the keyboard and the outer shell can do to the prompt, as bash takes it at its own.
+/// Handles signals from the keyboard and the outer shell as bash does at its prompt.
 ///
-/// Ctrl-C is remembered for whoever drives the cluster; Ctrl-\ and Ctrl-Z do nothing. After a stop
-/// from outside the line editor has to take the keyboard again. SIGHUP and SIGTERM end the process.
+/// Ctrl-C is recorded for the loop that drives the cluster; Ctrl-\ and Ctrl-Z do nothing. After a
+/// stop from outside, the line editor must take the keyboard again. SIGHUP and SIGTERM end the
+/// process.
 enum KeyboardSignals {
     // All that a signal handler may do is to set these.
     private static let interrupt = Atomic<Bool>(false)

@@ -10,7 +10,7 @@ struct LearnerEditor: Sendable {
     let workspace: Workspace?
     let texts: PromptTexts
 
-    /// What opens for a word that was typed.
+    /// The editor to open for a typed command.
     enum Choice: Equatable {
         /// A command line of the learner's own machine.
         case program(String)

@@ -7,9 +7,8 @@ import Synchronization
 /// A session whose lines come from a pipe or a file: runs them at pace instant and prints what a
 /// terminal would show.
 ///
-/// Nobody is there to press Ctrl-C. So each command has bounds: the cluster's time that may pass, the
-/// processor time that it may take, what it may show. The clock on the wall is none of them, so that
-/// the same lines give the same bytes on every machine.
+/// Nobody can press Ctrl-C, so each command has limits on cluster time, processor time and output.
+/// Wall-clock time is not limited, so that the same input gives the same output on every machine.
 package final class PipedSession {
     private let workplace: Workplace
     private let show: @Sendable (Workplace.Shown) -> Void
@@ -58,7 +57,7 @@ package final class PipedSession {
             show(shown)
         })
         if let lab { _ = workplace.open(lab) }
-        // A terminal asked for anew after its end would be another one.
+        // Keep a reference: looking up a terminal after it has ended would open a new one.
         var terminal = workplace.session.terminal("")
         for line in lines {
             let name = workplace.session.control.terminal
@@ -112,7 +111,7 @@ package final class PipedSession {
     }
 }
 
-/// The lines of standard input, as they come; what is no UTF-8 is replaced.
+/// The lines of standard input, as they arrive; invalid UTF-8 is replaced.
 package struct StandardInputLines: Sequence, IteratorProtocol {
     private var buffer: [UInt8] = []
     private var start = 0

@@ -7,7 +7,7 @@ import Foundation
 struct QuietControlKeys {
     private let original: termios?
 
-    /// Changes standard input's settings; nothing happens if it is no terminal.
+    /// Changes standard input's settings; does nothing if it is not a terminal.
     init() {
         var settings = termios()
         guard tcgetattr(STDIN_FILENO, &settings) == 0 else {

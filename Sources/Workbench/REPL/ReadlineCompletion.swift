@@ -42,7 +42,7 @@ enum ReadlineCompletion {
     }
 }
 
-/// The candidates as whole lines, for those who hear the screen.
+/// Prints the candidates as whole lines, for screen readers.
 enum CandidateList {
     /// The first of `matches` is what all begin with; `count` others follow.
     static func show(_ matches: ReadlineCompletion.Matches?, _ count: Int) {

@@ -4,7 +4,7 @@ import Gateway
 package import PKI
 import Simulation
 
-/// An etcd's own authority with a server and a client, as files too.
+/// A CA for etcd with a server and a client certificate, also written to files.
 package struct EtcdKeys: Sendable {
     package let authority: CertificateAuthority
     package let server: Identity

@@ -75,7 +75,7 @@ package final class OwnEtcd {
     }
 }
 
-/// Carries what members of one process say to each other, as soon as it is said.
+/// Delivers messages between members in one process without delay.
 private final class ShortWires: PeerTransport {
     private let simulation: Simulation
     private let members: Confined<[UInt64: EtcdMember]>

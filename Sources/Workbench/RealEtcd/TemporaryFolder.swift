@@ -1,6 +1,6 @@
 package import Foundation
 
-/// A folder for some files, as long as this lives.
+/// A temporary folder that exists as long as this object does.
 package final class TemporaryFolder: Sendable {
     package let url: URL
 

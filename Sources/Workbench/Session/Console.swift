@@ -1,7 +1,7 @@
 package import Simulation
 package import Transcript
 
-/// What can be asked of the cluster in front of the learner.
+/// Queries about the state of the learner's cluster.
 package protocol ClusterView {
     /// Whether the cluster is in this state now, or what is so instead.
     func holds(_ condition: StateCondition) -> ConditionOutcome
@@ -88,7 +88,7 @@ package struct ConsoleResult: Sendable, Hashable {
     package var wasInterrupted: Bool { limit != nil }
 }
 
-/// What a command reached before its end.
+/// The limit that stopped a command or kept it from running.
 package enum CommandLimit: String, Sendable, CaseIterable {
     /// It took too much of the cluster's time.
     case time
@@ -104,8 +104,8 @@ package enum CommandLimit: String, Sendable, CaseIterable {
     case sessionTime
 }
 
-/// Where a cluster stood when somebody sat down in front of it: what is older is the same in every
-/// session of one seed.
+/// The cluster's time and revision at the start of a session. Anything older is the same in every
+/// session with that seed.
 package struct SessionOrigin: Sendable, Hashable {
     package var instant: SimulatedInstant
     /// etcd's revision.

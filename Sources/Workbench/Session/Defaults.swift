@@ -19,7 +19,7 @@ package enum Defaults {
     package static let conditionPoll: Duration = .milliseconds(500)
     /// How long a state is waited for where a lab does not say.
     package static let conditionLimit: Duration = .seconds(60)
-    /// How much of what a command shows is kept for whoever judges it. **Unit**: bytes.
+    /// How much of a command's output is kept for judging. **Unit**: bytes.
     package static let terminalOutputBytes = 1 << 20
     /// The largest file that is taken from or put into a workspace folder. **Unit**: bytes.
     package static let workspaceFileBytes = 8 << 20

@@ -10,7 +10,8 @@ import Simulation
 ///
 /// etcd takes only clients with a certificate of its own authority, as kubeadm sets it up.
 ///
-/// Differs: of an older release only the number is its own; commands and texts are those of 3.6.
+/// Differs: an older etcdctl release only reports its own version number; its commands and texts
+/// are those of 3.6.
 struct EtcdctlProgram: Program {
     let cluster: Cluster
     var version = Etcd.Defaults.version

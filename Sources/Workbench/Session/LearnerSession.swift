@@ -3,7 +3,7 @@ import Etcd
 package import Machine
 package import Simulation
 
-/// A cluster with somebody in front of it: one seed, the master host, its terminals.
+/// A learner's session on a cluster: one seed, the master host, its terminals.
 ///
 /// A session is its seed and its input: the same lines typed at the same instants of the cluster's
 /// time give the same screens.
@@ -14,7 +14,7 @@ package final class LearnerSession {
     package let editor: SessionEditor
     /// Where the cluster stood when the learner sat down.
     package let origin: SessionOrigin
-    /// Told of each new terminal before its shell starts.
+    /// Called for each new terminal before its shell starts.
     package var onTerminal: ((SessionTerminal) -> Void)?
     private let log: SessionLog
     private var terminals: [String: SessionTerminal] = [:]
@@ -39,11 +39,11 @@ package final class LearnerSession {
         }
     }
 
-    /// Boots a cluster and sits down at its master.
+    /// Boots a cluster and opens a session on its master.
     ///
-    /// `onTerminal` is told of each new terminal before its shell starts.
+    /// `onTerminal` is called for each new terminal before its shell starts.
     ///
-    /// **Throws** a sentence if the cluster cannot be made.
+    /// **Throws** if the cluster cannot be created.
     package init(
         _ configuration: Configuration,
         onTerminal: ((SessionTerminal) -> Void)? = nil
@@ -134,13 +134,13 @@ package final class LearnerSession {
 
     /// Notes what comes in now, once everything that is due now has been done.
     ///
-    /// Whoever drives may have stopped in the middle of an instant; a replay must not.
+    /// The driver may have stopped in the middle of an instant; a replay must not.
     private func note(_ input: SessionInput, for name: String) {
         simulation.advance(to: simulation.now)
         log.append(input, terminal: name)
     }
 
-    /// A file that cannot be written is none: the learner's own machine decides what comes.
+    /// Ignores files that cannot be written: the learner's machine may supply anything.
     private func put(_ contents: [UInt8]?, at path: String) {
         guard let contents else {
             try? master.files.remove(path)

@@ -17,10 +17,10 @@ struct MasterHost {
         "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/root/bin",
     ]
 
-    /// The document's prompt has a dollar sign for root, too.
+    /// The prompt in the labs has a dollar sign even for root.
     private static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit\n"
 
-    /// As the document's master has it once etcdctl is set up there.
+    /// The `.bashrc` of the default cluster's master, with etcdctl set up.
     private var bashrc: String {
         """
         export ETCDCTL_ENDPOINTS=\(cluster.topology.etcdURLs.joined(separator: ","))

@@ -34,9 +34,9 @@ extension RecordingText {
         return lines.map { $0 + "\n" }.joined()
     }
 
-    /// Reads a recording. Digests are not looked at: who replays renders again and compares.
+    /// Parses a recording. Digests are not checked here: a replay renders them again and compares.
     ///
-    /// **Throws** for anything that `rendered` does not write, and for what no session can be.
+    /// **Throws** for text that `rendered` would not write, and for impossible sessions.
     package static func parse(_ text: String) throws(SyntaxError) -> SessionRecording {
         var parser = RecordingParser()
         var number = 0

@@ -100,7 +100,7 @@ package struct RecordingText: Sendable {
     }
 }
 
-/// A digest of a row of pieces, each bound to all before it.
+/// A hash chain: each digest covers one piece and all the pieces before it.
 struct DigestChain {
     private var state: [UInt8] = []
 

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A folder of the learner's own machine that nothing can be led out of.
+/// A folder on the learner's machine, accessed so that no path can escape from it.
 ///
 /// **Invariants**
 /// 1. A path is walked part by part from the opened folder, and no part may be a link: neither `..`
@@ -12,7 +12,7 @@ final class SafeFolder: Sendable {
     let path: String
     private let descriptor: Int32
 
-    /// Nil if `path` is no folder that can be read.
+    /// Nil if `path` is not a readable folder.
     init?(path: String) {
         guard let real = realpath(path, nil) else { return nil }
         self.path = String(cString: real)
@@ -106,7 +106,7 @@ final class SafeFolder: Sendable {
             && Self.kind(status) == S_IFREG && status.st_nlink == 1
     }
 
-    /// The names of all that is no folder, in folders too; sorted. Dot files are left out.
+    /// The sorted names of all entries except folders and dot files, searched recursively.
     func fileNames(limit: Int) -> [String] {
         var names: [String] = []
         collect(dup(descriptor), "", &names, limit, depth: 0)

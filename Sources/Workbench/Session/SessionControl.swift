@@ -10,7 +10,7 @@ package enum Pace: String, Sendable, CaseIterable {
     case step
 }
 
-/// What commands typed in a session ask of whoever drives it.
+/// Requests from a session's commands to the loop that drives the session.
 package final class SessionControl: Sendable {
     private struct State {
         var pace: Pace

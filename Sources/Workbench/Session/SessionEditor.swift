@@ -1,8 +1,8 @@
 import Simulation
 
-/// What stands behind `vi`: a replay's texts, a text that was put down, or the learner's own editor.
+/// The editor behind `vi`: text from a replay, text prepared in advance, or the learner's editor.
 ///
-/// Whatever it was, what it left is noted in the session's log.
+/// In each case the result is recorded in the session's log.
 package final class SessionEditor: Sendable {
     /// Takes the editor's name, a file's path and contents and gives the new contents; nil if there
     /// is no screen.

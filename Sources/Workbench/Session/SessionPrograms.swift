@@ -1,13 +1,13 @@
 import Machine
 import Simulation
 
-/// `vi FILE`: writes what was put down for it, and shows it, as the document prints it.
+/// `vi FILE`: writes the text prepared for it and prints it, as the labs show it.
 ///
-/// For another program, as `kubectl edit`, it shows nothing: a screen editor leaves the screen as it
-/// was.
+/// When another program starts it, such as `kubectl edit`, it prints nothing, like a real screen
+/// editor.
 ///
-/// Differs: there is no screen editor. In a transcript the lines after `vi FILE` are the file; at
-/// the prompt the learner's own `$EDITOR` opens on the file.
+/// Differs: `vi` is not a screen editor. In a transcript the lines after `vi FILE` are the file; at
+/// the prompt the learner's own `$EDITOR` opens the file.
 struct EditorProgram: Program {
     let editor: SessionEditor
 
@@ -51,7 +51,7 @@ extension Process {
     }
 }
 
-/// A program that is there as a file and does nothing here; it says so.
+/// A program that exists as a file but only reports that it is not supported.
 struct UnsupportedProgram: Program {
     let name: String
 

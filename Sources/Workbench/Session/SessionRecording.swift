@@ -61,6 +61,6 @@ package enum SessionInput: Sendable, Hashable {
     case lab(String)
     /// A file of a lab was put into the master's home.
     case labFile(path: String, contents: [UInt8])
-    /// A command is over, and who follows the lab has looked at what it showed.
+    /// A command has ended, and the lab has checked its output.
     case told
 }

@@ -8,7 +8,7 @@ package import Userland
 ///                                │ show
 ///      screen, onOutput ◀────────┘
 /// ```
-/// Whoever drives the session looks at `isWaiting`: the command is over when a prompt stands.
+/// The session's driver checks `isWaiting`: a command has ended when a prompt is shown.
 ///
 /// Differs: a prompt always starts a new line; after output that ends without a newline, as curl's
 /// often does, a real terminal shows the prompt right behind it.

@@ -36,7 +36,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         (self.command, self.test) = (command, test)
     }
 
-    /// Reads a condition; nil if the text is none.
+    /// Parses a condition; nil if the text is not valid.
     package init?(parsing text: some StringProtocol) {
         let text = String(text).trimmingBlanks
         if text.hasPrefix("`") {

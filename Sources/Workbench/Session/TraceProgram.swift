@@ -2,7 +2,7 @@ import Cluster
 import Machine
 import Simulation
 
-/// `trace`: the way of the last request through the API server, stage by stage.
+/// `trace`: shows how the last request went through the API server, stage by stage.
 struct TraceProgram: Program {
     let cluster: Cluster
 

@@ -71,7 +71,7 @@ package struct Workspace: Sendable {
         }
     }
 
-    /// Why a folder cannot be a workspace; a sentence.
+    /// Why a folder cannot be a workspace, with a message for the user.
     package struct Failure: Error, CustomStringConvertible {
         package var description: String
     }

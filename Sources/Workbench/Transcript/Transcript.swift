@@ -149,7 +149,7 @@ private struct TranscriptParser {
             done.exitCode = code
             done.output.removeLast()
         }
-        // A bare prompt, as left at the end of a copied screen, is no command.
+        // A bare prompt, as left at the end of a copied screen, is not a command.
         if done.input != [""] { section.commands.append(done) }
     }
 

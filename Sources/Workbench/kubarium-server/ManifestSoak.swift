@@ -5,10 +5,10 @@ import ManifestFuzz
 import PKI
 import Simulation
 
-/// Gives the odd manifests of many seeds to copies of one booted cluster, each in a process of its own.
+/// Sends unusual manifests from many seeds to forks of one booted cluster, one process per seed.
 ///
-/// A seed fails when its process crashes, takes too long or too much memory, or when the cluster is
-/// not well afterwards. Its manifests are printed, and `--seed` repeats it here, step by step.
+/// A seed fails if its process crashes, takes too long or too much memory, or leaves the cluster
+/// unhealthy. Its manifests are printed, and `--seed` repeats it in this process, step by step.
 struct ManifestSoak {
     /// Whether seeds run in this process, and each step is said before it is taken.
     let isTelling: Bool

@@ -38,7 +38,7 @@ extension SoakCommand {
         throw ExitCode(failures == 0 ? 0 : 1)
     }
 
-    /// Each seed is said before it begins: if the process dies of it, the last one said is it.
+    /// Prints each seed before it runs, so that after a crash the last one printed is the cause.
     private func soakRequests() throws {
         var failures = 0
         let first = seed ?? from

@@ -2,9 +2,9 @@ package import API
 import Kinds
 package import Simulation
 
-/// The plugins in their order: all change the object, then all judge it.
+/// Runs the admission plugins in order: first all mutate the object, then all validate it.
 ///
-/// They are set once, when everything that they ask is there; every resource's store shares the
+/// The plugins are set once, when their dependencies exist; every resource's store shares the
 /// chain.
 package final class AdmissionChain: Sendable {
     private let list: Confined<[any AdmissionPlugin]>
@@ -16,12 +16,13 @@ package final class AdmissionChain: Sendable {
         set { list.value = newValue }
     }
 
-    /// Judges what is no stored object: an eviction, a binding, a token, a stream, a review. Returns
-    /// what webhooks and policies made of it.
+    /// Admits a request whose body is not stored: an eviction, a binding, a token, a stream, a
+    /// review. Returns the body as mutated by webhooks and policies.
     ///
     /// **Throws** 400 if it names another namespace than the path, and what admission refuses.
     ///
-    /// Differs: of the other plugins only `NamespaceLifecycle` sees these.
+    /// Differs: evictions, bindings, token requests, streams and reviews are seen only by webhooks,
+    /// policies, `NamespaceLifecycle` and `PodTopologyLabels`, not by other admission plugins.
     @discardableResult
     func admitPart(_ request: AdmissionRequest) async throws(Status) -> Value {
         var request = request

@@ -2,7 +2,7 @@ package import API
 package import Kinds
 package import Simulation
 
-/// What is about to happen to an object, as admission sees it.
+/// The input to admission plugins: the operation, the user, and the new and old object.
 package struct AdmissionRequest: Sendable {
     package enum Operation: String, Sendable {
         case create = "CREATE"
@@ -33,7 +33,7 @@ package struct AdmissionRequest: Sendable {
     package var now: SimulatedInstant
     /// Where plugins warn the client; nil for a write of the server's own.
     package var warnings: WarningRecorder?
-    /// Where the plugins' doings are noted; nil for most requests.
+    /// Records what each plugin did; nil for most requests.
     package var trace: RequestTrace?
 
     package init(
@@ -67,13 +67,13 @@ package struct AdmissionRequest: Sendable {
     }
 }
 
-/// One rule about what may be stored: it may change the object first, and refuse it after.
+/// An admission plugin: it may mutate an object, and later reject it in the validating phase.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission.
 package protocol AdmissionPlugin: Sendable {
     /// As in `--enable-admission-plugins`.
     var name: String { get }
-    /// Whether it is also asked about what is no stored object: evictions, bindings, tokens,
+    /// Whether the plugin also sees bodies that are not stored: evictions, bindings, tokens,
     /// streams, reviews.
     var seesParts: Bool { get }
     /// Changes the object before it is validated. **Throws** to refuse it.

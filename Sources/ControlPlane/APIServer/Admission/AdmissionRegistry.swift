@@ -7,7 +7,7 @@ import Simulation
 /// Upstream: kubernetes pkg/kubeapiserver/options/plugins.go AllOrderedPlugins,
 /// DefaultOffAdmissionPlugins.
 package enum AdmissionRegistry {
-    /// What plugins are made from.
+    /// The dependencies that plugins are created with.
     struct Parts: Sendable {
         var registry: Registry
         var authorizer: any Authorizer
@@ -130,9 +130,9 @@ package enum AdmissionRegistry {
 
     /// The plugins that are on, in order.
     ///
-    /// Differs: RBAC's escalation checks, the addresses of Services and the label for other people's
-    /// devices are upstream's registries' work; here they are plugins that cannot be switched off,
-    /// the first and the last ones.
+    /// Differs: RBAC escalation checks, Service address allocation and the check for admin access
+    /// to devices are admission plugins that cannot be disabled, at the start and end of the chain;
+    /// upstream does these in its registries.
     static func plugins(
         _ parts: Parts, enable: [String], disable: [String]
     ) -> [any AdmissionPlugin] {

@@ -1,7 +1,7 @@
 import API
 
-/// Every container pulls its image anew, so that nobody runs a private image from a node's cache
-/// without the right to pull it. Off by default.
+/// Makes every container always pull its image, so that a pod cannot run a private image from a
+/// node's cache without permission to pull it. Off by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/alwayspullimages.
 struct AlwaysPullImages: AdmissionPlugin {

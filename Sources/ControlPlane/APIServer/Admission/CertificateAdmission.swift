@@ -2,7 +2,7 @@ import API
 import Encoding
 import PKI
 
-/// Only who may approve for a signer approves or denies its certificate requests.
+/// Requires `approve` permission on the signer to approve or deny a CertificateSigningRequest.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/certificates/approval.
 struct CertificateApproval: AdmissionPlugin {
@@ -17,7 +17,7 @@ struct CertificateApproval: AdmissionPlugin {
     }
 }
 
-/// Only who may sign for a signer hands out its certificates.
+/// Requires `sign` permission on the signer to issue a certificate.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/certificates/signing.
 struct CertificateSigning: AdmissionPlugin {
@@ -33,7 +33,7 @@ struct CertificateSigning: AdmissionPlugin {
     }
 }
 
-/// Nobody asks for a certificate that would stand above all rules.
+/// Rejects requests for a client certificate in the group `system:masters`.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/certificates/subjectrestriction.
 struct CertificateSubjectRestriction: AdmissionPlugin {
@@ -52,7 +52,7 @@ struct CertificateSubjectRestriction: AdmissionPlugin {
     }
 }
 
-/// Whether somebody may act for a signer: a right on `signers`, by name or for its whole domain.
+/// Checks a user's permission on `signers`, by signer name or for the signer's whole domain.
 ///
 /// Upstream: kubernetes pkg/registry/certificates/certificates/authorization.
 struct SignerAuthorization: Sendable {

@@ -1,6 +1,6 @@
 import API
 
-/// Pods stay five minutes on a node that is not ready or out of reach, unless they say otherwise.
+/// Adds five-minute tolerations of the not-ready and unreachable taints to pods that lack them.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/defaulttolerationseconds.
 struct DefaultTolerationSeconds: AdmissionPlugin {
@@ -11,7 +11,7 @@ struct DefaultTolerationSeconds: AdmissionPlugin {
     private static let seconds: Int64 = 300
 
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
-        // On updates, too: who replaces a pod by its manifest does not mean to take these away.
+        // Also on update: replacing a pod by its manifest must not remove these tolerations.
         guard [.create, .update].contains(request.operation), request.isFor("pods"),
             var pod = request.object
         else { return }

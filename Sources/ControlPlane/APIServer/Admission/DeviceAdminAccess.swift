@@ -1,9 +1,10 @@
 import API
 import Kinds
 
-/// Lets only marked namespaces claim devices that somebody else uses already.
+/// Allows `adminAccess` (claiming devices that are already in use) only in labelled namespaces.
 ///
-/// Upstream: kubernetes pkg/dra/authorization.go AuthorizedForAdmin, which the registries of claims ask.
+/// Upstream: kubernetes pkg/dra/authorization.go AuthorizedForAdmin, which the registries of claims
+/// ask.
 struct DeviceAdminAccess: AdmissionPlugin {
     let registry: Registry
     let name = "DeviceAdminAccess"

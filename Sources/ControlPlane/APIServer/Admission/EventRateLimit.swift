@@ -1,15 +1,15 @@
 import API
 import Simulation
 
-/// Keeps a component that has lost its mind from filling etcd with Events. Off by default.
+/// Keeps a misbehaving component from filling etcd with Events. Off by default.
 ///
 /// A bucket of tokens for the whole server and one for each namespace; each Event takes a token
 /// from both, and tokens come back with time.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/eventratelimit.
 ///
-/// Differs: the limits are fixed (`APIServerDefaults`); upstream reads them from a file and also
-/// knows limits by user and by source.
+/// Differs: the limits of `EventRateLimit` are fixed (`APIServerDefaults`); upstream reads them
+/// from a file and also has limits per user and per source.
 final class EventRateLimit: AdmissionPlugin {
     let name = "EventRateLimit"
     /// **Shape**: namespace, or "" for the server, to its bucket.

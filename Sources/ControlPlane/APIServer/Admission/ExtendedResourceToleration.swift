@@ -1,7 +1,7 @@
 import API
 
-/// Who asks for a device tolerates the taint that keeps others off the nodes that have it. Off by
-/// default.
+/// Makes a pod that requests an extended resource tolerate the taint of the nodes that have it. Off
+/// by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/extendedresourcetoleration.
 struct ExtendedResourceToleration: AdmissionPlugin {

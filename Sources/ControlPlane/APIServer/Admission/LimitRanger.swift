@@ -1,8 +1,8 @@
 import API
 import Simulation
 
-/// Gives containers the namespace's default requests and limits, and refuses what is too small, too
-/// large or too uneven.
+/// Gives containers the namespace's default requests and limits, and enforces the minimum, maximum
+/// and limit-to-request ratio of its LimitRanges.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/limitranger/admission.go.
 struct LimitRanger: AdmissionPlugin {

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Makes the namespace of whatever is created in it. Off by default.
+/// Creates a missing namespace when an object is created in it. Off by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/namespace/autoprovision.
 struct NamespaceAutoProvision: AdmissionPlugin {

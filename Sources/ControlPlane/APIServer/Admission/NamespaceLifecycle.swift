@@ -1,7 +1,8 @@
 import API
 import Simulation
 
-/// Objects live only in namespaces that exist and are not going; some namespaces stay for ever.
+/// Rejects new objects in missing or terminating namespaces, and the deletion of `default`,
+/// `kube-system` and `kube-public`.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/namespace/lifecycle.
 struct NamespaceLifecycle: AdmissionPlugin {

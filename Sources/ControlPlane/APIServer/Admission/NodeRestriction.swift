@@ -3,7 +3,7 @@ import Encoding
 import Kinds
 import Simulation
 
-/// Kubelets write only their own node and the pods on it, and not the labels that others rely on.
+/// Limits a kubelet's writes to its own node and pods, and keeps it from setting protected labels.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/noderestriction.
 struct NodeRestriction: AdmissionPlugin {
@@ -46,7 +46,7 @@ struct NodeRestriction: AdmissionPlugin {
 
     // MARK: - Parts of objects, which their own handlers show
 
-    /// A kubelet gets tokens for the pods of its node only, and they die with these.
+    /// A kubelet gets only tokens that are bound to a pod on its node.
     static func checkToken(
         _ subject: TokenIssuer.Subject, for user: UserInfo, _ resource: ServedResource
     ) throws(Status) {

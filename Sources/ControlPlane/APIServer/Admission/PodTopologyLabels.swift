@@ -1,8 +1,7 @@
 import API
 import Kinds
 
-/// Tells a pod where its node stands: the node's zone and region become labels of the pod, which the
-/// downward API can show to its containers.
+/// Copies a node's zone and region labels to its pods, where the downward API can expose them.
 ///
 /// A new pod may name its node itself; all others get their labels when they are bound to one.
 ///

@@ -62,7 +62,7 @@ struct Priority: AdmissionPlugin {
             "PriorityClass \(name) is already marked as default. Only one default can exist")
     }
 
-    /// Who replaces a pod by its manifest does not mention what was set here.
+    /// Keeps the values set on create, which a replacing manifest usually omits.
     private func keepPriority(_ request: inout AdmissionRequest) {
         for field in ["priority", "preemptionPolicy"] where request.object["spec"][field] == nil {
             guard let former = request.oldObject["spec"][field] else { continue }

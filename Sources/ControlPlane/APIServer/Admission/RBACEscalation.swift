@@ -1,10 +1,10 @@
 import API
 import Encoding
 
-/// Nobody gives away rights that he does not have.
+/// Prevents users from granting permissions that they do not have.
 ///
-/// Who writes a role must hold all its rules, or have the verb `escalate` on it; who writes a
-/// binding must hold all the rules of the role, or have `bind`.
+/// To write a role, a user must hold all its rules, or have the verb `escalate` on it; to write a
+/// binding, the user must hold all the rules of the role, or have `bind`.
 ///
 /// Upstream: kubernetes pkg/registry/rbac/{role,rolebinding}/policybased/storage.go.
 struct RBACEscalation: AdmissionPlugin {
@@ -57,7 +57,7 @@ struct RBACEscalation: AdmissionPlugin {
         let resource = kind == "Role" ? "roles" : "clusterroles"
         if try await may("bind", resource, role, request) { return }
         guard let rules = index.rules(kind: kind, name: role, namespace: request.namespace) else {
-            // It is called not found as what the request is for, not as what it is.
+            // The error names the request's resource (the binding's), not the role's.
             throw .notFound(request.resource.groupResource, role)
         }
         try check(rules, request)

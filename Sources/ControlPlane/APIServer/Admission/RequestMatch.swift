@@ -1,6 +1,6 @@
 import API
 
-/// Which requests a webhook or a policy wants to see: by what is done to what, and by labels.
+/// Matches requests against the rules and label selectors of a webhook or a policy.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/predicates, and
 /// plugin/policy/matching/matching.go.
@@ -8,7 +8,7 @@ struct RequestMatch: Sendable {
     private let value: Value
     private let rules: String
 
-    /// `rules` is the member of `value` in which the rules stand; none of them is all.
+    /// `rules` names the field of `value` that holds the rules.
     init(_ value: Value, rules: String) { (self.value, self.rules) = (value, rules) }
 
     /// Whether rules for one version are also about the others of the same objects.
@@ -73,8 +73,8 @@ struct RequestMatch: Sendable {
 // MARK: - Versions
 
 extension Registry {
-    /// As what `match` wants to see a request: its own resource, or an equivalent one that the rules
-    /// name, such as another version. Nil if it does not concern them.
+    /// The resource under which `match` sees a request: the request's own, or an equivalent one
+    /// that the rules name, such as another version. Nil if the request does not match.
     func resource(
         wantedBy match: RequestMatch, _ request: AdmissionRequest,
         namespaceLabels labels: [String: String]
@@ -116,7 +116,7 @@ extension Registry {
 }
 
 extension Registry {
-    /// What a webhook or a policy has made of the object that it was `shown`, as the request's own.
+    /// Converts an object that a webhook or a policy mutated back to the request's version.
     func taken(
         _ object: Value, from shown: AdmissionRequest, into request: AdmissionRequest
     ) async throws(Status) -> Value {

@@ -8,12 +8,14 @@ import Simulation
 ///                    create B ──▶ read used 2 ──▶ write fails, read used 3 ──▶ 403
 /// ```
 /// The charge is an optimistic update of the quota's status, so two creations at once cannot both
-/// take the last place. What was charged and then not stored, or is deleted, the quota controller
-/// gives back when it counts again. It is last in the chain: what it charges nobody refuses later.
+/// take the last place. The quota controller's next recount releases the charge of objects that
+/// were deleted or never stored. This plugin runs last, so no other plugin rejects a request after
+/// it is charged.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/resourcequota/controller.go.
 ///
-/// Differs: no batching of several requests into one update, no `limitedResources` configuration.
+/// Differs: quota admission does not batch several requests into one update and has no
+/// `limitedResources` configuration.
 struct ResourceQuotaAdmission: AdmissionPlugin {
     let registry: Registry
     let name = "ResourceQuota"
@@ -63,7 +65,7 @@ struct ResourceQuotaAdmission: AdmissionPlugin {
     }
 }
 
-/// What one request would take from any quota.
+/// The quota usage that one request would add.
 private struct Bill: Sendable {
     let request: AdmissionRequest
     let object: Value

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// A pod of a runtime class pays what the class costs and goes where it runs.
+/// Applies the overhead and scheduling constraints of a pod's RuntimeClass to the pod.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/runtimeclass.
 struct RuntimeClassAdmission: AdmissionPlugin {

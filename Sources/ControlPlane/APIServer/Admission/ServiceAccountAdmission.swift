@@ -24,7 +24,7 @@ struct ServiceAccountAdmission: AdmissionPlugin {
             return
         }
         if pod["metadata"]["annotations"][PodAnnotations.mirror] != nil {
-            // The image of a static pod: it runs already, and may not use an account.
+            // A mirror pod: its static pod runs already, and may not use a service account.
             guard pod["spec"]["serviceAccountName"].string ?? "" == "" else {
                 throw request.forbidden("a mirror pod may not reference service accounts")
             }
@@ -56,7 +56,7 @@ struct ServiceAccountAdmission: AdmissionPlugin {
         return try await registry.newest(Self.accounts, namespace: namespace, name: name)
     }
 
-    /// The pod's own word counts before the account's.
+    /// The pod's setting overrides the service account's.
     private static func shouldMount(_ pod: Value, _ account: Value) -> Bool {
         pod["spec"]["automountServiceAccountToken"].bool
             ?? account["automountServiceAccountToken"].bool ?? true
@@ -73,7 +73,7 @@ struct ServiceAccountAdmission: AdmissionPlugin {
             guard var containers = pod["spec"][list].array else { continue }
             for index in containers.indices {
                 var mounts = containers[index]["volumeMounts"].array ?? []
-                // Whoever mounts something there has decided for himself.
+                // A container's own mount at this path takes precedence.
                 if mounts.contains(where: { $0["mountPath"].string == Self.mountPath }) { continue }
                 mounts.append([
                     "name": .string(volumeName), "readOnly": true,

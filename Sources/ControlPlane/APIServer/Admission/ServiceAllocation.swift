@@ -5,9 +5,9 @@ import Simulation
 
 /// Gives services their cluster IPs and node ports on the way to the store.
 ///
-/// Differs: upstream allocates in the registry of services, after admission, by creating an IPAddress;
-/// here it is the last of the mutating plugins, the services are the record, and `ClusterIPs` makes
-/// the IPAddress right after.
+/// Differs: cluster IPs are allocated by the last mutating admission plugin and recorded in the
+/// Services; `ClusterIPs` creates the IPAddress right after. Upstream allocates in the Service
+/// registry, after admission, by creating an IPAddress.
 struct ServiceAllocation: AdmissionPlugin {
     let registry: Registry
     let addresses: ServiceAddresses

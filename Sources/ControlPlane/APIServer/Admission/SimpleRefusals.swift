@@ -12,13 +12,13 @@ struct AlwaysDeny: AdmissionPlugin {
     let name = "AlwaysDeny"
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
-        // The server's own objects are not asked for by anybody.
+        // The API server's own writes are exempt.
         guard request.user != .apiServer else { return }
         throw request.forbidden("admission control is denying all modifications")
     }
 }
 
-/// No Service may claim an address outside of the cluster. Off by default.
+/// Rejects new `externalIPs` in Services. Off by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/denyserviceexternalips.
 struct DenyServiceExternalIPs: AdmissionPlugin {
@@ -33,8 +33,8 @@ struct DenyServiceExternalIPs: AdmissionPlugin {
     }
 }
 
-/// Pods keep away from each other only within a node; a wider wish could empty a zone. Off by
-/// default.
+/// Allows required pod anti-affinity only per node; a wider topology could keep pods out of a whole
+/// zone. Off by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/antiaffinity.
 struct LimitPodHardAntiAffinityTopology: AdmissionPlugin {

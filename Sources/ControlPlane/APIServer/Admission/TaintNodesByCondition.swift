@@ -19,7 +19,7 @@ struct TaintNodesByCondition: AdmissionPlugin {
     }
 }
 
-/// Claims, volumes and classes of their attributes are kept by a finalizer while somebody uses them.
+/// Adds the finalizers that protect claims, volumes and VolumeAttributesClasses while in use.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/storage/storageobjectinuseprotection.
 struct StorageObjectInUseProtection: AdmissionPlugin {

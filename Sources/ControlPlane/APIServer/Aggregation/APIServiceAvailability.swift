@@ -127,7 +127,7 @@ final class APIServiceAvailability: ServerController {
                 + "\(remote.path): \(problem)")
     }
 
-    /// What the server answers; no value if that is no success.
+    /// The server's response; the value is nil unless the request succeeded.
     private func get(
         _ path: String, of remote: RemoteAPIService
     ) async throws(Status) -> (status: Int, value: Value?) {

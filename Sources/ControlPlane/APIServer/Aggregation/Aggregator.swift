@@ -79,7 +79,7 @@ final class Aggregator: Sendable {
 
     private static func headers(_ request: APIRequest, _ user: UserInfo) -> HTTPHeaders {
         var headers = ProxyHandler.forwarded(request)
-        // Whoever claims these himself must not be believed.
+        // Drops client-supplied identity headers, which must not be trusted.
         for name in headers.fields.map(\.name) where name.lowercased().hasPrefix("x-remote-") {
             headers[name] = nil
         }

@@ -1,7 +1,7 @@
 import API
 
-/// What an extension API server serves: resources that are described as custom ones are, but by the
-/// server's own code and not by objects of a cluster.
+/// The resources of an extension API server. They are described like custom resources, but in the
+/// server's code instead of by objects in the cluster.
 enum ExtensionResources {
     /// `definitions` have the form of CustomResourceDefinitions.
     static func register(_ definitions: [Value], in registry: Registry) {

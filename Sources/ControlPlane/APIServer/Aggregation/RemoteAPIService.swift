@@ -9,7 +9,8 @@ struct RemoteAPIService: Hashable, Sendable {
     let namespace: String
     let service: String
     let port: Int
-    /// PEM text of the authorities that its certificate is checked against; nil if nobody looks.
+    /// PEM text of the authorities that its certificate is checked against; nil if verification is
+    /// skipped.
     let authorities: String?
     let isAvailable: Bool
 
@@ -33,6 +34,6 @@ struct RemoteAPIService: Hashable, Sendable {
 
     /// The path below which everything is the other server's.
     var path: String { "/apis/\(groupVersion)" }
-    /// Whom its certificate must name.
+    /// The name that its certificate must be valid for.
     var serverName: String { "\(service).\(namespace).svc" }
 }

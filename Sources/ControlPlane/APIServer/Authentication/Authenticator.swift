@@ -40,7 +40,7 @@ struct Authenticator: Sendable {
     }
 }
 
-/// Users by client certificate: the common name is the user, organizations are the groups.
+/// Authenticates by client certificate: the common name is the user, organizations are the groups.
 ///
 /// Upstream: kubernetes apiserver/pkg/authentication/request/x509.
 final class CertificateAuthenticator: Sendable {

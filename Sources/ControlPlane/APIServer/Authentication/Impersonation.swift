@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// `Impersonate-User` and its kin: acting as somebody else, if one may.
+/// Handles the `Impersonate-*` headers, with which an authorized user acts as another user.
 ///
 /// There are two ways to be allowed. The old one is the verb `impersonate` on each thing that is
 /// taken on: user, groups, uid, extra. The newer one is narrower: a verb that names the mode
@@ -10,14 +10,14 @@ import Encoding
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/filters/impersonation.
 ///
-/// Differs: of the newer modes `associated-node` is missing.
+/// Differs: the constrained impersonation mode `associated-node` is missing.
 struct Impersonation: Sendable {
     let authorizer: any Authorizer
 
     private static let group = "authentication.k8s.io"
     private static let extraPrefix = "impersonate-extra-"
 
-    /// Whom the request asks to act as; nil if it does not ask.
+    /// The user to impersonate; nil if the request names none.
     ///
     /// **Throws** 403 if it may not.
     func user(_ context: RequestContext) async throws(Status) -> UserInfo? {
@@ -61,7 +61,7 @@ struct Impersonation: Sendable {
         return "requested [\(asked.joined(separator: " "))] without impersonating a user"
     }
 
-    /// The user with the groups that everybody like him is in.
+    /// The user with its implied groups added.
     private static func completed(_ wish: UserInfo) -> UserInfo {
         var user = wish
         if let account = serviceAccount(user.username), user.groups.isEmpty {
@@ -95,7 +95,7 @@ struct Impersonation: Sendable {
         return true
     }
 
-    /// One question for each thing that `user` would take on.
+    /// One authorization check for each attribute that `user` wants to impersonate.
     private static func questions(
         _ wish: UserInfo, verb: String, user: UserInfo, isConstrained: Bool = false
     ) -> [AccessRequest] {

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Tokens that stand in a Secret and have no end, as they were before the TokenRequest API.
+/// Service-account tokens from before the TokenRequest API: stored in a Secret, never expiring.
 ///
 /// One is good as long as its account is there and its Secret still holds it. The Secret shows the
 /// day on which it was last used, so that forgotten ones can be found.
@@ -71,7 +71,8 @@ struct LegacyTokens: Sendable {
         String(CivilTime(instant).rfc3339.prefix(10))
     }
 
-    /// Since when the days of use are noted, for who cleans up.
+    /// The ConfigMap that records since when token use is tracked, for the cleanup of unused
+    /// tokens.
     static func tracking(since instant: SimulatedInstant) -> Value {
         [
             "kind": "ConfigMap", "apiVersion": "v1",

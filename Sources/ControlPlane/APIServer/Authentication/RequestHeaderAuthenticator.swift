@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Users whom another API server names: in headers, with the front proxy's certificate as proof.
+/// Authenticates by request headers, which are trusted only with a front proxy's certificate.
 ///
 /// ```
 /// X-Remote-User: alice   X-Remote-Group: dev   X-Remote-Extra-Scopes: read
@@ -20,7 +20,7 @@ struct RequestHeaderAuthenticator: Sendable {
         certificates = CertificateAuthenticator(simulation, authority: authority)
     }
 
-    /// Nil for anybody else, whatever his headers say.
+    /// Nil unless the request comes from a front proxy, whatever its headers say.
     func user(of request: APIRequest) -> UserInfo? {
         guard let name = request.headers["X-Remote-User"],
             certificates.user(of: request.peer.certificateChain)?.username == Self.clientName

@@ -2,7 +2,7 @@ import API
 import PKI
 import Simulation
 
-/// Users by service-account token.
+/// Authenticates by service-account token.
 ///
 /// A token is good as long as its signature and time are, its audience is the API server, and what
 /// it is bound to still exists with the same uid: the service account always, its pod, secret or
@@ -38,7 +38,7 @@ final class TokenAuthenticator: Sendable {
         return claims
     }
 
-    /// Whom a token is for; one that does not say it is for this server.
+    /// A token's audiences; without `aud`, this server.
     func audiences(of claims: Value) -> [String] {
         claims["aud"].array?.compactMap(\.string) ?? [issuer.issuer]
     }
@@ -76,7 +76,7 @@ final class TokenAuthenticator: Sendable {
     private func legacyUser(of claims: Value) async -> UserInfo? {
         guard let named = LegacyTokens.Claims(claims),
             await exists("serviceaccounts", named.namespace, named.account, uid: named.accountUID),
-            // Tokens with the same claims are the same: nothing in them is drawn.
+            // Tokens with equal claims are equal: they contain nothing random.
             await LegacyTokens(registry: registry).isKept(
                 named, isSame: { self.claims(of: $0) == claims })
         else { return nil }

@@ -1,12 +1,12 @@
 import API
 
-/// Users by the tokens of a file that somebody has written by hand.
+/// Authenticates by a static token file.
 ///
 /// ```
 /// admin-token,admin,1,"system:masters,testers"
 /// token       name  uid groups, which may be left out
 /// ```
-/// The file is read once: other tokens mean another start of the server.
+/// The file is read once: changing it requires a restart.
 ///
 /// Upstream: kubernetes apiserver/pkg/authentication/token/tokenfile.
 package struct TokenFileAuthenticator: Sendable {
@@ -46,7 +46,7 @@ package struct TokenFileAuthenticator: Sendable {
     }
 }
 
-/// A line of a token file that says too little.
+/// A line of a token file has too few fields.
 package struct TokenFileError: Error, Sendable, CustomStringConvertible {
     package var description: String
 

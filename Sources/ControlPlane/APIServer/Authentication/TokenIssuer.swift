@@ -11,18 +11,18 @@ struct TokenIssuer: Sendable {
     /// The `iss` claim, and the audience of tokens for the API server.
     let issuer: String
 
-    /// What a token is for.
+    /// A token's service account and the objects that the token is bound to.
     struct Subject: Sendable {
         var namespace: String
         var serviceAccount: String
         var serviceAccountUID: String
-        /// The pod that it dies with.
+        /// The pod that the token is bound to.
         var pod: (name: String, uid: String)?
         /// Where that pod is, whether there is such a node or not.
         var podNode: String?
-        /// The secret that it dies with.
+        /// The secret that the token is bound to.
         var secret: (name: String, uid: String)?
-        /// The node of that pod, or without a pod the node that it dies with.
+        /// The node of that pod or, without a pod, the node that the token is bound to.
         var node: (name: String, uid: String)?
     }
 

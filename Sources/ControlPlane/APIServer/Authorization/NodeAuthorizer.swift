@@ -1,12 +1,11 @@
 import API
 import Simulation
 
-/// What kubelets may do: read what the pods of their own node need, and write what is theirs.
+/// Authorizes kubelets to read what their node's pods need and to write their own objects.
 ///
 /// Upstream: kubernetes plugin/pkg/auth/authorizer/node/node_authorizer.go.
 ///
-/// Differs: relations are looked up in the pods of the node at each question; upstream keeps a
-/// graph.
+/// Differs: the node authorizer searches the node's pods on each request; upstream keeps a graph.
 struct NodeAuthorizer: Authorizer {
     private let pods: PodsByNode
     private let registry: Registry
@@ -110,7 +109,7 @@ struct NodeAuthorizer: Authorizer {
         return isRelated ? AccessDecision(.allow) : Self.unrelated(to: node)
     }
 
-    /// What a node offers in devices is for its own kubelet to write.
+    /// Only a node's own kubelet may write its ResourceSlices.
     private func slice(_ request: AccessRequest, node: String) -> AccessDecision {
         switch request.verb {
         case "create": return AccessDecision(.allow)
@@ -246,7 +245,7 @@ enum VolumeSecrets {
     }
 }
 
-/// What a pod's specification names.
+/// Finds the objects that a pod's spec refers to.
 enum PodReferences {
     /// Whether `pod` names the secret, config map or claim called `name`.
     static func contains(_ pod: Value, _ resource: String, _ name: String) -> Bool {

@@ -1,10 +1,11 @@
 import API
 import Simulation
 
-/// Role-based access: allowed is what some role says that some binding gives the user.
+/// RBAC: allows a request if a role that is bound to the user has a matching rule.
 ///
 /// There are no rules that forbid. Roles and bindings are read as they are now, from the watch
-/// cache; `RBACIndex` keeps the bindings by subject so that a question looks only at the user's own.
+/// cache; `RBACIndex` keeps the bindings by subject so that a question looks only at the user's
+/// own.
 ///
 /// Upstream: kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go.
 struct RBACAuthorizer: Authorizer {
@@ -34,7 +35,7 @@ struct RBACAuthorizer: Authorizer {
     }
 }
 
-/// A rule of a role with its lists laid out for asking.
+/// A rule of a role, parsed for matching.
 struct AccessRule: Sendable {
     var verbs: [String]
     var apiGroups: [String]

@@ -1,7 +1,7 @@
 package import API
 import Kinds
 
-/// The objects that an API server of a kubeadm cluster makes sure of when it starts.
+/// The objects that an API server of a kubeadm cluster creates at startup if they are missing.
 ///
 /// They have no uid, version or time yet: the registry gives them these as to any new object, in
 /// this order, skipping what exists.

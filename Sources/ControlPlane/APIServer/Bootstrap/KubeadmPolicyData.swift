@@ -1,7 +1,7 @@
 /// What `kubeadm init` adds to the API server's own RBAC objects.
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/phases/bootstraptoken and .../addons/proxy.
-/// Differs: without what only serves `kubeadm upgrade`.
+/// Differs: the RBAC objects that only `kubeadm upgrade` needs are left out.
 enum KubeadmPolicyData {
     static let text: StaticString = """
         ClusterRole kubeadm:get-nodes

@@ -2,7 +2,7 @@ import API
 import Kinds
 import Simulation
 
-/// The columns that a definition gives its table: a path into the object for each.
+/// The printer columns of a CustomResourceDefinition, each with a JSONPath into the object.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/registry/customresource/tableconvertor.
 struct CustomColumns: Sendable {

@@ -3,7 +3,7 @@ import Encoding
 
 /// One served version of a custom resource: its definition, compiled.
 ///
-/// Made anew whenever the definition changes; requests that are on their way keep the old one.
+/// Rebuilt whenever the definition changes; requests in flight keep the old one.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/customresource_handler.go crdInfo.
 final class CustomKind: Sendable {
@@ -12,7 +12,7 @@ final class CustomKind: Sendable {
     let listKind: String
     let isNamespaced: Bool
     let schema: StructuralSchema
-    /// What must hold beyond the shape; nil where nothing is said.
+    /// The schema's CEL validation rules; nil if it has none.
     let rules: RuleTree?
     let hasStatus: Bool
     let scale: ScalePaths?
@@ -53,7 +53,7 @@ final class CustomKind: Sendable {
     /// An object as it was received: of this kind, with metadata in canonical form, without
     /// unknown fields, all members sorted.
     ///
-    /// **Throws** 400 for what is no object of this version.
+    /// **Throws** 400 if the value is not an object of this version.
     func decode(_ value: Value, duplicates: [String] = []) throws(Status) -> DecodedObject {
         guard value.object != nil else {
             throw .badRequest(
@@ -96,7 +96,7 @@ final class CustomKind: Sendable {
     }
 }
 
-/// The names of a custom resource, as its definition asks for them or has been given them.
+/// The requested or accepted names of a custom resource.
 struct CustomNames: Hashable, Sendable {
     var plural: String
     var singular: String
@@ -125,7 +125,7 @@ struct CustomNames: Hashable, Sendable {
     }
 }
 
-/// A CustomResourceDefinition, read.
+/// A typed view of a CustomResourceDefinition.
 struct CustomDefinition: Sendable {
     let value: Value
 

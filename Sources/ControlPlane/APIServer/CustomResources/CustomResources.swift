@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Serves what CustomResourceDefinitions define, and brings each definition through its life.
+/// Serves custom resources and manages the lifecycle of their CustomResourceDefinitions.
 ///
 /// ```
 ///                    ┌──────────── at once, whenever a definition changes ───────────┐
@@ -10,8 +10,8 @@ import Simulation
 ///                    └─▶ queue ─▶ reconcile: names, conditions, end ─▶ etcd ─────────┘
 /// ```
 /// **Invariants**
-/// 1. What is served is a function of the definitions in the cache, so that a server that starts
-///    anew serves the same.
+/// 1. What is served is a function of the definitions in the cache, so that a restarted server
+///    serves the same.
 /// 2. A definition ends only when no object of it is left in etcd.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver and pkg/controller.
@@ -111,13 +111,13 @@ final class CustomResources: Sendable {
         wake.wakeAll()
     }
 
-    /// A name that one definition gives up another of the group may have.
+    /// A name that one definition releases becomes available to the others in its group.
     private func enqueueGroup(of changed: CustomDefinition) {
         enqueue(changed.name)
         for other in definitions where other.group == changed.group { enqueue(other.name) }
     }
 
-    /// Carries definitions on until the task is cancelled.
+    /// Reconciles definitions until the task is cancelled.
     func run() async {
         while !Task.isCancelled {
             do {
@@ -141,7 +141,7 @@ final class CustomResources: Sendable {
         do throws(Status) {
             try await reconcile(name)
         } catch {
-            // Somebody else may have been faster; any other failure passes with etcd's.
+            // Conflicts and etcd failures are temporary, so retry.
             if error.reason != .notFound { enqueue(name, after: .seconds(1)) }
         }
     }

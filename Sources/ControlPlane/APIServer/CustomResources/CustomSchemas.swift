@@ -78,8 +78,8 @@ struct CustomSchemas {
         ]
     }
 
-    /// Version 2 has no alternatives and no null, and kubectl takes what is not listed there for
-    /// wrong. So a schema that needs one of these is left open.
+    /// OpenAPI v2 has neither alternatives nor null, and kubectl rejects what the schema does not
+    /// list. So a schema that needs either is published as open.
     ///
     /// Upstream: kubernetes apiextensions-apiserver/pkg/controller/openapi/v2/conversion.go.
     func published(_ schema: Value) -> Value {

@@ -2,9 +2,10 @@ import API
 import Encoding
 import Kinds
 
-/// The rules for objects of a custom resource, all of which its definition gives.
+/// The strategy for custom resources, derived from their definition.
 ///
-/// Upstream: kubernetes apiextensions-apiserver/pkg/registry/customresource/strategy.go, validator.go.
+/// Upstream: kubernetes apiextensions-apiserver/pkg/registry/customresource/strategy.go,
+/// validator.go.
 struct CustomStrategy: Strategy {
     let kind: CustomKind
 

@@ -1,6 +1,6 @@
 import API
 
-/// Whether a schema accepts its own defaults.
+/// Checks that a schema's default values are valid under the schema.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go.
 enum DefaultRules {

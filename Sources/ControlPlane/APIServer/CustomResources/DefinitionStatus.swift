@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// The next status of a definition: its names and how far it has come.
+/// Computes the next status of a CustomResourceDefinition: accepted names and conditions.
 ///
 /// ```
 ///              names free                       next step

@@ -21,7 +21,7 @@ struct DefinitionStrategy: Strategy {
             object.edit("spec") { spec in
                 Self.spec.fill(&spec)
                 spec.edit("conversion") { conversion in
-                    // Inside there is no place for one that says nothing.
+                    // Upstream's internal type cannot represent an empty `webhook`.
                     if conversion["webhook"] == [:] { conversion["webhook"] = nil }
                     conversion.edit("webhook") { webhook in
                         webhook.edit("clientConfig") { config in

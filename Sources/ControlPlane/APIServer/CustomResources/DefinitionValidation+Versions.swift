@@ -2,12 +2,13 @@ import API
 import Encoding
 import Kinds
 
-/// What is wrong with the versions of a definition.
+/// Validates the versions of a CustomResourceDefinition.
 ///
-/// Upstream keeps what all versions have alike only once, in the spec itself, and judges it there:
+/// Upstream moves fields that are equal in all versions into the spec, and validates them there:
 /// ```
 /// versions: [{name: v1, schema: A, ...}]                        spec.validation.openAPIV3Schema
-/// versions: [{name: v1, schema: A, ...}, {name: v2, schema: B}] spec.versions[0].schema.openAPIV3Schema
+/// versions: [{name: v1, schema: A, ...}, {name: v2, schema: B}]
+/// spec.versions[0].schema.openAPIV3Schema
 /// ```
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/v1/conversion.go.
 extension DefinitionValidation {
@@ -196,7 +197,7 @@ extension DefinitionValidation {
             ? [] : [.invalid(path, .string(text), "must be a simple json path starting with .")]
     }
 
-    /// What a field selector may ask for must be one text, number or truth.
+    /// A selectable field must be a string, number or boolean.
     private static func selectableProblems(
         _ fields: Field, _ schema: StructuralSchema
     ) -> [FieldError] {

@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// What is wrong with a definition outside of its schemas.
+/// Validates a CustomResourceDefinition, except for its schemas.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
 enum DefinitionValidation {
@@ -13,7 +13,7 @@ enum DefinitionValidation {
     @Findings
     static func problems(_ definition: CustomDefinition) -> [FieldError] {
         let spec = Field(definition.value)["spec"]
-        // Before there were schemas, everything was kept. `v1` has the field, but only to say no.
+        // Before schemas, unknown fields were kept. `v1` has the field, but it must be false.
         let preserves = spec["preserveUnknownFields"]
         groupProblems(definition)
         spec["scope"].mustBeOneOf("Cluster", "Namespaced")

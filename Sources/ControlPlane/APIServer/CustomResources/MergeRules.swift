@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// Whether what a schema says of merging, `x-kubernetes-list-type` and the like, fits its fields.
+/// Validates a schema's merge extensions, such as `x-kubernetes-list-type`.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
 enum MergeRules {

@@ -1,8 +1,7 @@
 import API
 import Encoding
 
-/// Which of the names that a definition asks for it gets: those that no other definition of its
-/// group has.
+/// Accepts those requested names of a definition that no other definition in its group has.
 ///
 /// A pure function of the definition and of the names that others have been given, so that two
 /// servers come to the same result.

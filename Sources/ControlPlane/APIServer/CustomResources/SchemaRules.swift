@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// Whether the schema of a definition can be one of custom resources.
+/// Validates the schema of a CustomResourceDefinition.
 ///
 /// ```
 /// SupportRules      what JSON Schema has, and custom resources have not
@@ -9,8 +9,8 @@ import Kinds
 /// DefaultRules      defaults that the schema itself accepts
 /// RuleRules         expressions that can be run
 /// ```
-/// A schema that is not structural is asked no further for its defaults, nor one with wrong defaults
-/// for its expressions.
+/// Defaults are checked only if the schema is structural, expressions only if the defaults are
+/// valid.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
 /// ValidateCustomResourceDefinitionOpenAPISchema.
@@ -43,7 +43,7 @@ enum SchemaRules {
 
     // MARK: - Beside a status subresource
 
-    /// What a schema may say of whole objects then.
+    /// The keywords allowed at the root of a schema with a status subresource.
     private static let membersAtRoot = [
         "description", "type", "format", "title", "maximum", "exclusiveMaximum", "minimum",
         "exclusiveMinimum", "maxLength", "minLength", "pattern", "maxItems", "minItems",
@@ -51,7 +51,7 @@ enum SchemaRules {
         "x-kubernetes-preserve-unknown-fields", "x-kubernetes-validations",
     ]
 
-    /// The status is taken from the object by its name, which the root may not make hard.
+    /// The status is extracted by name, so the root schema may use only simple keywords.
     private static func problemsWithStatus(_ schema: Value, at path: FieldPath) -> [FieldError] {
         if let type = schema["type"].string, type != "object" {
             return [

@@ -1,12 +1,13 @@
 import API
 import Encoding
 
-/// Judges a value by a schema, in the words of upstream's OpenAPI validation.
+/// Validates a value against a schema, with the messages of upstream's OpenAPI validation.
 ///
-/// What an update leaves as it was is not judged again ("ratcheting"): a stricter schema does not
-/// make it impossible to change another field.
+/// Values that an update does not change are not validated again ("ratcheting"): a stricter schema
+/// does not make it impossible to change another field.
 ///
-/// Upstream: kube-openapi pkg/validation/validate; apiextensions-apiserver/pkg/apiserver/validation.
+/// Upstream: kube-openapi pkg/validation/validate;
+/// apiextensions-apiserver/pkg/apiserver/validation.
 struct SchemaValidator {
     private(set) var errors: [FieldError] = []
 

@@ -1,8 +1,8 @@
 import API
 import Kinds
 
-/// Whether a schema is structural: whether it says at every field what can stand there, outside of
-/// `allOf`, `anyOf`, `oneOf` and `not`, which may only restrict that further.
+/// Checks that a schema is structural: every field has its type outside of `allOf`, `anyOf`,
+/// `oneOf` and `not`, which may only restrict it further.
 ///
 /// ```
 /// {type: object, properties: {a: {type: string}}, anyOf: [{required: [a]}]}    structural
@@ -12,7 +12,7 @@ import Kinds
 struct StructureRules {
     private var errors: [FieldError] = []
 
-    /// Where in an object a schema stands, for what is required of it.
+    /// A schema's position in the object, which decides what it must specify.
     private enum Level: String {
         case root = "at the root"
         case field = "for specified object fields"

@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// What a schema asks for that custom resources do not have, at any depth.
+/// Finds JSON Schema features that custom resources do not support, at any depth.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
 /// ValidateCustomResourceDefinitionOpenAPISchema, specStandardValidatorV3.
@@ -9,12 +9,12 @@ struct SupportRules {
     private(set) var errors: [FieldError] = []
     /// Whether all that the schema says has a place in a `StructuralSchema`.
     private(set) var canBeStructural = true
-    /// Where schemas stand of which something is wrong, be it further below.
+    /// The paths of schemas that have an error, in themselves or in a nested schema.
     private(set) var flawed: Set<FieldPath> = []
 
     init(_ schema: Value, at path: FieldPath) { check(schema, path, .root) }
 
-    /// Where a schema stands: the metadata of the object itself are not the author's.
+    /// A schema's position; the object's own metadata is defined by Kubernetes, not by the author.
     private enum Place { case root, metadata, elsewhere }
 
     private static let types = ["array", "boolean", "integer", "number", "object", "string"]

@@ -29,7 +29,7 @@ enum AggregatedDiscovery {
     }
 
     private static func resource(_ resource: APIResource) -> Value {
-        // Upstream, the part that tells of custom resources says it in full.
+        // Upstream fills in group and version only for custom resources.
         let isCustom = ResourceCatalog.shared.group(named: resource.group) == nil
         let place = GroupVersion(
             group: isCustom ? resource.group : "", version: isCustom ? resource.version : "")

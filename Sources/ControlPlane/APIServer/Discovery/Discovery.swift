@@ -1,6 +1,6 @@
 package import API
 
-/// What a client is told of the API: which groups, versions, resources and verbs there are.
+/// Serves API discovery: the available groups, versions, resources and verbs.
 ///
 /// Everything comes from a `ResourceCatalog`, so that a custom resource appears by being added to
 /// the catalog. Two forms are served: a document per path (`/api`, `/apis`, `/apis/apps/v1`, ...),
@@ -21,7 +21,7 @@ package enum Discovery {
     package static let aggregatedType =
         "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 
-    /// The document at `path`, or nil if `path` is none of discovery's.
+    /// The document at `path`, or nil if `path` is not a discovery path.
     ///
     /// `serverAddress` is where clients reach the server: `192.168.2.204:6443`.
     package static func respond(

@@ -2,11 +2,11 @@ import API
 import Encoding
 import Simulation
 
-/// Which flow a request counts for, and what clients are shown of the flows: two headers, metrics,
-/// and the tables of `FlowControlDump`.
+/// Classifies requests into flows and reports them in two headers, in metrics and in the tables of
+/// `FlowControlDump`.
 ///
-/// Differs: nothing is ever queued or rejected; requests of the cluster's own components, which send
-/// value trees, are not counted.
+/// Differs: flow control never queues or rejects a request, and does not count requests of the
+/// cluster's own components, which send value trees.
 ///
 /// Upstream: kubernetes apiserver/pkg/util/flowcontrol.
 /// Source: `truth/01-http-root-and-discovery.txt`.

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The tables under `/debug/api_priority_and_fairness/`, by which one sees who waits for whom.
+/// The debug tables under `/debug/api_priority_and_fairness/`, which show queues and requests.
 ///
 /// ```
 /// PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing, WaitingRequests, ...

@@ -1,6 +1,6 @@
 import API
 
-/// Whether a FlowSchema is about a request: one of its rules names who asks and what for.
+/// Matches a request's user and action against the rules of a FlowSchema.
 ///
 /// Upstream: kubernetes apiserver/pkg/util/flowcontrol/rule.go matchesFlowSchema.
 struct FlowSchemaMatch {

@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// The body of a server-side apply, checked, and what it makes of an object.
+/// Validates the body of a server-side apply request and applies it to an object.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/patch.go applyPatcher.
 struct ApplyPatch: Sendable {
@@ -19,8 +19,8 @@ struct ApplyPatch: Sendable {
 
     /// `kind` is what the body must be, where that is not the resource's own: a Scale.
     ///
-    /// **Throws** 400 for a body that is no object of the kind, 500, as upstream does, for fields
-    /// that the schema does not have.
+    /// **Throws** 400 for a body that is not an object of the kind, 500, as upstream does, for
+    /// fields that the schema does not have.
     init(
         _ context: RequestContext, _ options: RequestOptions, kind: GroupVersionKind? = nil,
         resource: ServedResource, subresource: String, now: String
@@ -103,8 +103,8 @@ struct ApplyPatch: Sendable {
         return object
     }
 
-    /// An object that has no managers when it is applied to for the first time belongs to nobody in
-    /// particular, which still is somebody else.
+    /// On the first apply to an object without managers, its existing fields go to a placeholder
+    /// manager, so that changing them is a conflict.
     private func beforeFirstApply(_ live: Value) -> ManagedFields {
         let comparison = FieldComparison(
             from: resource.emptyObject, to: FieldTracking.part(of: live, resource, subresource),
@@ -136,7 +136,7 @@ struct ApplyPatch: Sendable {
             isForced: isForced)
     }
 
-    /// What kubectl may change without force, having applied it by itself before.
+    /// The fields that kubectl may change without force, because it set them by client-side apply.
     private func fieldsOfKubectl(_ live: Value) -> FieldSet {
         manager == LastApplied.manager
             ? LastApplied.fields(of: live, resource.mergeShape) : FieldSet()

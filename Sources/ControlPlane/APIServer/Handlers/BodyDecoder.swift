@@ -18,10 +18,10 @@ struct BodyDecoder: Sendable {
     let warnings: WarningRecorder
     /// Set for a custom resource, which is read by its definition's schema.
     var custom: CustomKind?
-    /// A version of the kind that is served no more, and still understood.
+    /// A version of the kind that is no longer served but still accepted in bodies.
     var olderVersion: String?
 
-    /// **Throws** 413, 415, and 400 for a body that is no object of the kind.
+    /// **Throws** 413, 415, and 400 for a body that is not an object of the kind.
     func decode(_ request: APIRequest) throws(Status) -> Value {
         switch request.body {
         case .value(let value): return try canonical(value, duplicates: [])
@@ -32,7 +32,7 @@ struct BodyDecoder: Sendable {
 
     private func decode(_ bytes: [UInt8], media: String) throws(Status) -> Value {
         switch media {
-        // Who does not say what it sends sends JSON, as the Python client does.
+        // No Content-Type means JSON; the Python client relies on it.
         case "", MediaType.json:
             let document: JSONParser.Document
             do { document = try JSONParser.document(bytes) } catch {
@@ -55,7 +55,7 @@ struct BodyDecoder: Sendable {
         }
     }
 
-    /// What Go's decoder has against a value that is no object.
+    /// Go's decoding error for a value that is not an object.
     static func typelessText(_ value: Value) -> String {
         "couldn't get version/kind; json parse error: json: cannot unmarshal "
             + "\(value.jsonTypeName) into Go value of type struct { APIVersion string "
@@ -68,7 +68,7 @@ struct BodyDecoder: Sendable {
         }
     }
 
-    /// What YAML has against keys that are there twice, where the client wants to know.
+    /// The YAML errors for duplicate keys, unless `fieldValidation` is `Ignore`.
     private func repeatedKeys(_ bytes: [UInt8]) -> [String] {
         guard validation != .ignore else { return [] }
         do {

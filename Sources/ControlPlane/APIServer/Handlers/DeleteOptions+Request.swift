@@ -2,10 +2,10 @@ import API
 import Encoding
 
 extension DeleteOptions {
-    /// From the body or, only if there is none, from the query.
+    /// Reads the options from the body or, without a body, from the query.
     ///
-    /// **Throws** 500, as upstream does, for a body that is no `DeleteOptions`; 422 for values that
-    /// there are not.
+    /// **Throws** 500, as upstream does, for a body that is not a `DeleteOptions`; 422 for
+    /// unsupported values.
     ///
     /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/delete.go.
     init(request: APIRequest) throws(Status) {
@@ -77,8 +77,8 @@ extension DeleteOptions {
         }
     }
 
-    /// Who deletes should mean it. The group may be the object's or `meta.k8s.io`: both are
-    /// understood.
+    /// Rejects a body that is not a `DeleteOptions`. Its group may be the object's or
+    /// `meta.k8s.io`.
     private static func decoded(_ body: Value) throws(Status) -> Value {
         if body.isNull { return [:] }
         guard body.object != nil else {

@@ -4,7 +4,7 @@ import API
 struct Health: Sendable {
     let feed: CacheFeed
 
-    /// Nil for a path that is none of these.
+    /// Nil if the path is not a health endpoint.
     func answer(_ path: String, _ request: APIRequest) -> HealthReport.Answer? {
         let parts = path.split(separator: "/", maxSplits: 1).map(String.init)
         guard !path.hasSuffix("/"), let first = parts.first,

@@ -1,6 +1,6 @@
 package import API
 
-/// What a health endpoint answers, after its checks.
+/// Builds the response of a health endpoint from the results of its checks.
 ///
 /// ```
 ///   /livez             ok

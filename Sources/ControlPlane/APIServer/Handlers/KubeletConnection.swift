@@ -40,21 +40,21 @@ package struct ProxyBackend: Hashable, Sendable {
     package var port: Int
     /// The client certificate that the API server shows there.
     package var identity: Identity = .none
-    /// How its certificate is judged; nil if nobody looks.
+    /// How its certificate is verified; nil to skip verification.
     package var verification: Verification?
 
     package enum Identity: Sendable {
         case none
         /// To a node's kubelet.
         case kubeletClient
-        /// To an extension API server, which believes who the user is because of it.
+        /// To an extension API server, which then trusts the user headers.
         case frontProxy
     }
 
     package struct Verification: Hashable, Sendable {
         /// The name that the certificate must be for.
         package var serverName: String
-        /// PEM text of those who may have signed it.
+        /// PEM text of the trusted CAs.
         package var authorities: String
     }
 
@@ -102,7 +102,7 @@ package struct ContainerExecRequest: Sendable {
     }
 }
 
-/// Why a kubelet cannot be reached, in the words of the three ways to ask it.
+/// A failed connection to a kubelet, with the error text for each of the three kinds of request.
 package struct UnreachableKubelet: Error {
     /// An address and a port, or the name that has none.
     private let host: String

@@ -7,7 +7,7 @@ import Kinds
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/negotiation.
 struct Negotiation: Sendable {
     enum Encoding: Sendable { case tree, json, yaml, protobuf }
-    /// Into what an object is turned before it is encoded.
+    /// The form that an object is converted to before it is encoded.
     enum Representation: Hashable, Sendable {
         case object
         case table(version: String)
@@ -30,9 +30,9 @@ struct Negotiation: Sendable {
     private static let streams = [MediaType.json, MediaType.protobuf].map { $0 + ";stream=watch" }
     static let json = Negotiation(encoding: .json, representation: .object, isPretty: false)
 
-    /// `isWhole` is for what has neither rows nor metadata to show, but only itself; without
-    /// `hasProtobuf`, as custom resources are, only the metadata has that form. What `isRouted` first
-    /// passes the `route`, where what can be watched offers streams, too.
+    /// `isWhole`: the response has no Table or metadata-only form. Without `hasProtobuf` (custom
+    /// resources), only metadata can be sent as protobuf. `isRouted`: the request must first pass
+    /// `route`, where watchable resources also offer stream types.
     ///
     /// **Throws** 406 if none of what the client accepts can be made, 400 for bad table options.
     init(
@@ -78,8 +78,8 @@ struct Negotiation: Sendable {
         self.isPretty = isPretty
     }
 
-    /// The form for an error: what the client accepts, and lines of JSON for who accepts nothing that
-    /// an error can be sent as.
+    /// The format for an error: what the client accepts, or indented JSON if it accepts no suitable
+    /// type.
     static func forError(_ request: APIRequest) -> Negotiation {
         (try? Negotiation(request, isWhole: true, isRouted: false))
             ?? Negotiation(encoding: .json, representation: .object, isPretty: true)
@@ -123,7 +123,7 @@ struct Negotiation: Sendable {
         return ["curl", "Wget", "Mozilla/5.0"].contains { agent.hasPrefix($0) }
     }
 
-    /// **Throws** 400 if the query wants in the rows what there is not.
+    /// **Throws** 400 for an unsupported `includeObject`.
     private static func checkTableOptions(_ request: APIRequest) throws(Status) {
         let text = request.parameter("includeObject") ?? ""
         guard !text.isEmpty, TableOptions.IncludeObject(rawValue: text) == nil else { return }

@@ -69,7 +69,7 @@ struct PatchHandler: Sendable {
 
     /// The patch in a request's body.
     ///
-    /// **Throws** 415 for a type of patch that there is not, 400 for what cannot be read.
+    /// **Throws** 415 for an unsupported patch type, 400 for what cannot be read.
     static func patch(_ request: APIRequest) throws(Status) -> Patch {
         let media = request.bodyType
         let known = [MediaType.jsonPatch, MediaType.mergePatch, MediaType.strategicMergePatch]

@@ -3,7 +3,7 @@ import API
 import PKI
 import Simulation
 
-/// Requests for paths that are no resources: health, version, discovery, keys.
+/// Handles non-resource paths: health, version, discovery, keys.
 struct PathHandler: Sendable {
     let writer: ResponseWriter
     let configuration: APIServerProcess.Configuration

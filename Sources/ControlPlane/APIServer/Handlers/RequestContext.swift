@@ -4,7 +4,7 @@ package import Kinds
 package import Simulation
 
 extension RequestInfo {
-    /// Whether the answer is what a container says, for as long as it likes.
+    /// Whether the response is a long-running stream, such as `log` or `exec`.
     var isStream: Bool {
         ["attach", "exec", "log", "portforward", "proxy"].contains(subresource)
     }
@@ -46,9 +46,9 @@ package struct RequestContext: Sendable {
         return agent.isEmpty ? "unknown" : String(agent.prefix(128))
     }
 
-    /// Long answers, such as those of a watch, have no use for a `timeout`, and nobody looks at it.
+    /// Validates `timeout`, which long-running requests such as watches ignore.
     ///
-    /// **Throws** 400 for one that is no duration.
+    /// **Throws** 400 if it is not a duration.
     ///
     /// Upstream: kubernetes apiserver/pkg/endpoints/filters/request_deadline.go.
     func checkTimeout() throws(Status) {

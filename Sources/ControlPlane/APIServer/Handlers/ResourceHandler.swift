@@ -269,7 +269,7 @@ struct ResourceHandler: Sendable {
         }
     }
 
-    /// What is asked of a delete, and the warning to whoever may not know what a Job leaves behind.
+    /// Reads the delete options, and warns if deleting a Job would leave its pods behind.
     private func deleteOptions(
         _ context: RequestContext, _ target: Target
     ) throws(Status) -> DeleteOptions {
@@ -293,7 +293,7 @@ struct ResourceHandler: Sendable {
     }
 }
 
-/// Who writes, from the request; a stream has no options.
+/// The write options of a request; `options` is nil for a stream.
 func writeOptions(_ context: RequestContext, _ options: RequestOptions?) -> WriteOptions {
     var write = WriteOptions(
         user: context.user, isDryRun: options?.isDryRun ?? false,
@@ -303,7 +303,7 @@ func writeOptions(_ context: RequestContext, _ options: RequestOptions?) -> Writ
     return write
 }
 
-/// Whether who updates may create too, for an update that finds nothing.
+/// Checks that the user may also create, for an update of an object that does not exist.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/create.go withAuthorization.
 func mayCreate(

@@ -2,9 +2,9 @@ import API
 import Encoding
 import Simulation
 
-/// Turns what a handler made into bytes, or leaves it a tree for a caller in this process.
+/// Encodes a handler's result, or passes it on as a value tree to an in-process caller.
 ///
-/// Long answers are packed by the gateway, for clients that accept gzip.
+/// Long responses are compressed by the gateway, for clients that accept gzip.
 struct ResponseWriter: Sendable {
     let simulation: Simulation
     let random: RandomStream
@@ -76,7 +76,7 @@ struct ResponseWriter: Sendable {
         ])
     }
 
-    /// Lines end in a newline only when there is one line.
+    /// Only compact JSON ends in a newline.
     static func json(_ value: Value, isPretty: Bool) -> [UInt8] {
         if isPretty { return JSONWriter.pretty(value) }
         return JSONWriter.compact(value) + [0x0a]

@@ -1,13 +1,13 @@
 import API
 
 extension FieldSet {
-    /// The fields that `value` speaks of: what applying it makes its sender the owner of.
+    /// The fields that `value` sets, which a manager owns after applying it.
     ///
     /// ```yaml
     /// spec: {replicas: 2, template: {spec: {containers: [{name: c, image: nginx}]}}}
     /// ```
-    /// speaks of `spec.replicas`, of the container `c` and of its name and image, but not of `spec`:
-    /// a struct is nobody's, the entry of a map or of a list is somebody's.
+    /// sets `spec.replicas`, the container `c` and its name and image, but not `spec`: entries of
+    /// maps and lists have owners, structs do not.
     ///
     /// Upstream: sigs.k8s.io/structured-merge-diff typed/tofieldset.go.
     init(of value: Value, _ shape: MergeShape) {
@@ -52,7 +52,7 @@ extension FieldSet {
 }
 
 extension MergeShape {
-    /// Whether even an empty value is somebody's.
+    /// Whether even an empty value has an owner.
     fileprivate var isReplacedWhole: Bool {
         switch self {
         case .scalar, .whole, .list(.position, _), .untyped: true

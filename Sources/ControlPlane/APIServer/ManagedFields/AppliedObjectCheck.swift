@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What the schema has against an object that is to be applied, before anything is merged.
+/// Validates an applied configuration against the schema, before anything is merged.
 ///
 /// Upstream: sigs.k8s.io/structured-merge-diff typed/validate.go.
 struct AppliedObjectCheck {

@@ -8,7 +8,7 @@ import API
 struct FieldComparison {
     /// Fields that are new or have another value.
     private(set) var changed = FieldSet()
-    /// Fields that are there no more.
+    /// Fields that were removed.
     private(set) var removed = FieldSet()
     /// Whether an item has none of the keys by which its list tells items apart.
     private(set) var hasNamelessItem = false
@@ -83,7 +83,7 @@ struct FieldComparison {
         if old == new { return }
         // What is always written was there before, with nothing in it.
         if old == nil, isWritten, ["", 0, false].contains(new) { return }
-        // A list without anything in it is more than none.
+        // An empty list differs from null.
         let isNewList = old == .null && new == []
         guard old != nil || isWritten, !isNewList, shape.isContainer(new), depth < 64 else {
             difference.changed[name] = old == nil ? added(new, shape, depth: depth) : .leaf

@@ -83,7 +83,7 @@ struct FieldSet: Sendable, Equatable {
         }
     }
 
-    /// Removes every field at and below the members of `other`, which exist no more.
+    /// Removes every field at and below the members of `other`, which no longer exist.
     mutating func subtractWhole(_ other: FieldSet) {
         for child in other.children {
             if child.set.isMember {

@@ -1,18 +1,19 @@
 import API
 
-/// Who set which field: keeps `metadata.managedFields` right when an object is created or updated.
+/// Updates `metadata.managedFields`, the owner of each field, when an object is created or updated.
 ///
 /// ```
 ///   kubectl create cm lock --from-literal=n=0     kubectl-create: data, data.n
 ///   curl -X PUT ... {"n": "1"}                    kubectl-create: data
 ///                                                 curl:           data.n
 /// ```
-/// A writer becomes the manager of what it changes, and whoever was it before is no more. Server-side
-/// apply has rules of its own (`ServerSideApply`).
+/// A writer becomes the manager of what it changes, and the previous manager loses those fields.
+/// Server-side apply has rules of its own (`ServerSideApply`).
 ///
 /// An object that was created with nothing to own has no managers until somebody applies it.
 ///
-/// Upstream: sigs.k8s.io/structured-merge-diff merge/update.go; apimachinery/pkg/util/managedfields.
+/// Upstream: sigs.k8s.io/structured-merge-diff merge/update.go;
+/// apimachinery/pkg/util/managedfields.
 enum FieldTracking {
     /// Brings the list up to date with what the writer has changed. `object` is as it was sent,
     /// with defaults, before admission: what admission adds has no manager.
@@ -20,7 +21,7 @@ enum FieldTracking {
         _ object: inout Value, old: Value?, options: WriteOptions, resource: ServedResource,
         subresource: String = "", now: String
     ) {
-        // Whoever applies has settled it already.
+        // Server-side apply has already updated `managedFields`.
         if options.isApply { return }
         let live = old["metadata"]["managedFields"]
         guard let manager = options.fieldManager else {

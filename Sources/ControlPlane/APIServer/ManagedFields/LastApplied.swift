@@ -1,6 +1,6 @@
 import API
 
-/// The annotation in which `kubectl apply` keeps what it sent, where server-side apply takes it over.
+/// Migrates from client-side to server-side apply, using kubectl's last-applied annotation.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/lastappliedmanager.go and
 /// lastappliedupdater.go.

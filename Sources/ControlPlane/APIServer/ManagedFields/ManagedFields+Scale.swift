@@ -1,6 +1,6 @@
 import API
 
-/// Who owns the replicas of an object that is scaled.
+/// Tracks the owner of the replicas when an object is written through `scale`.
 ///
 /// ```
 ///   a: spec.replicas, spec.template     scaled by s to another number     a: spec.template
@@ -10,9 +10,9 @@ import API
 ///                                       scaled to 0                       a: spec.template
 /// ```
 /// Upstream tracks the fields of the Scale, and carries over to the object what comes of it. The
-/// Scale is of another version than the object: so who updates counts as two there, and who applies,
-/// whom no version tells apart, as one. A Scale that wants no replicas leaves them out, and one
-/// that has no managers gets none.
+/// Scale is of another version than the object: so a manager that updates both gets two entries,
+/// while one that applies gets one, because its version is ignored. A Scale that wants no replicas
+/// leaves them out, and one that has no managers gets none.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/scalehandler.go.
 extension ManagedFields {

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The managers of an object and what each of them owns: `metadata.managedFields`, read.
+/// The parsed `metadata.managedFields`: the managers of an object and the fields that each owns.
 ///
 /// A manager is told apart by its name, by what it does (apply or update), by the subresource it
 /// writes through and, if it updates, by the version it writes in.
@@ -131,7 +131,7 @@ struct ManagedFields: Equatable {
             apiVersion.utf8.lastIndex(of: UInt8(ascii: "/")).map { apiVersion[..<$0] } ?? ""
         }
 
-        /// Who applies stays the same manager in whatever version it applies.
+        /// For Apply entries, the API version is not part of the manager's identity.
         func isSameManager(as other: Entry) -> Bool {
             (manager, operation, subresource) == (other.manager, other.operation, other.subresource)
                 && (isApply || apiVersion == other.apiVersion)

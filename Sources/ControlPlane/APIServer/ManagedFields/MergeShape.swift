@@ -1,6 +1,6 @@
 package import API
 
-/// How a value is taken apart: what may have an owner of its own, and how two values become one.
+/// The structure of a value for server-side apply: which parts have owners, and how values merge.
 ///
 /// ```
 ///                        taken apart by     a member's owner is written as
@@ -22,10 +22,10 @@ package indirect enum MergeShape: Sendable {
     /// Nothing is known: custom resources without a schema, fields that hold anything.
     case untyped
 
-    /// What a scalar may be; upstream's schema knows no more than this.
+    /// The scalar types that upstream's merge schema distinguishes.
     package enum Scalar: Sendable { case string, number, bool, any }
 
-    /// By what the items of a list are told apart.
+    /// How the items of a list are identified.
     package enum ItemIdentity: Sendable {
         case position
         case value

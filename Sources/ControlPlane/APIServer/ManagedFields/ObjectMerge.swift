@@ -1,12 +1,12 @@
 import API
 
-/// Two values of one shape made one: what is applied wins, what it does not speak of stays.
+/// Merges an applied value into a live one: applied fields win, all others are kept.
 ///
 /// Upstream: sigs.k8s.io/structured-merge-diff typed/merge.go.
 enum ObjectMerge {
     static func merged(_ live: Value?, _ applied: Value, _ shape: MergeShape) -> Value {
         guard let live, shape.isContainer(live) else { return applied }
-        // Nothing, where a map or a list could be, asks for nothing.
+        // A null in place of a map or a list changes nothing.
         if applied.isNull { return live }
         guard shape.isContainer(applied) else { return applied }
         if let items = applied.array {

@@ -80,7 +80,7 @@ extension MergeShape {
     }
 }
 
-/// A custom resource without a schema of its own: its metadata is as everybody's.
+/// A custom resource without a schema: only its standard metadata is typed.
 struct UntypedObject: MergeType {
     func member(named name: String) -> MergeMember? {
         switch name {

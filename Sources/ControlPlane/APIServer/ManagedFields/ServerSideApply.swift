@@ -11,24 +11,25 @@ import API
 ///   image: x (of b)   image: x             image: x                   image, shared with "b"
 /// ```
 /// 1. What is applied is merged into the live object.
-/// 2. What the manager applied before, applies no more, and nobody else owns, is removed.
+/// 2. Fields that the manager no longer applies are removed, unless another manager owns them.
 /// 3. What changed by this and is owned by others is a conflict; by force they lose it.
 ///
 /// Pure: objects in, object out; times are the caller's.
 ///
-/// Differs: entries of other versions of a kind are compared in the version that is applied.
+/// Differs: server-side apply compares `managedFields` entries of other API versions in the applied
+/// version.
 ///
 /// Upstream: sigs.k8s.io/structured-merge-diff merge/update.go Updater.Apply.
 struct ServerSideApply {
     let shape: MergeShape
-    /// What of an object can be written in this way. The rest is merged too, for somebody else to set
-    /// it back, but has no owner and makes no conflicts.
+    /// The part of an object that this request may write. The rest is merged too and reset later,
+    /// but has no owner and causes no conflicts.
     var part: (Value) -> Value = { $0 }
 
     struct Outcome {
         var object: Value
         var fields: ManagedFields
-        /// Whether the object itself is another one; the managers may be even if it is not.
+        /// Whether the object itself changed; its managers may change even if it did not.
         var hasChanged: Bool
     }
 
@@ -75,7 +76,7 @@ struct ServerSideApply {
         if let last, last == own { last } else { own }
     }
 
-    /// Removes what is applied no more: of `last`, what nobody owns now.
+    /// Removes the fields of `last` that are no longer applied and have no other owner.
     private func pruned(
         _ merged: Value, last: FieldSet, _ own: FieldSet, _ others: ManagedFields
     ) -> Value {
@@ -111,7 +112,7 @@ struct ServerSideApply {
     }
 }
 
-/// Fields that somebody applies and others own with another value.
+/// Applied fields that other managers own with a different value.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/conflict.go.
 struct ApplyConflict: Error {

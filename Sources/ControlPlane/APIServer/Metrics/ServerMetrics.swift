@@ -2,13 +2,13 @@ import API
 import Encoding
 import Simulation
 
-/// What the server counts of its own work, for `/metrics`.
+/// The API server's metrics, for `/metrics`.
 ///
 /// Requests of the cluster's components count like everybody's; times are those of the cluster's
-/// clock. What is a state and no event (objects, open watches) is looked up when somebody asks.
+/// clock. Gauges of objects and open watches are read on each scrape.
 ///
-/// Differs: of upstream's some two hundred metrics those that tell of requests, etcd, watches,
-/// webhooks and stored objects; none of the Go runtime.
+/// Differs: the API server has metrics only for requests, etcd, watches, webhooks and stored
+/// objects, and none for the Go runtime; upstream has about two hundred.
 /// Upstream: kubernetes apiserver/pkg/endpoints/metrics/metrics.go.
 final class ServerMetrics: Sendable {
     private struct State {
@@ -156,7 +156,7 @@ final class ServerMetrics: Sendable {
     }
 }
 
-/// What metrics call a request: the method, and where that does not tell enough, what it does.
+/// The `verb` label of a request: its HTTP method, or its action where the method is ambiguous.
 private enum MetricVerb {
     static func name(_ context: RequestContext) -> String {
         let info = context.info

@@ -1,18 +1,18 @@
 import API
 import Encoding
 
-/// What is counted of admission webhooks.
+/// The metrics of admission webhooks.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/metrics/metrics.go.
 struct WebhookMetrics: Sendable {
-    /// One question to a webhook.
+    /// One call to a webhook.
     struct Question: Sendable {
         var webhook: String
         var operation: String
         /// `admit` where the webhook may change the object, else `validating`.
         var type: String
     }
-    /// What became of it.
+    /// The result of a call.
     enum Outcome: Sendable {
         case allowed
         /// With the status that the client gets.

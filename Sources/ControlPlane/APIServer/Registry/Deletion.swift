@@ -17,7 +17,7 @@ enum Deletion {
     static let orphanFinalizer = "orphan"
 
     enum Grace: Sendable {
-        /// The kind knows no grace.
+        /// The kind has no graceful deletion.
         case none
         /// The object has just been marked, or its time was shortened.
         case marked
@@ -79,7 +79,7 @@ enum Deletion {
         return Set(finalizers) == Set(present) ? present : finalizers
     }
 
-    /// Whether an update leaves an object whose time has come and that nobody holds.
+    /// Whether an update leaves a deleted object with neither finalizers nor a grace period.
     static func isFinished(_ object: Value, old: Value, strategy: any Strategy) -> Bool {
         let metadata = object["metadata"]
         guard metadata["deletionTimestamp"].string != nil,

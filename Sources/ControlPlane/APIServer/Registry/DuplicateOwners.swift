@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// Owners that an object names twice: they count once, and whoever wrote it is warned.
+/// Removes duplicate owner references and warns the client.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/rest.go dedupOwnerReferences.
 enum DuplicateOwners {

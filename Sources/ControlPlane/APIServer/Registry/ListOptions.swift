@@ -20,7 +20,7 @@ struct ListOptions: Sendable {
     var sendInitialEvents: Bool?
     /// **Unit**: seconds; nil for no end.
     var timeoutSeconds: Int?
-    /// Who watches, for traces.
+    /// The watching client, for traces.
     var client = ""
 
     init() {}
@@ -45,7 +45,8 @@ struct ListOptions: Sendable {
         if isWatch, sendInitialEvents == nil, matchText.isEmpty,
             ["", "0"].contains(resourceVersion)
         {
-            // Who names no version has always been told what there is: what is an option now.
+            // Without a resourceVersion, a watch starts with the current objects;
+            // `sendInitialEvents` makes that explicit.
             (sendInitialEvents, matchText) = (true, Match.notOlderThan.rawValue)
         }
         match = Match(rawValue: matchText)
@@ -136,7 +137,8 @@ struct ListOptions: Sendable {
     }
 }
 
-/// Where a list that was cut by `limit` goes on: `{"v":"meta.k8s.io/v1","rv":4020,"start":"dup\u0000"}`.
+/// The position at which a paginated list continues:
+/// `{"v":"meta.k8s.io/v1","rv":4020,"start":"dup\u0000"}`.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/continue.go.
 struct ContinueToken: Sendable {
@@ -154,7 +156,7 @@ struct ContinueToken: Sendable {
 
     init(revision: Int64, start: String) { (self.revision, self.start) = (revision, start) }
 
-    /// **Throws** 400 for what no server has made.
+    /// **Throws** 400 for a malformed token.
     init(_ text: String) throws(Status) {
         guard let bytes = Base64.decodeURL(text[...]) else {
             throw .badRequest(

@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// What is checked of every object's metadata, whatever its kind.
+/// Validates the metadata of objects of every kind.
 ///
 /// Upstream: kubernetes apimachinery/pkg/api/validation/objectmeta.go.
 enum MetadataRules {
@@ -28,7 +28,7 @@ enum MetadataRules {
         return errors + common(meta) + finalizers(meta, strategy)
     }
 
-    /// What a name is made from stays with the object, and is judged with it.
+    /// `generateName` stays in the object, so it is validated too.
     private static func base(_ meta: ObjectMeta, _ strategy: any Strategy) -> FieldErrorList {
         guard let base = meta.generateName, !base.isEmpty else { return [] }
         return strategy.nameProblems(base, isPrefix: true).map {

@@ -27,7 +27,7 @@ package final class Registry: Sendable {
         var remoteResources: [APIResource] = []
         /// What they say of their types, by what follows `/openapi/v3/`.
         var remoteDocuments: [String: Value] = [:]
-        /// What discovery tells of: both.
+        /// The local and remote resources together, for discovery.
         var catalog = ResourceCatalog.shared
         /// The custom resources among `catalog`.
         var customKinds: [CustomKind] = []
@@ -89,10 +89,10 @@ package final class Registry: Sendable {
     /// The custom resources that are served, in the order of the catalog.
     var customKinds: [CustomKind] { state.value.customKinds }
 
-    /// Rises whenever `catalog` changes, for who keeps what is made from it.
+    /// Increases whenever `catalog` changes, so that derived data can be invalidated.
     var catalogGeneration: Int { state.value.catalogGeneration }
 
-    /// Sets what the catalog tells of beside the built-in resources.
+    /// Sets the custom resources that the catalog lists beside the built-in ones.
     func setCustomCatalog(
         _ custom: (groups: [ResourceCatalog.Group], resources: [APIResource]),
         besides builtIn: ResourceCatalog = .shared
@@ -132,7 +132,7 @@ package final class Registry: Sendable {
     /// Sets what every object of every resource passes.
     package func setAdmission(_ plugins: [any AdmissionPlugin]) { admission.plugins = plugins }
 
-    /// Has admission judge what is stored nowhere. Returns what it made of it.
+    /// Runs admission on a body that is not stored, and returns the mutated body.
     func admitPart(_ request: AdmissionRequest) async throws(Status) -> Value {
         try await admission.admitPart(request)
     }
@@ -149,8 +149,9 @@ package final class Registry: Sendable {
 
     package func serves(group: String) -> Bool { state.value.groups.contains(group) }
 
-    /// Whether somebody is there to say that something is missing: upstream each built-in group has a
-    /// router of its own, and custom resources have one for each version that is served.
+    /// Whether a router handles unknown paths in this group and version: upstream each built-in
+    /// group has a router of its own, and custom resources have one for each version that is
+    /// served.
     func hasRouter(for place: GroupVersion) -> Bool {
         serves(place)
             || serves(group: place.group) && ResourceCatalog.shared.group(named: place.group) != nil

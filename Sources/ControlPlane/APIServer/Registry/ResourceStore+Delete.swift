@@ -3,14 +3,14 @@ import Kinds
 import Simulation
 
 extension ResourceStore {
-    /// What a delete answers with: the object where it lives on or where the kind shows it, else
-    /// a Status of success.
+    /// The response to a delete: the object if it still exists or its kind returns deleted objects,
+    /// otherwise a success Status.
     enum DeleteResult: Sendable {
         case object(Value)
         case success(Status.Details)
     }
 
-    /// Deletes an object, or marks it for those who must do something before.
+    /// Deletes an object, or marks it for deletion if it has finalizers or a grace period.
     ///
     /// **Throws** 404, 409 when a precondition does not hold, and what admission refuses.
     func delete(

@@ -27,13 +27,13 @@ extension ResourceStore {
     func list(namespace: String, options: ListOptions) async throws(Status) -> ListResult {
         let selection = selection(namespace: namespace, options: options)
         var options = options
-        // Whatever the cache has answers in one piece.
+        // With resourceVersion 0, the cache answers and `limit` is ignored.
         if options.resourceVersion == "0" { options.limit = 0 }
         if let token = options.continueToken {
             return try await page(selection, options: options, token: token, namespace: namespace)
         }
         let version = try ListVersion.parse(options.resourceVersion)
-        // A version means itself where the list is cut and nobody says what else it means.
+        // With `limit` and without `resourceVersionMatch`, the version must match exactly.
         if options.match == .exact || options.match == nil && options.limit > 0 && version > 0 {
             return try await exact(selection, options: options, at: version)
         }
@@ -219,9 +219,9 @@ struct ListResult: Sendable {
     var remaining: Int?
 }
 
-/// A resourceVersion as clients send it, read for a list or a watch.
+/// Parses the resourceVersion of a list or a watch request.
 enum ListVersion {
-    /// **Throws** 400 for what is no number.
+    /// **Throws** 400 if the text is not a number.
     static func parse(_ text: String) throws(Status) -> Int64 {
         if text.isEmpty { return 0 }
         guard let version = number(text) else {
@@ -230,7 +230,7 @@ enum ListVersion {
         return version
     }
 
-    /// **Throws** 500, as all but a list do, for what is no number.
+    /// **Throws** 500 if the text is not a number, as all requests except lists do.
     static func parseAlone(_ text: String) throws(Status) -> Int64 {
         if text.isEmpty { return 0 }
         guard let version = number(text) else { throw .plainInternal(problem(text)) }

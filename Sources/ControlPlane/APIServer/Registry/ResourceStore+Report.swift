@@ -2,8 +2,8 @@ import API
 import Simulation
 
 extension ResourceStore {
-    /// Says something in an object's status by server-side apply, as parts of the API server do that
-    /// share a status with others: what `status` holds belongs to `manager`, the rest stays.
+    /// Writes part of an object's status by server-side apply, for API server controllers that
+    /// share a status with others: `manager` owns the fields in `status`, the rest is kept.
     ///
     /// **Throws** 404.
     func apply(

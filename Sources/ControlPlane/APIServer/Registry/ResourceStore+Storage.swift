@@ -2,7 +2,7 @@ import API
 import Etcd
 import Simulation
 
-/// The way to etcd and back.
+/// Reads objects from etcd and writes them to it.
 extension ResourceStore {
     /// The newest object at `key`, read from etcd; nil if there is none.
     func read(_ key: String) async throws(Status) -> Current? {
@@ -93,7 +93,7 @@ extension ResourceStore {
         return response.succeeded ? response.revision : nil
     }
 
-    /// Notes in the trace of a request what etcd holds now and who is told of it.
+    /// Records in a request's trace what etcd now holds and which watchers are notified.
     ///
     /// `object` is what was written; nil if the key is gone.
     func note(

@@ -4,14 +4,14 @@ import Kinds
 import Simulation
 
 extension ResourceStore {
-    /// What an update would make of an object. Called again with a newer one when somebody else
-    /// was faster; `nil` stands for an object that does not exist yet.
+    /// Computes the updated object from the current one, and is called again after a conflict;
+    /// `nil` stands for an object that does not exist yet.
     typealias Change = @Sendable (Value?) async throws(Status) -> Value
 
     /// Replaces the object called `name` by what `change` makes of it.
     ///
-    /// `isForced` is for PATCH and for the server itself: whoever comes in between only makes it
-    /// try again, unless `change` itself gives an older resourceVersion.
+    /// For PATCH and the server's own writes, a concurrent write only causes a retry, unless
+    /// `change` itself gives an older resourceVersion.
     ///
     /// **Throws** 404, 409 Conflict, 422 Invalid, and what admission refuses.
     func update(
@@ -85,7 +85,7 @@ extension ResourceStore {
         return try await storeUpdate(object, current: current, key: key, options: options)
     }
 
-    /// A change of nothing but the times in `managedFields` is none.
+    /// Ignores updates that change only timestamps in `managedFields`.
     ///
     /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/fieldmanager/equality.go.
     private func keepTimes(_ object: inout Value, of old: Value) {
@@ -118,7 +118,7 @@ extension ResourceStore {
             return WriteResult(object: object)
         }
         if !current.isOutdated, StoredObject.stripped(object) == StoredObject.stripped(old) {
-            // Nothing changes; but only the newest may say so.
+            // The update is a no-op, but only if the cached object is still the newest.
             if current.mayBeStale {
                 guard let newest = try await read(key), newest.revision == current.revision else {
                     return nil

@@ -3,10 +3,10 @@ import Etcd
 import Kinds
 import Simulation
 
-/// The objects of one resource: what create, read, update and delete mean, the same for all kinds.
+/// Creates, reads, updates and deletes the objects of one resource, the same way for all kinds.
 ///
-/// What differs from kind to kind it asks of the `Strategy`. Each verb is in a file of its own:
-/// `+Read`, `+Create`, `+Update`, `+Delete`; `+Storage` talks to etcd.
+/// Kind-specific rules come from the `Strategy`. Each verb is in a file of its own: `+Read`,
+/// `+Create`, `+Update`, `+Delete`; `+Storage` talks to etcd.
 ///
 /// **Invariants**
 /// 1. An object is written only if it has not changed since it was read (compare of modRevision).

@@ -61,7 +61,7 @@ package struct ServedResource: Sendable {
     }
 }
 
-/// A part of an object with an address of its own: `pods/log`, `deployments/scale`.
+/// A subresource: `pods/log`, `deployments/scale`.
 package struct ServedSubresource: Sendable {
     /// The kind of its body: `autoscaling/v1, Kind=Scale` of `deployments/scale`.
     package var kind: GroupVersionKind

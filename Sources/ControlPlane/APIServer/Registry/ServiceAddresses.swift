@@ -147,7 +147,8 @@ struct ServiceAddresses: Sendable {
         return errors
     }
 
-    /// The port that a balancer asks for endpoints of one node, where it matters.
+    /// Allocates `healthCheckNodePort` if needed: a load balancer probes it for node-local
+    /// endpoints.
     private func allocateHealthCheck(
         _ service: inout Value, _ taken: inout Set<Int>, _ random: RandomStream
     ) -> FieldErrorList {

@@ -18,7 +18,7 @@ extension Status {
         }
     }
 
-    /// A list asked for at an exact version that nobody remembers.
+    /// The error for a list at an exact version that is no longer available.
     static let listTooOld = Status(
         code: 410, reason: .expired,
         message: "The resourceVersion for the provided list is too old.")

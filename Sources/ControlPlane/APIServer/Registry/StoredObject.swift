@@ -59,7 +59,7 @@ struct StoredObject: StoredPayload {
 }
 
 extension APIServerProcess {
-    /// The object that is stored as `payload`, for whoever looks at a store that nobody serves.
+    /// Decodes a stored `payload`, for tools that read etcd without an API server.
     package static func object(storedAs payload: any StoredPayload) -> Value? {
         StoredObject.value(of: payload)
     }

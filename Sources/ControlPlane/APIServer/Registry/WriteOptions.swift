@@ -1,7 +1,7 @@
 package import API
 package import Kinds
 
-/// Who writes and how: what the registry must know of a request that changes something.
+/// The user and options of a write request, as the registry needs them.
 package struct WriteOptions: Sendable {
     package var user: UserInfo
     package var isDryRun: Bool
@@ -23,7 +23,7 @@ package struct WriteOptions: Sendable {
     }
 }
 
-/// What came of a write.
+/// The result of a write.
 package struct WriteResult: Sendable {
     package var object: Value
     package var isCreated: Bool

@@ -1,9 +1,10 @@
 import API
 import PKI
 
-/// What an extension API server must know to believe this one: which certificates speak for users.
+/// Publishes the CAs that extension API servers need to authenticate requests from this server.
 ///
-/// It reads the ConfigMap `extension-apiserver-authentication` in kube-system when it starts.
+/// An extension API server reads the ConfigMap `extension-apiserver-authentication` in kube-system
+/// when it starts.
 ///
 /// Upstream: kubernetes pkg/controlplane/controller/clusterauthenticationtrust.
 enum AuthenticationInfo {

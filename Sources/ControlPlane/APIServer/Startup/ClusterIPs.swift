@@ -1,10 +1,11 @@
 import API
 import Simulation
 
-/// Keeps an IPAddress for every cluster IP: who looks at one learns which service has it.
+/// Keeps an IPAddress for every cluster IP, with a reference to the Service that holds it.
 ///
 /// ```
-/// service default/web, clusterIP 10.96.7.1  ─▶  IPAddress 10.96.7.1, parentRef services/default/web
+/// service default/web, clusterIP 10.96.7.1  ─▶  IPAddress 10.96.7.1, parentRef
+/// services/default/web
 /// ```
 /// Upstream: kubernetes pkg/registry/core/service/ipallocator/controller/repairip.go.
 final class ClusterIPs: ServerController {
@@ -26,7 +27,7 @@ final class ClusterIPs: ServerController {
         pending = Confined(registry.simulation, [])
     }
 
-    /// Addresses that somebody has set aside by an IPAddress of his own.
+    /// Addresses reserved by IPAddress objects that users created.
     static func reserved(in registry: Registry) -> [String] {
         registry.cachedList(resource).filter { !isManaged($0) }
             .compactMap { $0["metadata"]["name"].string }
@@ -101,7 +102,7 @@ final class ClusterIPs: ServerController {
     private func mend(_ address: String, parent: Value?) async throws(Status) {
         if let present = registry.cached(Self.resource, name: address) {
             guard Self.isManaged(present), present["spec"]["parentRef"] != parent else { return }
-            // Whose an address is cannot be changed, so it is made anew.
+            // `parentRef` is immutable, so the IPAddress is deleted and recreated.
             do throws(Status) {
                 _ = try await registry.store(Self.resource)?.delete(
                     namespace: "", name: address, options: DeleteOptions(), user: .apiServer)

@@ -2,7 +2,7 @@ import API
 import Etcd
 import Simulation
 
-/// Has etcd forget what is older than five minutes.
+/// Compacts etcd's history that is older than five minutes.
 ///
 /// Every five minutes it compacts to the revision of five minutes ago, so that a watcher that was
 /// away for less can still resume.

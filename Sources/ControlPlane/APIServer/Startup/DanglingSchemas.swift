@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Tells in the status of each FlowSchema whether the priority level that it names is there.
+/// Reports in each FlowSchema's status whether its priority level exists.
 ///
 /// Upstream: kubernetes apiserver/pkg/util/flowcontrol/apf_controller.go digestFlowSchemasLocked.
 final class DanglingSchemas: ServerController {

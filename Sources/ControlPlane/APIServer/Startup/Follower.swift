@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Does a piece of work again after every change of something that is followed.
+/// Runs a piece of work again whenever the objects it depends on change.
 ///
 /// Changes while the work is under way are not lost: it is done once more.
 final class Follower: Sendable {

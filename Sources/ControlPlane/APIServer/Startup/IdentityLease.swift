@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Tells that this API server lives, and which ones there are: each keeps a Lease in kube-system.
+/// Renews the Lease in kube-system by which each API server shows that it is alive.
 ///
 /// ```
 /// apiserver-wlv32tlttr4jl3gtroqexyxapa    renewed every 10 s, forgotten after an hour of silence
@@ -10,7 +10,8 @@ import Simulation
 /// Upstream: kubernetes pkg/controlplane/apiserver/server.go,
 /// pkg/controlplane/controller/apiserverleasegc.
 ///
-/// Differs: the letters of the name follow from the host's name alone, in a way of our own.
+/// Differs: the name of the API server's identity Lease is derived from the host name alone, not by
+/// upstream's method.
 struct IdentityLease: Sendable {
     private let registry: Registry
     private let hostname: String
@@ -41,7 +42,7 @@ struct IdentityLease: Sendable {
         }
     }
 
-    /// A Lease that is there keeps its holder, even one of an earlier life.
+    /// An existing Lease keeps its holder, even one from before a restart.
     private func renew(as holder: String) async throws(Status) {
         var new = Lease(namespace: Self.namespace, name: name)
         new.spec.holderIdentity = holder

@@ -14,7 +14,8 @@ final class LocalAPIServices: ServerController {
 
     private static let resource = GroupVersionResource(
         group: "apiregistration.k8s.io", version: "v1", resource: "apiservices")
-    /// Who made an object, and for how long it is looked after: `onstart` or `true`.
+    /// Marks an APIService as managed by this server: only at startup (`onstart`) or always
+    /// (`true`).
     private static let label = "kube-aggregator.kubernetes.io/automanaged"
 
     init(_ registry: Registry) {

@@ -2,8 +2,8 @@ import API
 import Encoding
 import Simulation
 
-/// Keeps the ServiceCIDR `kubernetes`, says of every ServiceCIDR that it is ready, and lets none go
-/// while a service has an address that is in no other.
+/// Maintains the ServiceCIDR `kubernetes`, marks every ServiceCIDR ready, and blocks the deletion
+/// of one while a Service has an address that no other covers.
 ///
 /// Upstream: kubernetes pkg/controlplane/controller/defaultservicecidr and
 /// pkg/controller/servicecidrs.

@@ -1,6 +1,6 @@
 extension RandomAccessCollection {
-    /// The first index whose element belongs to the second part, where all of those stand at the
-    /// end; in logarithmic time.
+    /// Binary search for the first element that satisfies the predicate; all such elements must be
+    /// at the end.
     func partitioningIndex(where belongsInSecondPart: (Element) -> Bool) -> Index {
         var low = startIndex
         var count = self.count

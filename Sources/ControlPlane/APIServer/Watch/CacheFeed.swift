@@ -14,10 +14,12 @@ import Simulation
 ///
 /// In the cluster's own etcd the feed watches all keys, so it hears of every revision. In a shared
 /// one it watches `/registry/` only, and a revision that is about another key tells it nothing.
-/// Then a reader that waits writes `progressKey`: once the feed has that event it has all before it.
+/// Then a reader that waits writes `progressKey`: once the feed has that event it has all before
+/// it.
 ///
-/// Differs: upstream keeps one etcd watch for each resource and asks etcd for notices of progress.
-/// Those of etcd before 3.4.25 and 3.5.8 can come before the events that they count as told.
+/// Differs: all watch caches share one etcd watch; upstream keeps one per resource and requests
+/// progress notifications. Before etcd 3.4.25 and 3.5.8, those can arrive before the events they
+/// cover.
 final class CacheFeed: Sendable {
     private let simulation: Simulation
     private let store: any KeyValueStore
@@ -51,7 +53,7 @@ final class CacheFeed: Sendable {
     /// Upstream: kubernetes apiserver/pkg/storage/cacher/compactor.go.
     var oldestListed: Int64 { state.value.oldestListed }
 
-    /// The server itself has had etcd forget what was before `revision`.
+    /// Records that this server has compacted etcd up to `revision`.
     func forget(before revision: Int64) {
         state.value.oldestListed = max(state.value.oldestListed, revision)
     }
@@ -147,7 +149,7 @@ final class CacheFeed: Sendable {
         for event in events {
             let key = event.keyValue.key.description
             guard let prefix = prefix(of: key) else { continue }
-            // Whoever observes the cache may change which caches there are.
+            // An observer of the cache may add or remove caches.
             let cache = state.value.caches[prefix]
             cache?.apply(event, key: key)
         }
@@ -219,7 +221,8 @@ final class CacheFeed: Sendable {
     /// Upstream: kubernetes apiserver/pkg/storage/cacher, consistent reads from cache.
     func waitUntilFresh() async throws(Status) { try await wait(for: try await newest()) }
 
-    /// The same for one who can do without the caches: false if that takes too long.
+    /// Like `waitUntilFresh`, but returns false on timeout, for callers that can do without the
+    /// caches.
     func becomesFresh() async throws(Status) -> Bool { await reaches(try await newest()) }
 
     /// The revision of etcd now.

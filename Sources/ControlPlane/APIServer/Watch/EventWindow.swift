@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// One change of a resource, as watchers of any selector can be told of it.
+/// One change of an object, with the old and new state so that any selector can be applied.
 struct CacheEvent: Sendable {
     var revision: Int64
     var key: String
@@ -21,7 +21,7 @@ struct EventWindow: Sendable {
     /// `events[head...]` are kept.
     private var events: [CacheEvent] = []
     private var head = 0
-    /// The newest revision of which nothing is remembered: everything after it is.
+    /// The window holds all events after this revision, and none up to it.
     private(set) var horizon: Int64
 
     /// A window that begins after `revision`.

@@ -45,7 +45,7 @@ package struct ListSelection: Sendable {
     }
 }
 
-/// One term of a field selector with the way to its field laid out.
+/// One requirement of a field selector, with the field's path already parsed.
 private struct FieldReader: Sendable {
     let requirement: FieldSelector.Requirement
     /// The members to follow where the field is simply a string at its path.

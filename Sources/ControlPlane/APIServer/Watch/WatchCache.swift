@@ -7,7 +7,7 @@ import Simulation
 ///
 /// **Invariants**
 /// 1. Events are applied in the order of their revisions; `objects` is the state after the last.
-/// 2. A watcher is told of every change after the revision it began at, once and in order, or its
+/// 2. A watcher receives every change after the revision it began at, once and in order, or its
 ///    stream ends.
 /// 3. Trees are shared: state, window and every watcher hold the same object.
 final class WatchCache: Sendable {
@@ -42,8 +42,8 @@ final class WatchCache: Sendable {
     /// All objects, in the order of their keys; for the server's own indexes.
     var objects: [Value] { state.value.objects.entries.map(\.object) }
 
-    /// Has `observe` called after every later change, for indexes over this cache: with the change,
-    /// or with nil when everything has been loaded anew.
+    /// Calls `observe` after every later change, for indexes over this cache: with the change, or
+    /// with nil after a full reload.
     func onChange(_ observe: @escaping @Sendable (CacheEvent?) -> Void) {
         observers.value.append(observe)
     }
@@ -71,7 +71,7 @@ final class WatchCache: Sendable {
 
     // MARK: - Feeding
 
-    /// Begins anew with `entries` as of `revision`; all watchers must list again.
+    /// Replaces the contents with `entries` as of `revision`; all watchers must list again.
     func reset(_ entries: [CachedObjects.Entry], revision: Int64) {
         var objects = CachedObjects()
         for entry in entries { _ = objects.put(entry) }
@@ -83,7 +83,7 @@ final class WatchCache: Sendable {
         for observe in observers.value { observe(nil) }
     }
 
-    /// Takes in one change that etcd told of.
+    /// Applies one event from etcd.
     func apply(_ event: KeyValueEvent, key: String) {
         let revision = event.keyValue.modRevision
         let change: CacheEvent
@@ -154,7 +154,7 @@ final class WatchCache: Sendable {
         return stream
     }
 
-    /// Whose watches select one of `objects`, at `key`, each as often as it watches.
+    /// The clients whose watches select one of `objects` at `key`, once per watch.
     func clients(selecting objects: [Value], key: String) -> [String] {
         state.value.watchers.filter { watcher in
             key.hasPrefix(watcher.selection.keyPrefix)
@@ -170,7 +170,7 @@ final class WatchCache: Sendable {
         return [("cluster", ofAll), ("namespace", watchers.count - ofAll)]
     }
 
-    /// Tells those who want to know how far the cache is.
+    /// Sends a bookmark to the watchers that asked for bookmarks.
     func sendBookmarks(_ bookmark: WatchEvent) {
         for watcher in state.value.watchers where watcher.wantsBookmarks {
             watcher.send(bookmark)

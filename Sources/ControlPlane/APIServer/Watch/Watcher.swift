@@ -17,7 +17,7 @@ final class Watcher: Sendable {
     /// Changes up to this revision are known to the client; the cache may still be behind it.
     let start: Int64
     let wantsBookmarks: Bool
-    /// Who watches, for traces: `system:kube-scheduler (kube-scheduler/v1.36.2)`.
+    /// The watching client, for traces: `system:kube-scheduler (kube-scheduler/v1.36.2)`.
     let client: String
     let stream: WatchStream
     /// Turns an object into what the client accepts (a Table, or metadata only); nil for as it is.

@@ -42,7 +42,7 @@ struct AutoscalerReport {
         autoscaler.value["status"]["conditions"] = .array(conditions)
     }
 
-    /// Says whether a bound kept the set from the size that the figures ask for.
+    /// Reports whether a limit kept the workload from the size that the metrics ask for.
     mutating func limit(_ wanted: Int, to bounded: Int, isTooFast: Bool, from current: Int) {
         if bounded < wanted {
             set(

@@ -1,6 +1,6 @@
 import API
 
-/// How large a Deployment or another set may be, and what its pods are to use.
+/// A HorizontalPodAutoscaler: the replica bounds and metric targets of a workload.
 struct HorizontalPodAutoscaler: APIObject {
     static let resource = GroupVersionResource(
         group: "autoscaling", version: "v2", resource: "horizontalpodautoscalers")

@@ -3,13 +3,14 @@ import Client
 import Encoding
 import Simulation
 
-/// Sizes what a HorizontalPodAutoscaler names by what its pods use.
+/// Scales the target of a HorizontalPodAutoscaler according to its pods' resource usage.
 ///
-/// The figures come from `metrics.k8s.io`. Nothing measures pods here; a cluster in which nobody
-/// serves that group says what a real one without metrics-server says, and keeps to the bounds.
+/// Metrics come from `metrics.k8s.io`. Nothing measures pods here. If that group is not served, the
+/// controller reports what a real cluster without metrics-server does, and only enforces the
+/// bounds.
 ///
 /// Upstream: kubernetes pkg/controller/podautoscaler/horizontal.go reconcileAutoscaler.
-/// Differs: of the types of metrics only `Resource` is read; targets are of built-in kinds.
+/// Differs: the autoscaler reads only metrics of type `Resource` and scales only built-in kinds.
 struct HorizontalReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient

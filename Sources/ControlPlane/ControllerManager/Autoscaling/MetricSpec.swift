@@ -1,6 +1,6 @@
 import API
 
-/// One figure, and what it should be.
+/// One metric of an autoscaler and its target value.
 struct MetricSpec: ValueView {
     var value: Value
     init(_ value: Value) { self.value = value }
@@ -9,7 +9,7 @@ struct MetricSpec: ValueView {
     var type: String { value["type"].string ?? "" }
     /// What stands under the type's own name: `resource` for `Resource`.
     private var source: Value? { value[type.prefix(1).lowercased() + type.dropFirst()] }
-    /// `cpu` or `memory`; empty if the figure is no resource's.
+    /// `cpu` or `memory`; empty if this is not a resource metric.
     var resource: String { source["name"].string ?? "" }
     /// **Unit**: percent of what the pods request; nil if the target is an amount.
     var averageUtilization: Int? { source["target"]["averageUtilization"].int }

@@ -1,13 +1,13 @@
 import API
 import Simulation
 
-/// How many pods would bring a figure to its target.
+/// Computes how many pods would bring a metric to its target.
 ///
 /// ```
 ///   3 pods use 90% of what they request, 60% is wanted: 3 * 90 / 60 = 4.5, so 5
 /// ```
-/// Pods that cannot be asked yet are taken for what changes least: idle when more pods are wanted,
-/// just at the target when fewer are.
+/// Pods without metrics are counted conservatively: as idle when scaling up, and as exactly at the
+/// target when scaling down.
 ///
 /// Upstream: kubernetes pkg/controller/podautoscaler/replica_calculator.go.
 struct ReplicaCalculator {

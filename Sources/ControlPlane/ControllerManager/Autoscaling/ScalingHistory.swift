@@ -1,10 +1,10 @@
 import API
 import Simulation
 
-/// Keeps an autoscaler from following every whim of its figures.
+/// Stabilizes an autoscaler, so that it does not follow every fluctuation of its metrics.
 ///
-/// Downwards the highest proposal of the last five minutes counts. Upwards at most twice as many
-/// pods, or four more, may come in 15 seconds.
+/// Scaling down uses the highest recommendation of the last five minutes. Scaling up may at most
+/// double the pods, or add four, in 15 seconds.
 ///
 /// Upstream: kubernetes pkg/controller/podautoscaler/horizontal.go
 /// stabilizeRecommendationWithBehaviors, convertDesiredReplicasWithBehaviorRate.

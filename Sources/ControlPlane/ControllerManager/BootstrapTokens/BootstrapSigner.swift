@@ -3,8 +3,8 @@ import Client
 import Encoding
 import Simulation
 
-/// Signs what a new node reads first, the cluster's address and authority, with each bootstrap token:
-/// who has the token can tell that nobody has changed it on the way.
+/// Signs `cluster-info` (the cluster's address and CA) with each bootstrap token. A new node reads
+/// it first, and uses its token to verify that it was not tampered with.
 ///
 /// ```
 ///   ConfigMap kube-public/cluster-info     data: kubeconfig                  what is signed

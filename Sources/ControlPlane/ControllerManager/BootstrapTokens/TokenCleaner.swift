@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Deletes bootstrap tokens when they are over.
+/// Deletes expired bootstrap tokens.
 ///
 /// Upstream: kubernetes pkg/controller/bootstrap/tokencleaner.go.
 struct TokenCleaner: Reconciler {

@@ -3,15 +3,15 @@ import Client
 import Encoding
 import Simulation
 
-/// Has the key of a certificate authority.
+/// Signs certificate requests with the key of a certificate authority.
 package protocol RequestSigner: Sendable {
-    /// Who asks, as a request in base64 of PEM says it; nil if it is no request.
+    /// The subject of a certificate request (base64 of PEM); nil if the request is invalid.
     func subject(of request: String) -> RequestSubject?
     /// PEM text of the certificate, or nil if the request cannot be fulfilled.
     func sign(_ request: String, usages: [String], lifetime: Duration) -> String?
 }
 
-/// What a request for a certificate says of its maker.
+/// The subject of a certificate request.
 package struct RequestSubject: Sendable {
     package var commonName: String
     package var organizations: [String]

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// A Job that is made again and again.
+/// A CronJob: creates Jobs on a schedule.
 struct CronJob: APIObject {
     static let resource = GroupVersionResource(group: "batch", version: "v1", resource: "cronjobs")
     static let kind = "CronJob"

@@ -1,15 +1,15 @@
 import API
 import Simulation
 
-/// When the next Job is due, and which old ones are to go.
+/// Decides when the next Job is due and which old Jobs to delete.
 ///
 /// Upstream: kubernetes pkg/controller/cronjob/utils.go.
 enum CronJobPlan {
-    /// So many times may be missed before somebody is told.
+    /// How many scheduled times may be missed before this is reported.
     static let missedMax = 100
 
-    /// The time that is due now: the latest that has come and was not served; nil for none.
-    /// `missed` counts the times since the last that was, up to one more than `missedMax`.
+    /// The latest scheduled time that has passed without a run, or nil. `missed` counts the
+    /// scheduled times since the last run, up to `missedMax` + 1.
     static func due(
         _ job: CronJob, _ schedule: CronSchedule, in zone: TimeZone, now: SimulatedInstant
     ) -> (time: SimulatedInstant?, missed: Int) {
@@ -27,10 +27,10 @@ enum CronJobPlan {
         return found
     }
 
-    /// The latest time from `first` to `now`, without a look at each between them: there may be years.
+    /// The latest scheduled time from `first` to `now`, without visiting each: they may span years.
     ///
-    /// Where the next would be if all were as far apart as the first two, is where the search begins;
-    /// if nothing follows there, it begins further back.
+    /// The search starts at an estimate that assumes all times are as far apart as the first two.
+    /// If it finds nothing from there, it starts further back.
     private static func latest(
         _ schedule: CronSchedule, in zone: TimeZone, from first: SimulatedInstant,
         to now: SimulatedInstant
@@ -67,7 +67,7 @@ enum CronJobPlan {
         return job
     }
 
-    /// The Jobs beyond what is to be remembered, the oldest first.
+    /// The Jobs beyond the history limits, oldest first.
     static func excess(_ jobs: [Job], of owner: CronJob) -> [Job] {
         func oldest(_ condition: String, beyond limit: Int?) -> [Job] {
             guard let limit else { return [] }

@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Simulation
 
-/// Makes a Job whenever a CronJob's schedule says so, and forgets old ones.
+/// Creates Jobs on a CronJob's schedule, and deletes old ones.
 ///
 /// Upstream: kubernetes pkg/controller/cronjob/cronjob_controllerv2.go.
 struct CronJobReconciler: Reconciler {
@@ -41,7 +41,7 @@ struct CronJobReconciler: Reconciler {
             $0.metadata.controller?.uid == job.metadata.uid
         }
         let before = job.value["status"]
-        // What is cleared away at once is not told to have ended.
+        // A Job that is deleted right away is not reported as finished.
         for old in CronJobPlan.excess(jobs, of: job) { try await delete(old, of: &job) }
         noteEnds(&job, jobs)
         let result = try await schedule(&job, jobs)

@@ -1,9 +1,9 @@
 import API
 import Simulation
 
-/// How long a node's failed daemon stays as it is before it is replaced.
+/// The back-off before a failed daemon pod is replaced, per node.
 ///
-/// A pod that fails wherever it is started would otherwise be made again without end.
+/// Without it, a pod that always fails would be recreated in a tight loop.
 final class DaemonBackoff: Sendable {
     private struct Key: Hashable {
         var owner: String
@@ -23,7 +23,7 @@ final class DaemonBackoff: Sendable {
         entries = Confined(simulation, [:])
     }
 
-    /// Nil if the pod may be replaced now; that is then taken for done.
+    /// Nil if the pod may be replaced now; the call then counts as a replacement.
     func wait(for pod: Pod, of set: DaemonSet, hash: String) -> Duration? {
         let key = Key(owner: set.metadata.uid, hash: hash, node: pod.spec.nodeName ?? "")
         let now = simulation.now
@@ -33,7 +33,7 @@ final class DaemonBackoff: Sendable {
         }
         let left = now.duration(to: entry.since.advanced(by: entry.pause))
         if left > .zero { return left }
-        // A daemon that ran for long enough begins anew.
+        // Resets the back-off if the daemon ran for long enough.
         let hasRecovered = left < Defaults.daemonBackoffLimit * -2
         let pause = hasRecovered ? Defaults.daemonBackoff : entry.pause * 2
         entries.value[key] = Entry(pause: min(pause, Defaults.daemonBackoffLimit), since: now)

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The decisions of the DaemonSet controller: which nodes, which pods, what to say.
+/// The decisions of the DaemonSet controller: eligible nodes, pods to create or delete, and status.
 ///
 /// Upstream: kubernetes pkg/controller/daemon/daemon_controller.go, util/daemonset_util.go.
 enum DaemonPlan {
@@ -70,7 +70,7 @@ enum DaemonPlan {
         spec.value["affinity"] = affinity
     }
 
-    /// What a daemon bears, which others do not.
+    /// Adds the tolerations that daemon pods get automatically.
     private static func addTolerations(_ spec: inout PodSpec) {
         var wanted: [(key: String, effect: String)] = [
             ("not-ready", "NoExecute"), ("unreachable", "NoExecute"),

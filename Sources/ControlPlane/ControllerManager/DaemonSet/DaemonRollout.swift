@@ -1,8 +1,7 @@
 import API
 import Simulation
 
-/// How a DaemonSet comes from one template to the next: which old pods go, and where new ones come
-/// before that.
+/// The rolling update of a DaemonSet: which old pods to delete, and where to create new ones first.
 ///
 /// ```
 ///   maxUnavailable 1    old ▶ (deleted) ▶ new        a node is without its daemon for a while
@@ -58,7 +57,7 @@ struct DaemonRollout {
         pod.isAvailable(at: now, minReadySeconds: set.minReadySeconds)
     }
 
-    /// Deletes old pods, those that serve nobody first, while few enough nodes are without one.
+    /// Deletes old pods, unavailable ones first, within `maxUnavailable`.
     private func replacing(_ byNode: [String: [Pod]]) -> Step {
         var unavailable = 0
         var broken: [Pod] = []
@@ -96,7 +95,7 @@ struct DaemonRollout {
             } else if isAvailable(old) {
                 candidates.append(name)
             } else {
-                // Nothing is lost beside a pod that serves nobody.
+                // The old pod is unavailable anyway, so its replacement can start at once.
                 step.nodesToCreate.append(name)
             }
         }

@@ -24,7 +24,7 @@ extension ReplicaSet {
 extension Deployment {
     var isRolling: Bool { spec.strategy.type == "RollingUpdate" }
 
-    /// How many pods may be missing and how many there may be too many, on the way.
+    /// `maxSurge` and `maxUnavailable` as numbers of pods.
     ///
     /// Upstream: kubernetes pkg/controller/deployment/util ResolveFenceposts.
     private var fenceposts: (surge: Int, unavailable: Int) {

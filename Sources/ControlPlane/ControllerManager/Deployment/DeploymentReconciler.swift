@@ -112,7 +112,7 @@ struct DeploymentReconciler: Reconciler {
 
     // MARK: - The new ReplicaSet
 
-    /// The set of the present template; nil if this pass ends with its making.
+    /// The ReplicaSet of the current template; nil if this sync ends with creating it.
     private func newSet(_ history: ReplicaSetHistory) async throws(Status) -> ReplicaSet? {
         if let set = history.newSet { return try await refresh(set, history) }
         let wanted = history.makeSet()

@@ -139,7 +139,8 @@ struct DeploymentStatusPlan: Sendable {
         append(type, value, reason, message, since: since, to: &status)
     }
 
-    /// Progress is told anew each time, so that its update time is that of the last step.
+    /// Replaces the Progressing condition each time, so that its update time is that of the last
+    /// step.
     private func replaceProgress(
         _ message: String, _ current: Condition?, in status: inout DeploymentStatus
     ) {

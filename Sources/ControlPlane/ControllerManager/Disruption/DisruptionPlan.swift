@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// How many pods a budget lets go, from how many there are and should be.
+/// Computes how many disruptions a budget allows, from its expected and healthy pods.
 ///
 /// ```
 ///   expected 5, minAvailable 3        desired 3   healthy 5   allowed 2

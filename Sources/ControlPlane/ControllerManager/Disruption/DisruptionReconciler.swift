@@ -80,7 +80,7 @@ struct DisruptionReconciler: Reconciler {
         }
     }
 
-    /// Nobody says how many there should be of pods without a controller.
+    /// Warns about pods without a controller: their expected number is unknown.
     private func warn(of pods: [Pod], under budget: PodDisruptionBudget) {
         guard pods.contains(where: { $0.metadata.controller == nil }) else { return }
         events.record(

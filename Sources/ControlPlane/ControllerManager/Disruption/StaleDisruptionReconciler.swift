@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Takes the condition `DisruptionTarget` back from pods that never went.
+/// Resets the condition `DisruptionTarget` of pods that were not deleted after all.
 ///
 /// ```
 ///   evicted: DisruptionTarget True ──▶ the deletion fails ──▶ two minutes later: False
@@ -42,9 +42,9 @@ struct StaleDisruptionReconciler: Reconciler {
         return .done
     }
 
-    /// When the condition is no longer believed; nil if there is none to take back.
+    /// When the condition becomes stale; nil if there is no condition to reset.
     ///
-    /// A kubelet may take as long as it likes, and a pod that has ended keeps its reason.
+    /// A condition set by the kubelet never becomes stale, nor does that of a finished pod.
     static func staleTime(of pod: Pod) -> SimulatedInstant? {
         guard !pod.metadata.isBeingDeleted, !pod.isTerminal,
             let condition = pod.status[condition: PodCondition.disruptionTarget], condition.isTrue,

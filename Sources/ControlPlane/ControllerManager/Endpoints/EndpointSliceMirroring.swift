@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Makes EndpointSlices of hand-made Endpoints, so that whoever reads slices sees them, too.
+/// Mirrors manually created Endpoints to EndpointSlices, for clients that read only slices.
 ///
 /// ```
 ///   Endpoints web (of a Service web without a selector) ──▶ EndpointSlice web-x7k2p
@@ -44,7 +44,7 @@ struct EndpointSliceMirroring: Reconciler {
                 && labels[EndpointSliceReconciler.serviceName] == name.name
         }
         if wanted.isEmpty, !hasSlices { return .done }
-        // Asked of the server: slices have no name by which a second one would be refused.
+        // Bypasses the cache: slices have generated names, so the server would accept a duplicate.
         let own: ObjectList<EndpointSlice> = try await client.list(
             namespace: name.namespace,
             labelSelector: "\(EndpointSliceReconciler.managedBy)=\(Self.manager),"

@@ -2,11 +2,11 @@ import API
 import Client
 import Simulation
 
-/// Keeps the EndpointSlices of each service with a selector: what kube-proxy and CoreDNS read.
+/// Maintains the EndpointSlices of each service with a selector; kube-proxy and CoreDNS read them.
 ///
 /// Upstream: kubernetes staging/src/k8s.io/endpointslice/reconciler.go.
-/// Differs: the trigger time is the time of the write; slices are filled in the order of the pods'
-/// names; IPv4 only.
+/// Differs: EndpointSlices are IPv4 only, are filled in the order of the pods' names, and have the
+/// time of the write as their trigger time.
 struct EndpointSliceReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
@@ -39,7 +39,7 @@ struct EndpointSliceReconciler: Reconciler {
         let backends = ServiceEndpoints(
             service, pods: informers.pods.list(namespace: name.namespace))
         let wanted = Self.slices(backends, zoneOf: zone)
-        // Asked of the server, since slices have no name by which a second one would be refused.
+        // Bypasses the cache: slices have generated names, so the server would accept a duplicate.
         let own: ObjectList<EndpointSlice> = try await client.list(
             namespace: name.namespace,
             labelSelector:

@@ -2,10 +2,11 @@ import API
 import Client
 import Simulation
 
-/// Keeps one Endpoints object for each service with a selector.
+/// Maintains one Endpoints object for each service with a selector.
 ///
 /// Upstream: kubernetes pkg/controller/endpoint/endpoints_controller.go.
-/// Differs: the trigger time is the time of the write; no limit of 1000 addresses.
+/// Differs: Endpoints have no limit of 1000 addresses, and their trigger time is the time of the
+/// write.
 struct EndpointsReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient

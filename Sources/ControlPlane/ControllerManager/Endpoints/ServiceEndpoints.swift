@@ -19,7 +19,7 @@ struct ServiceEndpoints: Sendable {
         }
     }
 
-    /// Whether somebody other than the service's author keeps its endpoints.
+    /// Whether the controllers manage the service's endpoints.
     static func isManaged(_ service: Service) -> Bool {
         !service.spec.selector.isEmpty && service.spec.type != "ExternalName"
     }

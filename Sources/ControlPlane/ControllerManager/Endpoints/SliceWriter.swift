@@ -2,15 +2,15 @@ import API
 import Client
 import Simulation
 
-/// Brings the slices of one service from what they are to what they should be.
+/// Creates, updates and deletes the EndpointSlices of one service to match the desired ones.
 struct SliceWriter {
     let client: KubeClient
     /// Whether slices are annotated with the time of their last change; else they have the
     /// annotations that are wanted.
     var tellsTime = true
 
-    /// Writes what differs: slices of the same ports are reused, the rest is made or deleted. One
-    /// for addresses of another type cannot be.
+    /// Writes what differs: reuses slices with the same ports and address type, and creates or
+    /// deletes the rest.
     func apply(
         _ wanted: [EndpointSlice], over present: [EndpointSlice]
     ) async throws(Status) {

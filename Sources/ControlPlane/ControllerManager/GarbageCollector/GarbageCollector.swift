@@ -22,7 +22,7 @@ final class GarbageCollector: Sendable {
     private let definitions: Mailbox<Void>
     private let observers: Confined<[Observer]>
 
-    /// Told of every change of every resource that is collected.
+    /// Called for every change of every resource that is collected.
     typealias Observer = @Sendable (APIResource, ResourceMonitor.Change) -> Void
 
     /// Watches with `watcher`, acts with `client`.
@@ -40,11 +40,11 @@ final class GarbageCollector: Sendable {
         observers = Confined(client.simulation, [])
     }
 
-    /// Has `observer` called with every change from now on: these watches are shared, since whoever
-    /// counts objects of all kinds must watch them all too.
+    /// Calls `observer` for every change from now on. This shares the watches with controllers that
+    /// count objects of all kinds.
     func onChange(_ observer: @escaping Observer) { observers.value.append(observer) }
 
-    /// Events own nothing and pass by themselves.
+    /// Events are skipped: they own nothing and expire by themselves.
     private static func isCollected(_ resource: APIResource) -> Bool {
         let verbs = resource.verbs
         return resource.name != "events" && verbs.contains("list") && verbs.contains("watch")
@@ -66,7 +66,7 @@ final class GarbageCollector: Sendable {
 
     // MARK: - Custom resources
 
-    /// Looks at discovery anew whenever a definition changes.
+    /// Repeats discovery whenever a CustomResourceDefinition changes.
     ///
     /// Upstream: garbagecollector.go Sync, which looks every 30 s.
     private func followCustomResources() async {

@@ -106,8 +106,8 @@ struct OwnerGraph: Sendable {
             return .dropReferences(to: (dangling + waiting).map(\.uid))
         }
         if !waiting.isEmpty, !dependents(of: uid).isEmpty {
-            // A dependent that waits itself may do so for this node: a circle, which would wait for
-            // ever. So this node holds its owners back no longer.
+            // A dependent that waits for its own dependents may be waiting for this node. Such a
+            // cycle would never end, so this node stops blocking its owners.
             let mayBeCircle = dependents(of: uid).contains(where: \.waitsForDependents)
             let blocks = node.owners.contains { $0.blockOwnerDeletion == true }
             if mayBeCircle, blocks { return .unblockOwners }

@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Follows all objects of one resource, whatever its kind, as bare value trees.
+/// Watches all objects of one resource, of any kind, as untyped values.
 struct ResourceMonitor: Sendable {
     let client: KubeClient
     let resource: APIResource

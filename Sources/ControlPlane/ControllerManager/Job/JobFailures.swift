@@ -1,8 +1,7 @@
 import API
 import Simulation
 
-/// When the failed pods of each Job ended, those that have been deleted since included: their
-/// successors wait as well.
+/// The finish times of each Job's failed pods, kept so that the back-off outlasts their deletion.
 ///
 /// Upstream: kubernetes pkg/controller/job/backoff_utils.go backoffStore.
 final class JobFailures: Sendable {

@@ -87,7 +87,7 @@ struct JobIndexes: Sendable {
 
     // MARK: - As the status writes them
 
-    /// The reverse of `ranges`; what is no number is passed over.
+    /// The inverse of `ranges`; skips parts that are not numbers.
     static func numbers(_ text: String?) -> [Int] {
         var numbers: [Int] = []
         for part in (text ?? "").split(separator: ",") {

@@ -48,7 +48,7 @@ struct JobPlan: Sendable {
         succeeded = pods.filter { $0.status.phase == "Succeeded" }
         let countsLeaving = job.spec.podReplacementPolicy != "Failed"
         let failed = pods.filter { pod in
-            // What was sent away without blame has lost its finalizer before.
+            // A pod whose deletion must not count as a failure had its finalizer removed first.
             if pod.metadata.isBeingDeleted, !isTracked(pod) { return false }
             return pod.status.phase == "Failed"
                 || countsLeaving && pod.metadata.isBeingDeleted && !pod.isTerminal
@@ -169,7 +169,7 @@ struct JobPlan: Sendable {
     /// One of the pods to make could not be made.
     mutating func wasNotCreated() { created -= 1 }
 
-    /// Pods whose index the Job has no more, and of the others those that are not ready yet.
+    /// Pods whose index is now out of range, then others, starting with those that are not ready.
     private func surplusPods(_ count: Int) -> [Pod] {
         let completions = indexes?.completions ?? .max
         let beyond = active.filter { ($0.jobIndex ?? 0) >= completions }

@@ -112,7 +112,7 @@ struct JobReconciler: Reconciler {
 
     // MARK: - Pods
 
-    /// Gives the first thing that went wrong; the status is to be told all the same.
+    /// Returns the first error, so that the status can still be written.
     private func carryOut(_ plan: inout JobPlan) async throws(Status) -> Status? {
         let work = plan.work()
         let job = work.job

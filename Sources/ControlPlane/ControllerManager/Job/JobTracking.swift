@@ -1,6 +1,6 @@
 import API
 
-/// Which of a Job's ended pods have been counted: each exactly once, whatever dies in between.
+/// Counts each finished pod of a Job exactly once, even if a component crashes in between.
 ///
 /// ```
 ///   pod ends, has the finalizer ──▶ its uid in status.uncountedTerminatedPods   (first write)

@@ -44,7 +44,7 @@ struct NamespaceContent: Sendable {
         }
     }
 
-    /// One resource whose objects cannot be deleted does not keep the others.
+    /// Records a failure for one resource; the others are still deleted.
     mutating func fail(_ error: Status) {
         failures.append(error.message)
         estimate = max(estimate, Defaults.finalizerWait)

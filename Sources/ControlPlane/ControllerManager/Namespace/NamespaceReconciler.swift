@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Empties a namespace that is being deleted, then lets it go.
+/// Deletes the contents of a terminating namespace, then finalizes it.
 ///
 /// ```
 ///  deletionTimestamp ──5 s──▶ delete all pods ──none left──▶ delete the rest ──none left──▶ finalize

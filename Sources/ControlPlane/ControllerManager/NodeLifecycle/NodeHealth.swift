@@ -1,9 +1,9 @@
 import API
 import Simulation
 
-/// What the node controller remembers of a node between two looks.
+/// What the node controller remembers about a node between two health checks.
 struct NodeHealth: Sendable {
-    /// As it was registered, to tell of it when it is gone.
+    /// The node as it was registered, kept to report its removal.
     let node: Node
     /// When it last saw a sign of life, by its own clock.
     var lastSign: SimulatedInstant
@@ -54,7 +54,7 @@ struct NodeHealth: Sendable {
         return node
     }
 
-    /// What the Ready condition says against the node; nil for a node that says nothing of itself.
+    /// The taint key for a Ready condition of False or Unknown; otherwise nil.
     static func readinessTaint(of node: Node) -> String? {
         switch node.status[condition: "Ready"]?.status {
         case "False": notReady

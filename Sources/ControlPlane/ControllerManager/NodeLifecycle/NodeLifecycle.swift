@@ -2,16 +2,17 @@ import API
 import Client
 import Simulation
 
-/// Watches over nodes: marks silent ones, taints them, and takes their pods out of service.
+/// Monitors nodes: marks those without heartbeats, taints them, and marks their pods not ready.
 ///
 /// ```
 ///  lease renewed ──50 s of silence──▶ Ready=Unknown ──▶ taints unreachable ──▶ pods Ready=False
 ///                                                            └──▶ TaintEvictionReconciler
 /// ```
-/// How many nodes lose their pods at a time is for `ZoneEvictions` to say.
+/// `ZoneEvictions` limits how many nodes have their pods evicted at a time.
 ///
 /// Upstream: kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go.
-/// Differs: labels are left to the kubelet.
+/// Differs: the node lifecycle controller does not reconcile node labels; it leaves them to the
+/// kubelet.
 final class NodeLifecycle: Sendable {
     private let informers: Informers
     private let client: KubeClient
@@ -52,7 +53,7 @@ final class NodeLifecycle: Sendable {
             }
             forgetGone()
             do {
-                // Taints that keep pods away come first: they follow the conditions at once.
+                // `NoSchedule` taints come first: they follow the conditions at once.
                 try await simulation.sleep(for: Defaults.nodeEvictionPeriod)
                 await taint(nodes)
                 try await simulation.sleep(for: Defaults.nodeMonitorPeriod)
@@ -99,7 +100,7 @@ final class NodeLifecycle: Sendable {
         let now = simulation.now
         let turn = evictions.value.judge(nodes, now: now)
         if turn == .resumes {
-            // Their silence may have been the control plane's own: each has its whole time again.
+            // The control plane itself may have been cut off, so each node's grace period restarts.
             for name in health.value.keys { health.value[name]?.lastSign = now }
         }
         for node in nodes {
@@ -128,7 +129,7 @@ final class NodeLifecycle: Sendable {
                 try await client.update(node)
                 return
             } catch {
-                // The taints that keep pods away are written at the same time.
+                // Conflicts are expected: `NoSchedule` taints are written at the same time.
                 guard error.reason == .conflict, attempt < Defaults.taintAttempts else {
                     throw error
                 }
@@ -147,7 +148,7 @@ final class NodeLifecycle: Sendable {
             message: "Node \(node.metadata.name) status is now: NodeNotReady")
     }
 
-    /// Says of each pod of a node that is not ready that it is not ready either.
+    /// Marks all pods of a not-ready node as not ready.
     private func markPods(of node: String) async throws(Status) {
         for pod in informers.pods.list() where pod.spec.nodeName == node {
             guard var ready = pod.status[condition: "Ready"], ready.isTrue else { continue }
@@ -170,7 +171,7 @@ extension NodeCondition {
     fileprivate var isTrue: Bool { status == "True" }
 }
 
-/// Keeps the taints that keep pods away from a node in step with its conditions.
+/// Keeps a node's `NoSchedule` taints in sync with its conditions.
 ///
 /// Upstream: kubernetes pkg/controller/nodelifecycle doNoScheduleTaintingPass.
 struct NodeTaintReconciler: Reconciler {

@@ -2,15 +2,15 @@ import API
 import Client
 import Simulation
 
-/// Gives each node a range of addresses for its pods, the lowest that no other node has.
+/// Assigns each node a pod CIDR: the lowest range that no other node has.
 ///
 /// ```
 ///   10.244.0.0/16 ──▶ server4-master 10.244.0.0/24, server5-node1 10.244.1.0/24, ...
 /// ```
-/// The cluster's network need not keep to it: ours, as Calico, takes blocks of its own out of the
-/// same addresses (`IPAM`).
+/// The network plugin need not use it: ours, like Calico, takes its own blocks from the same pool
+/// (`IPAM`).
 ///
-/// Differs: a node for which there is none left is not told so by an event.
+/// Differs: no event is recorded when no pod CIDR is left for a node.
 /// Upstream: kubernetes pkg/controller/nodeipam/ipam/range_allocator.go.
 struct NodeRanges: Reconciler {
     let nodes: Informer<Node>

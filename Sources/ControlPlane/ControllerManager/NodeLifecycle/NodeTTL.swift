@@ -1,10 +1,11 @@
 import API
 import Client
 
-/// Tells kubelets, by an annotation of their nodes, for how many seconds they may use a Secret or a
-/// ConfigMap without asking again: in a large cluster for longer.
+/// Annotates nodes with how many seconds their kubelets may cache a Secret or a ConfigMap; the
+/// larger the cluster, the longer.
 ///
-/// Differs: a cluster whose size wavers about a boundary has its nodes annotated anew each time.
+/// Differs: the nodes' TTL annotation has no hysteresis: it changes each time the cluster's size
+/// crosses a boundary.
 /// Upstream: kubernetes pkg/controller/ttl/ttl_controller.go.
 struct NodeTTL: Reconciler {
     let nodes: Informer<Node>

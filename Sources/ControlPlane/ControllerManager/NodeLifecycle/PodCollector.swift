@@ -2,8 +2,8 @@ import API
 import Client
 import Simulation
 
-/// Removes pods whose node is gone, terminating pods that never got a node, and the oldest of too
-/// many ended ones.
+/// The pod garbage collector: deletes pods whose node is gone, terminating pods that never got a
+/// node, and the oldest finished pods when there are too many.
 ///
 /// Upstream: kubernetes pkg/controller/podgc/gc_controller.go.
 struct PodCollector: Sendable {
@@ -49,7 +49,7 @@ struct PodCollector: Sendable {
         return Array(ended.sorted { rank($0) < rank($1) }.prefix(ended.count - threshold))
     }
 
-    /// Whoever waits for the pod's end must learn of it, for no kubelet will tell.
+    /// Marks the pod Failed for clients that wait for it to end, since no kubelet will do so.
     private func fail(_ pod: Pod) async -> Pod {
         if pod.isTerminal { return pod }
         var patch = Disruption.collection.patch(of: pod, at: client.simulation.now)

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// How fast nodes that are not ready may lose their pods, zone by zone.
+/// Limits the rate at which pods are evicted from not-ready nodes, per zone.
 ///
 /// ```
 ///   of a zone's nodes are not ready     state                rate
@@ -17,7 +17,7 @@ import Simulation
 struct ZoneEvictions: Sendable {
     enum ZoneState: Sendable { case normal, partialDisruption, fullDisruption }
 
-    /// What a look at all nodes has shown.
+    /// Whether a check of all nodes stops or resumes evictions.
     enum Turn: Sendable {
         case none
         /// No node is ready any more.

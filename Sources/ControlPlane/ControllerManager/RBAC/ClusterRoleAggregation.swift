@@ -1,11 +1,11 @@
 import API
 import Client
 
-/// Gathers into an aggregated ClusterRole the rules of all roles that its selectors name.
+/// Fills an aggregated ClusterRole with the rules of all roles that its selectors match.
 ///
 /// ```
 /// admin   aggregationRule: aggregate-to-admin=true
-///   ▲ rules of edit, view-of-my-crd, ... : whoever labels a role so adds to admin
+///   ▲ rules of edit, view-of-my-crd, ... : any role with this label adds its rules to admin
 /// ```
 /// Upstream: kubernetes pkg/controller/clusterroleaggregation.
 struct ClusterRoleAggregation: Reconciler {

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The decisions of the ReplicaSet controller: whom to delete, and what to say.
+/// The decisions of the ReplicaSet controller: which pods to delete, and the status to report.
 enum ReplicaSetPlan {
     /// The pods to delete first.
     ///

@@ -47,7 +47,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             if pod.metadata.isBeingDeleted { expectations.deletionSeen(name, pod) }
             queue.add(name)
         } else if !pod.metadata.isBeingDeleted {
-            // An orphan: whoever selects it may take it.
+            // An orphan: any set whose selector matches may adopt it.
             for set in Owner.informer(in: informers).list(namespace: pod.metadata.namespace)
             where set.spec.selector.matches(pod.metadata.labels) { queue.add(set.namespacedName) }
         }

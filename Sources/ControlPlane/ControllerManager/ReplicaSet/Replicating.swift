@@ -1,13 +1,13 @@
 import API
 import Client
 
-/// What asks for a number of pods that are all alike.
+/// An object that asks for a number of identical pods: a ReplicaSet or a ReplicationController.
 protocol Replicating: APIObject {
     var spec: ReplicaSetSpec { get }
     var status: ReplicaSetStatus { get set }
     /// Its controller's name in Events.
     static var controllerName: String { get }
-    /// Whether its status tells how many pods are going.
+    /// Whether its status counts terminating pods.
     static var countsTerminating: Bool { get }
     static func informer(in informers: Informers) -> Informer<Self>
 }
@@ -18,7 +18,7 @@ extension ReplicaSet: Replicating {
     static func informer(in informers: Informers) -> Informer<Self> { informers.replicaSets }
 }
 
-/// A ReplicaSet's elder: its selector is a plain map of labels.
+/// The predecessor of ReplicaSet: its selector is a plain map of labels.
 struct ReplicationController: Replicating {
     static let resource = GroupVersionResource(
         group: "", version: "v1", resource: "replicationcontrollers")

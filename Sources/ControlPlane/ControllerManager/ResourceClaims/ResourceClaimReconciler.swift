@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// What the claims of devices look like that are made for one pod each.
+/// The template from which each pod gets its own ResourceClaim for devices.
 struct ResourceClaimTemplate: APIObject {
     static let resource = GroupVersionResource(
         group: "resource.k8s.io", version: "v1", resource: "resourceclaimtemplates")
@@ -13,7 +13,7 @@ struct ResourceClaimTemplate: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// Makes the claims that pods name by a template, and gives devices back that no pod uses any more.
+/// Creates pods' ResourceClaims from templates, and frees devices that no pod uses any longer.
 ///
 /// ```
 ///   pod web, claim g of template gpu ──▶ ResourceClaim web-g-x7k2p, owned by the pod

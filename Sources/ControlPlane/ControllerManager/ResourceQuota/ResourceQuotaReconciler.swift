@@ -60,7 +60,7 @@ struct ResourceQuotaReconciler: Reconciler {
         guard var quota = quotas.get(name) else { return .done }
         let hard = quota.hard
         let resources = try await resources(measuredBy: hard.names)
-        // Of what does not exist nothing is said.
+        // No usage is reported for resources that do not exist.
         let names = hard.names.filter { name in
             resources.contains { QuotaUsage(Self.counted($0)).isMeasured(by: name) }
         }

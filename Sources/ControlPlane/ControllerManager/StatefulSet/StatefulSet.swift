@@ -1,6 +1,6 @@
 import API
 
-/// Pods that are not alike: each has a number, a name that stays, and claims of its own.
+/// A StatefulSet: each of its pods has an ordinal, a stable name and its own claims.
 struct StatefulSet: RevisionedObject {
     static let resource = GroupVersionResource(
         group: "apps", version: "v1", resource: "statefulsets")

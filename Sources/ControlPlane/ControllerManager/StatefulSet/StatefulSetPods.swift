@@ -47,7 +47,8 @@ extension StatefulSet {
         }
     }
 
-    /// The claim of `pod` with the owner whose end is to be its own; nil if it has that already.
+    /// The claim of `pod` with the owner that the retention policy requires; nil if it has it
+    /// already.
     ///
     /// ```
     ///   whenDeleted: Delete    owned by the set

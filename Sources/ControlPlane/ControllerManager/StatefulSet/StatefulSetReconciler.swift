@@ -56,7 +56,7 @@ struct StatefulSetReconciler: Reconciler {
                 }
             }
         } catch { failure = error }
-        // How it stands is told whatever went wrong.
+        // The status is written even after a failure.
         try await write(plan.status(), of: set)
         if let failure { throw failure }
         return plan.isWaitingForAvailability
@@ -116,7 +116,7 @@ struct StatefulSetReconciler: Reconciler {
             message: "Create Pod \(name) in StatefulSet \(set.metadata.name) successful")
     }
 
-    /// Gives the pod's claims the owner with whom they are to go.
+    /// Sets the owner of the pod's claims according to the retention policy.
     private func settleClaims(of pod: Pod, in set: StatefulSet) async throws(Status) {
         guard let ordinal = set.ordinal(of: pod) else { return }
         for made in set.claims(ordinal) {

@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// Lets a deleted VolumeAttributesClass go once no claim and no volume names it.
+/// Removes the finalizer of a deleted VolumeAttributesClass once no claim or volume refers to it.
 ///
 /// Upstream: kubernetes pkg/controller/volume/vacprotection.
 struct AttributesClassProtection: Reconciler {

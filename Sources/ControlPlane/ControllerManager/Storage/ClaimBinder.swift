@@ -3,15 +3,17 @@ import Client
 import Encoding
 import Simulation
 
-/// Finds each claim its volume, and writes on both that they belong together.
+/// Binds each PersistentVolumeClaim to a matching volume, and records the binding on both.
 ///
 /// ```
 ///   claim without volume ──choose──▶ 1. volume.spec.claimRef     2. volume is Bound
 ///                                    3. claim.spec.volumeName    4. claim is Bound
 /// ```
-/// A step that fails is taken again from the start: each looks first whether it has been done.
+/// After a failure the steps run again from the start; each first checks whether it is already
+/// done.
 ///
-/// Differs: nothing provisions volumes here; classes wait for their own provisioner.
+/// Differs: there is no built-in volume provisioner; claims wait for the provisioner that their
+/// StorageClass names.
 /// Upstream: kubernetes pkg/controller/volume/persistentvolume/pv_controller.go syncClaim.
 struct ClaimBinder: Reconciler {
     let informers: Informers
@@ -47,7 +49,7 @@ struct ClaimBinder: Reconciler {
         volumes.start(informers, in: &group)
     }
 
-    /// Whether only that has changed which the binder itself writes on claims without a volume.
+    /// Whether the update changed only fields that the binder itself writes on unbound claims.
     private static func isOwnWriting(_ change: Informer<PersistentVolumeClaim>.Change) -> Bool {
         guard case .updated(let old, let new) = change else { return false }
         func rest(_ claim: PersistentVolumeClaim) -> [String: String] {
@@ -123,7 +125,7 @@ struct ClaimBinder: Reconciler {
         return claim
     }
 
-    /// The claim as it is after it has been told whose turn it is.
+    /// Marks the claim for its provisioner and returns the updated claim.
     private func askProvisioner(
         for claim: PersistentVolumeClaim, _ storage: StorageClass?
     ) async throws(Status) -> PersistentVolumeClaim {
@@ -242,7 +244,7 @@ struct ClaimBinder: Reconciler {
         shown.status.phase = phase
         if let volume {
             shown.status.accessModes = volume.accessModes
-            // A claim that grows keeps telling what it has until it has grown.
+            // A claim that is being expanded keeps its old capacity until the expansion is done.
             if claim.status.phase != "Bound" {
                 shown.status.value["capacity"] = volume.value["spec"]["capacity"]
             }

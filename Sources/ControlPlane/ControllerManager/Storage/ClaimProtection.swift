@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// Lets a deleted claim go once no pod uses it.
+/// Removes the protection finalizer of a deleted claim once no pod uses it.
 ///
 /// Upstream: kubernetes pkg/controller/volume/pvcprotection.
 struct ClaimProtection: Reconciler {
@@ -35,7 +35,7 @@ struct ClaimProtection: Reconciler {
         guard let claim = claims.get(name), claim.metadata.isBeingDeleted,
             claim.metadata.finalizers.contains(Self.finalizer)
         else { return .done }
-        // A pod without a node will not get one: the scheduler passes over claims that go.
+        // A pod without a node will not get one: the scheduler rejects claims being deleted.
         let isUsed = pods.list(namespace: name.namespace).contains { pod in
             pod.spec.nodeName != nil && !pod.isTerminal
                 && Self.claimNames(pod).contains(name.name)
@@ -50,7 +50,7 @@ struct ClaimProtection: Reconciler {
     }
 }
 
-/// Lets a deleted volume go once no claim is bound to it.
+/// Removes the protection finalizer of a deleted volume once no claim is bound to it.
 ///
 /// Upstream: kubernetes pkg/controller/volume/pvprotection.
 struct VolumeProtection: Reconciler {
@@ -82,7 +82,7 @@ struct VolumeProtection: Reconciler {
     }
 }
 
-/// How all of them take their finalizer off.
+/// Removes a finalizer; shared by the protection controllers.
 enum ProtectionFinalizer {
     static func remove<Kind: APIObject>(
         _ finalizer: String, from object: Kind, _ client: KubeClient

@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Simulation
 
-/// Shows what has become of each volume, and does with a released one what its policy says.
+/// Updates the phase of each PersistentVolume, and applies the reclaim policy to released ones.
 ///
 /// ```
 ///   Available ──claim──▶ Bound ──claim deleted──▶ Released ──▶ Retain:  it stays so
@@ -75,12 +75,12 @@ struct VolumeKeeper: Reconciler {
         }
     }
 
-    /// Differs: the directory of a hostPath stays; the real one is removed on the machine of the
-    /// controller manager, which is seldom where the pods wrote.
+    /// Differs: deleting a hostPath volume leaves its directory; upstream removes it on the
+    /// controller manager's machine, which is seldom where the pods wrote.
     private func delete(_ volume: PersistentVolume) async throws(Status) {
         guard !volume.metadata.isBeingDeleted else { return }
         let spec = volume.value["spec"]
-        // Whoever provisioned a volume also deletes it.
+        // A provisioned volume is deleted by its provisioner.
         if spec["csi"] != nil
             || volume.metadata.annotations["pv.kubernetes.io/provisioned-by"] != nil
         {

@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Simulation
 
-/// The queues of all controllers that run, as `/metrics` tells of them.
+/// The work queues of all running controllers, for `/metrics`.
 ///
 /// Upstream: kubernetes component-base/metrics/prometheus/workqueue/metrics.go.
 final class ControllerQueues: Sendable {

@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// What the API server serves beside the built-in resources: asks its discovery documents.
+/// Uses discovery to find the resources that the API server serves besides the built-in ones.
 ///
 /// Upstream: kubernetes client-go/discovery ServerPreferredResources.
 enum CustomDiscovery {

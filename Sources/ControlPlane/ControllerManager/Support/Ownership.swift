@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// Decides which objects belong to a controller: takes in orphans, lets go what does not match.
+/// Decides which objects a controller owns: adopts orphans and releases those that do not match.
 ///
 /// Upstream: kubernetes pkg/controller/controller_ref_manager.go.
 struct Ownership<Owner: APIObject>: Sendable {

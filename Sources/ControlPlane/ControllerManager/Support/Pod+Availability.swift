@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// What controllers ask of a pod again and again.
+/// Properties of a pod that many controllers need.
 extension Pod {
 
     /// Since when it is ready; nil if it is not.
@@ -24,5 +24,5 @@ extension Pod {
     var restarts: Int { status.containerStatuses.map(\.restartCount).max() ?? 0 }
 }
 
-/// The instant that an RFC 3339 text names; nil if it is none.
+/// Parses an RFC 3339 timestamp; nil if it is invalid.
 func instant(_ text: String) -> SimulatedInstant? { CivilTime(rfc3339: text)?.instant }

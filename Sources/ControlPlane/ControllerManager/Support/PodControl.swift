@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Makes and deletes pods in the name of a controller, and tells of it in Events.
+/// Creates and deletes pods on behalf of a controller, and records Events about it.
 ///
 /// Upstream: kubernetes pkg/controller/controller_utils.go RealPodControl.
 struct PodControl: Sendable {

@@ -22,7 +22,7 @@ struct ControllerRevision: APIObject {
     }
 }
 
-/// What keeps its earlier templates.
+/// An object whose earlier templates are kept as ControllerRevisions.
 protocol RevisionedObject: APIObject {
     var template: PodTemplateSpec { get }
     var revisionHistoryLimit: Int { get }

@@ -1,11 +1,11 @@
 import Encoding
 import API
 
-/// The short text that tells one pod template from another: `5879f46f45`.
+/// The short hash that identifies a pod template: `5879f46f45`.
 ///
 /// Upstream: kubernetes pkg/controller/controller_utils.go ComputeHash, and rand.SafeEncodeString.
-/// Differs: FNV-1a over the template's members in order of their names instead of over Go's
-/// dump of the structure, so the letters are others than a real cluster's.
+/// Differs: pod template hashes do not match a real cluster's, because FNV-1a runs over the
+/// template's fields sorted by name instead of over Go's dump of the structure.
 enum TemplateHash {
     /// `collisions` is the owner's `collisionCount`.
     static func text(of template: Value, collisions: Int? = nil) -> String {

@@ -1,6 +1,6 @@
-/// Who asks, as it stands in the log: a name, and the revision at which it was recognised.
+/// The user behind a log entry: a name, and the auth revision at which it was authenticated.
 struct Author: Sendable, Hashable {
-    /// Empty for nobody.
+    /// Empty for an unauthenticated caller.
     var name = ""
     var authRevision: UInt64 = 0
 
@@ -85,7 +85,7 @@ extension AuthStore {
         switch operation {
         case .range(let request): try check(author, may: .read, request.range)
         case .put(let put):
-            // Who hangs a key on a lease must be allowed to write all that hangs there.
+            // Attaching a key to a lease requires write permission for all keys of that lease.
             for key in lessor[put.lease]?.keys.sorted() ?? [] {
                 try check(author, may: .write, .key(key))
             }

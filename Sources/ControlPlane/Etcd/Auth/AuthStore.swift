@@ -1,4 +1,4 @@
-/// Users, roles, and whether anybody is asked who they are.
+/// Users, roles, and whether authentication is enabled.
 ///
 /// ```
 /// user alice ──▶ role reader ──▶ read  [/registry/, /registry0)
@@ -8,13 +8,13 @@
 /// can be turned on.
 ///
 /// **Invariants**
-/// 1. `revision` grows with every change; who was recognised before a change is asked again.
+/// 1. `revision` grows with every change; a caller authenticated before a change is checked again.
 /// 2. Part of the replicated state: the same changes in the same order give the same store.
 ///
 /// Upstream: etcd server/auth/store.go.
 struct AuthStore: Sendable, Hashable {
     struct User: Sendable, Hashable {
-        /// Nil for one who comes with a certificate only.
+        /// Nil for a user that authenticates only by certificate.
         var password: PasswordHash?
         var roles: Set<String> = []
     }
@@ -48,7 +48,7 @@ struct AuthStore: Sendable, Hashable {
         case .grantRole(let user, let role):
             guard let present = users[user] else { throw .userNotFound }
             guard role == Self.root || roles[role] != nil else { throw .roleNotFound }
-            // Granted already: nothing changes, and nobody has to be asked again.
+            // Already granted: nothing changes, not even the auth revision.
             if present.roles.contains(role) { return }
             users[user]?.roles.insert(role)
         case .revokeRole(let user, let role): try revokeRole(role, from: user)

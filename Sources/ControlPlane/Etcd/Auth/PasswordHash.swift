@@ -1,8 +1,8 @@
 import Encoding
 
-/// A password as the log and the disk have it: salted, and hashed many times over.
+/// A password as stored in the log and on disk: salted, and hashed many times.
 ///
-/// Differs: rounds of SHA-256 instead of bcrypt.
+/// Differs: etcd passwords are hashed with rounds of SHA-256 instead of bcrypt.
 package struct PasswordHash: Sendable, Hashable {
     package var salt: [UInt8]
     package var digest: [UInt8]

@@ -1,9 +1,9 @@
 import Simulation
 
-/// The tokens that were handed out for passwords, each good for some minutes after its last use.
+/// The tokens issued for passwords, each valid for some minutes after its last use.
 ///
-/// Each member keeps its own table: all hear of a new token through the log, but when one was last
-/// used is known only where it was.
+/// Each member keeps its own table. All members learn of a new token through the log, but a use
+/// extends the token only on the member that served it.
 ///
 /// Upstream: etcd server/auth/simple_token.go.
 struct SimpleTokens: Sendable {
@@ -19,7 +19,7 @@ struct SimpleTokens: Sendable {
         entries[token] = Entry(user: user, expiry: now.advanced(by: Defaults.tokenLifetime))
     }
 
-    /// Whose token it is, if it is still good; it is used by that.
+    /// The user of `token`, if it is still valid; also extends its lifetime.
     mutating func user(of token: String, now: SimulatedInstant) -> String? {
         guard let entry = entries[token], entry.expiry > now else { return nil }
         entries[token]?.expiry = now.advanced(by: Defaults.tokenLifetime)

@@ -4,7 +4,7 @@
     import Darwin
 #endif
 
-/// The file `etcd.mark` of a data directory: the lock on it, and how far it was acknowledged.
+/// The file `etcd.mark`: locks a data directory and records the last acknowledged commit.
 ///
 /// SQLite drops what it cannot read at the end of its write-ahead log, and says nothing: a log that
 /// was cut, or deleted, is a database of some moments ago. So the number of each commit is also
@@ -37,7 +37,7 @@ final class CommitMark: Sendable {
                     "etcd: \(directory) is in use by another process; stop it or choose another "
                         + "directory")
             }
-            // A process that withdrew its mark a moment ago has left a lock on no file.
+            // Another process may have just removed the mark, leaving this lock on a deleted file.
             if Self.isFile(file, at: path) {
                 (descriptor, self.isNew) = (file, isNew)
                 return

@@ -26,7 +26,7 @@ import GRDB
 ///    damaged one can still be examined or repaired: in particular SQLite keeps its log.
 /// 2. Only their owner can read the files.
 final class DataDirectory: Sendable {
-    /// What a kind of directory holds.
+    /// The database schema and size limit of one kind of data directory.
     struct Kind {
         var schema: String
         /// The number of this layout; a database with another one is refused.
@@ -96,8 +96,8 @@ final class DataDirectory: Sendable {
         }
     }
 
-    /// Takes the files from other users: SQLite makes them readable by all, and so did earlier
-    /// releases.
+    /// Makes the files private to their owner: SQLite makes them readable by all, and so did
+    /// earlier releases.
     private func restrictFiles() {
         for name in Self.fileNames { chmod("\(path)/\(name)", 0o600) }
     }
@@ -189,7 +189,7 @@ final class DataDirectory: Sendable {
         try flush(directory: directory)
     }
 
-    /// Removes what a start has made that cannot go on.
+    /// Removes the files that a failed start created.
     static func removeFiles(in directory: String) {
         for name in fileNames { unlink("\(directory)/\(name)") }
     }

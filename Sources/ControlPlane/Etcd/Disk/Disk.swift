@@ -1,9 +1,9 @@
 package import Simulation
 
-/// Where the store's state outlives the process.
+/// Persistent storage for the store's state.
 ///
-/// A disk gets, in order, everything that was written, and gives it back when the store starts.
-/// What `commit` has returned from is safe from the death of the process.
+/// A disk receives all writes in order, and returns them when the store starts. Once `commit` has
+/// returned, the data survives a crash of the process.
 protocol Disk: Sendable {
     /// Everything that was committed.
     ///
@@ -40,7 +40,7 @@ struct DiskContents: Sendable {
     }
 }
 
-/// The world in which a store's data began: what a cluster on them is made from again.
+/// The seed and start time of the simulation that created the data; used to recreate its cluster.
 package struct DiskOrigin: Sendable, Hashable {
     package var seed: UInt64
     package var start: SimulatedInstant
@@ -48,7 +48,7 @@ package struct DiskOrigin: Sendable, Hashable {
     package init(seed: UInt64, start: SimulatedInstant) { (self.seed, self.start) = (seed, start) }
 }
 
-/// The numbers beside the records.
+/// The counters and the time that are stored with each commit.
 struct DiskHeader: Sendable, Hashable {
     var revision: Int64 = 1
     var compactRevision: Int64 = 0
@@ -59,7 +59,7 @@ struct DiskHeader: Sendable, Hashable {
     var instant = SimulatedInstant(nanosecondsSinceEpoch: 0)
 }
 
-/// What goes to the disk at once.
+/// The changes that one commit writes to disk.
 struct DiskBatch: Sendable {
     var change = StateChange()
     /// Nil if they did not change.
@@ -74,7 +74,7 @@ struct DiskBatch: Sendable {
     }
 }
 
-/// A disk that lives as long as the simulation: what a simulated machine has, whose etcd may crash.
+/// An in-memory disk that lasts as long as the simulation, and so survives simulated etcd crashes.
 final class MemoryDisk: Disk {
     private let contents: Confined<DiskContents>
     /// For tests of what a failing disk does: how many commits still succeed.

@@ -1,6 +1,6 @@
 package import Simulation
 
-/// What a data directory remembers of the world that used it last.
+/// What a data directory records about its earlier runs.
 package struct DataDirectoryHistory: Sendable, Hashable {
     /// When its newest commit was made, by the cluster's clock.
     package var newest: SimulatedInstant
@@ -11,7 +11,7 @@ package struct DataDirectoryHistory: Sendable, Hashable {
 extension EtcdProcess {
     /// The history of `directory`; nil if nothing was ever written there.
     ///
-    /// Asked before there is a world: its clock must not begin before what the directory holds.
+    /// Called before the simulation is created, whose clock must not start before the last commit.
     ///
     /// **Throws** `.disk` with a sentence if the directory cannot be used or is damaged.
     package static func history(of directory: String) throws(EtcdError) -> DataDirectoryHistory? {

@@ -2,7 +2,7 @@ import Encoding
 import GRDB
 import Simulation
 
-/// The data directory of a member that is alone.
+/// The data directory of a single-member etcd.
 ///
 /// ```
 /// revision(main, sub, kind, key, value, createRevision, version, lease, checksum)
@@ -12,8 +12,8 @@ import Simulation
 /// origin(seed, start)                                                  one row
 /// ```
 ///
-/// Differs: etcd keeps a write-ahead log of Raft entries and a bbolt file; here one SQLite file
-/// is both.
+/// Differs: a single-member etcd keeps its data in one SQLite file; upstream keeps a write-ahead
+/// log of Raft entries and a bbolt file.
 final class SQLiteDisk: Disk {
     let directory: String
     private let files: DataDirectory

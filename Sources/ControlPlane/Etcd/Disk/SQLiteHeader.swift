@@ -4,7 +4,7 @@
     import Darwin
 #endif
 
-/// What the first bytes of a SQLite database say of who wrote it.
+/// The header fields of a SQLite database that identify the program that wrote it.
 ///
 /// ```
 /// 0   "SQLite format 3\0"      60  user_version      68  application_id

@@ -31,7 +31,7 @@ func bytes(_ value: DatabaseValue) -> [UInt8] {
 
 // MARK: - Saying what is wrong
 
-/// What the operating system refused.
+/// A failed system call.
 struct SystemError: Error {
     var code: Int32
     var path: String

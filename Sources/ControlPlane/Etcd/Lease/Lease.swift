@@ -1,6 +1,6 @@
 import Simulation
 
-/// A promise of time: keys written with a lease are deleted when it ends.
+/// An etcd lease: the keys attached to it are deleted when it expires.
 ///
 /// Kubernetes writes Events with leases, so that they vanish after an hour.
 struct Lease: Sendable {
@@ -21,7 +21,7 @@ struct Lease: Sendable {
     }
 }
 
-/// Who holds which lease until when, and which keys hang on it.
+/// All leases, with their expiry times and attached keys.
 ///
 /// A pure table: `EtcdProcess` brings the clock, and proposes to revoke a lease that has ended.
 ///
@@ -48,21 +48,21 @@ struct Lessor: Sendable {
         return lease
     }
 
-    /// Starts the lease's time anew; returns the seconds it has from now.
+    /// Resets the lease to its full time to live; returns that time in seconds.
     mutating func renew(_ id: Int64, now: SimulatedInstant) throws(EtcdError) -> Int64 {
         guard let lease = leases[id] else { throw .leaseNotFound }
         leases[id]?.expiry = now.advanced(by: .seconds(lease.grantedSeconds))
         return lease.grantedSeconds
     }
 
-    /// Takes the lease away; returns the keys that hung on it, in order.
+    /// Removes the lease; returns its attached keys, in order.
     mutating func revoke(_ id: Int64) throws(EtcdError) -> [Key] {
         guard let lease = leases.removeValue(forKey: id) else { throw .leaseNotFound }
         return lease.keys.sorted()
     }
 
-    /// Gives every lease its whole time again: what a member does that begins to lead, since only
-    /// the leader before it knew when they were renewed.
+    /// Resets every lease to its full time to live. A new leader does this, since only the previous
+    /// leader knew when they were renewed.
     mutating func promote(now: SimulatedInstant) {
         for id in leases.keys.sorted() {
             guard let lease = leases[id] else { continue }
@@ -70,7 +70,7 @@ struct Lessor: Sendable {
         }
     }
 
-    /// Moves `key` from one lease to another; 0 is none.
+    /// Moves `key` from one lease to another; 0 means no lease.
     mutating func attach(_ key: Key, from old: Int64, to new: Int64) {
         guard old != new else { return }
         if old != 0 { leases[old]?.keys.remove(key) }

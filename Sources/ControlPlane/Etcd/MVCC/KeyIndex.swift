@@ -1,4 +1,4 @@
-/// All that is known of one key: at which revisions it was written, life by life.
+/// The history of one key: the revisions at which it was written, grouped by generation.
 ///
 /// A *generation* is one life of the key: it begins with a put and ends with a *tombstone*, the
 /// revision of the delete. The last generation is the present one; it is empty while the key does
@@ -11,7 +11,7 @@
 /// delete at 8.0      {2.0 5.0 8.0(t)} {}
 /// put    at 9.0      {2.0 5.0 8.0(t)} {9.0}
 /// compact to 6       {5.0 8.0(t)} {9.0}      a read at 6 still needs 5.0
-/// compact to 8       {8.0(t)} {9.0}          a watch from 8 still tells of the delete
+/// compact to 8       {8.0(t)} {9.0}          a watch from 8 still reports the delete
 /// compact to 9       {9.0}
 /// ```
 ///
@@ -39,7 +39,7 @@ struct KeyIndex: Sendable {
         generations[generations.count - 1].revisions.append(revision)
     }
 
-    /// Ends the present life. The caller has seen that there is one.
+    /// Ends the current generation. The key must exist.
     mutating func tombstone(at revision: Revision) {
         precondition(current != nil, "only an existing key is deleted")
         generations[generations.count - 1].revisions.append(revision)
@@ -62,7 +62,7 @@ struct KeyIndex: Sendable {
     /// Forgets what no reader at `main` or later can see; adds to `kept` what at or before `main`
     /// must stay.
     mutating func compact(to main: Int64, kept: inout Set<Revision>) {
-        // Lives that ended before `main` are of no use to anyone.
+        // Generations that ended before `main` are no longer needed.
         while generations.count > 1, let tombstone = generations[0].revisions.last,
             tombstone.main < main
         {

@@ -14,7 +14,7 @@ extension EtcdStateMachine {
 extension MVCCStore {
     /// The store as it was when `contents` was written.
     ///
-    /// Leases begin anew, as in etcd: nobody knows for how long the process was away.
+    /// Leases restart with their full time, as in etcd: how long the process was down is unknown.
     ///
     /// **Throws** `.disk` if the contents contradict themselves.
     init(restoring contents: DiskContents, now: SimulatedInstant) throws(EtcdError) {

@@ -1,4 +1,4 @@
-/// Which branches a transaction takes, it and those nested in it.
+/// The branches that a transaction and its nested transactions take.
 ///
 /// All comparisons are made before anything is written: a nested transaction does not see what
 /// the outer one does.

@@ -1,5 +1,5 @@
 extension TransactionRequest {
-    /// What makes a request unacceptable whatever the store holds; returns its size in bytes.
+    /// Validates the request without looking at the store; returns its size in bytes.
     ///
     /// **Throws** `.emptyKey`, `.duplicateKey`, `.tooManyOperations`, `.requestTooLarge`,
     /// `.valueProvided`, `.leaseProvided`.
@@ -103,7 +103,8 @@ extension TransactionRequest.Operation {
     }
 }
 
-/// The keys that a branch may write, which must not meet: twice in one revision has no order.
+/// The keys that a branch may write. Writes must not overlap: two writes to one key in one revision
+/// would have no order.
 ///
 /// The two branches of a nested transaction may write the same key, since only one is taken.
 ///

@@ -1,4 +1,4 @@
-/// The alarms that ring, and what they forbid.
+/// The active alarms, and the requests they block.
 ///
 /// | alarm   | refused until it is disarmed                  |
 /// | ------- | --------------------------------------------- |
@@ -52,7 +52,7 @@ struct AlarmList: Sendable, Hashable {
 }
 
 extension Alarm {
-    /// Whether this is one that `wanted` means; 0 and `.none` are anything.
+    /// Whether this alarm matches `wanted`, in which 0 and `.none` are wildcards.
     fileprivate func matches(_ wanted: Alarm) -> Bool {
         (wanted.kind == .none || wanted.kind == kind)
             && (wanted.memberID == 0 || wanted.memberID == memberID)

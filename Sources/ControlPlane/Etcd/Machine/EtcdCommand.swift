@@ -1,4 +1,4 @@
-/// One entry of the log: whatever changes the state of a cluster, and who asked for it.
+/// One entry of the log: a change to the cluster's state, and the user that requested it.
 ///
 /// Upstream: etcd api/etcdserverpb/raft_internal.proto `InternalRaftRequest`.
 struct EtcdCommand: Sendable {
@@ -20,7 +20,7 @@ struct EtcdCommand: Sendable {
         case auth(AuthChange)
         /// The password was right. The token becomes `prefix.index of the entry`.
         case authenticate(user: String, tokenPrefix: String)
-        /// The membership of the log's own quorum changes with this entry.
+        /// This entry also changes the Raft membership.
         case addMember(StoreMember)
         case promoteMember(UInt64)
         case removeMember(UInt64)
@@ -30,7 +30,7 @@ struct EtcdCommand: Sendable {
     }
 }
 
-/// What the one who proposed a command gets back.
+/// The result that is returned to the proposer of a command.
 enum EtcdAnswer: Sendable {
     case done
     case transaction(TransactionResponse)

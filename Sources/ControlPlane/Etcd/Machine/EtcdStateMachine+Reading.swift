@@ -1,8 +1,8 @@
 import Simulation
 
-/// What is answered without an entry in the log.
+/// Read-only requests, which need no log entry.
 extension EtcdStateMachine {
-    /// Who `caller` is, for the log and for reads.
+    /// Authenticates `caller`, for log entries and for reads.
     ///
     /// **Throws** `.invalidAuthToken`.
     ///

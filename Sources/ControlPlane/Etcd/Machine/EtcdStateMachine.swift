@@ -1,6 +1,6 @@
 import Simulation
 
-/// All that the members of a cluster agree on: keys, leases, users, alarms, and who they are.
+/// The replicated state of an etcd cluster: keys, leases, users, alarms and members.
 ///
 /// ```
 ///            log                     EtcdStateMachine
@@ -81,7 +81,7 @@ struct EtcdStateMachine: Sendable {
         }
     }
 
-    /// The leader itself, in nobody's name, may end any lease.
+    /// The leader may revoke any lease without acting for a user.
     private mutating func revokeLease(
         _ id: Int64, _ author: Author
     ) throws(EtcdError) -> [Record] {
@@ -107,6 +107,6 @@ struct EtcdStateMachine: Sendable {
 }
 
 extension Author {
-    /// The leader's own doing: a lease has ended.
+    /// The author of commands that the leader issues itself, when a lease expires.
     static let leader = Author(name: "", authRevision: .max)
 }

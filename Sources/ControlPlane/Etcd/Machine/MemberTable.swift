@@ -1,6 +1,6 @@
-/// Who belongs to the cluster, as the log says.
+/// The members of the cluster, according to the log.
 ///
-/// The quorum is the log's own business (`Raft`); this table is what clients are told.
+/// `Raft` tracks the quorum separately; this table is what clients see.
 ///
 /// Upstream: etcd server/etcdserver/api/membership/cluster.go.
 struct MemberTable: Sendable, Hashable {

@@ -1,4 +1,4 @@
-/// What one or several commands changed, for those who keep or tell it: disk and watchers.
+/// The changes made by one or more commands, to be written to disk and sent to watchers.
 struct StateChange: Sendable {
     var records: [Record] = []
     /// Revisions that a compaction dropped.
@@ -27,7 +27,7 @@ struct StateChange: Sendable {
     }
 }
 
-/// What changes seldom and is small: kept as a whole.
+/// Users, roles, alarms and members: small and rarely changed, so stored as a whole.
 struct StateSettings: Sendable, Hashable {
     var auth = AuthStore()
     var alarms = AlarmList()

@@ -1,6 +1,6 @@
 import Simulation
 
-/// Between the store and the disk: what waits to be written, and who waits for it.
+/// Batches the store's changes into disk commits, and holds each request until its commit is done.
 ///
 /// Requests that are ready at the same time share one commit: the first of them starts a task
 /// that runs after all of them, writes what has gathered, and wakes them.
@@ -18,7 +18,7 @@ final class CommitQueue: Sendable {
         /// How many batches were ever queued, and how many of them have been written or refused.
         var queued = 0
         var settled = 0
-        /// Why a batch was refused, by its number, until the one who waits has read it.
+        /// The error of each failed batch, by its number, until the waiting request has read it.
         var refusals: [Int: EtcdError] = [:]
         var alarm: EtcdError?
         var isWriting = false
@@ -52,7 +52,7 @@ final class CommitQueue: Sendable {
         state.value.alarm = nil
     }
 
-    /// Makes `change` safe and tells the watchers of it.
+    /// Makes `change` durable and publishes it to watchers.
     ///
     /// **Throws** `.noSpace` or `.disk` if it cannot be written; the store is then as if it had
     /// never been tried.
@@ -95,7 +95,7 @@ final class CommitQueue: Sendable {
         return (pages * Defaults.pageBytes, (pages - 1) * Defaults.pageBytes)
     }
 
-    /// Lets nobody wait any longer; the store has failed by now.
+    /// Wakes all waiting requests; called after the store has failed.
     func abandon() { waiting.wakeAll() }
 
     func defragment() throws(EtcdError) { try disk?.defragment() }

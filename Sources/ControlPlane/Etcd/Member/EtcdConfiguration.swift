@@ -1,6 +1,6 @@
 import Encoding
 
-/// Who this member is and where it can be reached.
+/// The name, URLs and settings of one member.
 package struct EtcdConfiguration: Sendable, Hashable {
     package var name: String
     package var peerURL: String
@@ -40,7 +40,7 @@ package struct EtcdConfiguration: Sendable, Hashable {
     /// Upstream: etcd server/etcdserver/api/membership/cluster.go `genID`.
     package var clusterID: UInt64 { Self.clusterID(of: [memberID]) }
 
-    /// What clients are told of this member.
+    /// This member as clients see it.
     package var member: StoreMember {
         StoreMember(id: memberID, name: name, peerURLs: [peerURL], clientURLs: [clientURL])
     }

@@ -16,11 +16,11 @@ package import Simulation
 /// 2. A dead process answers nothing more, and its watches end.
 package final class EtcdMember: ProcessBacked {
     package let configuration: EtcdConfiguration
-    /// The world in which the data began.
+    /// The seed and start time of the simulation that created the data.
     package let origin: DiskOrigin
     private let simulation: Simulation
     private let disk: SQLiteDisk?
-    /// What a member of a group has of its own; nil for one that is alone.
+    /// The extra state of a member of a Raft group; nil for a single member.
     private let group: Group?
     private struct Group {
         var members: [EtcdConfiguration]
@@ -59,9 +59,9 @@ package final class EtcdMember: ProcessBacked {
         state = Confined(simulation, State(resting: contents))
     }
 
-    /// One of several members, on what is in `dataDirectory` or in memory; starts no process.
+    /// One of several members, using `dataDirectory` or memory; starts no process.
     ///
-    /// `onNews` is told of whatever happens to the member in its group.
+    /// `onNews` receives the member's Raft events.
     ///
     /// **Throws** `.disk` with a sentence if the directory cannot be used or is damaged.
     package init(
@@ -78,10 +78,10 @@ package final class EtcdMember: ProcessBacked {
         state = Confined(simulation, State())
     }
 
-    /// Where the member stands in its group; nil while it is down, or if it is alone.
+    /// The member's Raft status; nil while it is down, or for a single member.
     package var standing: MemberStanding? { state.value.process?.group?.standing }
 
-    /// Takes in what another member says; a dead one hears nothing.
+    /// Delivers a message from a peer; it is dropped if no process is running.
     package func receive(_ message: PeerMessage) { state.value.process?.group?.receive(message) }
 
     /// Whether a process serves.

@@ -1,7 +1,7 @@
 import Simulation
 
 extension EtcdProcess {
-    /// Checks the password here, so that it never stands in the log, then has a token noted by all.
+    /// Checks the password locally, so that it never enters the log, then replicates a new token.
     ///
     /// Upstream: etcd server/etcdserver/v3_server.go `Authenticate`.
     func token(for name: String, password: String) async throws(EtcdError) -> AuthToken {

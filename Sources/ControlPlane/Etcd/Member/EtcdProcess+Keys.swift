@@ -60,7 +60,7 @@ extension EtcdProcess {
     }
 }
 
-/// A watch whose answers carry the member's numbers.
+/// A watch whose response headers carry the cluster id, member id and term.
 private struct MemberWatch: KeyValueWatch {
     let watcher: Watcher
     let process: EtcdProcess

@@ -26,7 +26,7 @@ extension EtcdProcess {
         switch change {
         case .add(let peerURLs, let isLearner):
             guard !peerURLs.isEmpty else { throw .badMemberURLs }
-            // The time makes a member that comes back another one.
+            // Including the time gives a member that rejoins a new id.
             let id = EtcdConfiguration.memberID(
                 peerURLs: peerURLs, clusterToken: configuration.clusterToken,
                 seconds: simulation.now.secondsSinceEpoch)

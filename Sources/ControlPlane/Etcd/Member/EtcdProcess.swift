@@ -1,6 +1,6 @@
 package import Simulation
 
-/// One etcd process: the state that its log leads to, its watchers and its disk.
+/// One etcd process: its state machine, its watchers and its disk.
 ///
 /// ```
 ///          ┌────────────────────────── EtcdProcess ───────────────────────────┐
@@ -72,7 +72,7 @@ package final class EtcdProcess: ProcessBacked {
         for lease in machine.store.lessor.all { expireInTime(lease.id) }
     }
 
-    /// A life of one of several members, on what its disk has.
+    /// Starts one member of a Raft group from the contents of its disk.
     init(
         _ simulation: Simulation, _ configuration: EtcdConfiguration,
         group others: [EtcdConfiguration], disk: MemberDisk, transport: any PeerTransport,
@@ -127,12 +127,12 @@ package final class EtcdProcess: ProcessBacked {
     /// The state, for reading.
     var machine: EtcdStateMachine { watchable.machine.value }
 
-    /// Who asks, for the log and for reads.
+    /// Authenticates `caller`, for log entries and for reads.
     func author(_ caller: EtcdCaller) throws(EtcdError) -> Author {
         try watchable.machine.value.author(caller, now: simulation.now)
     }
 
-    /// Has `action` carried out; returns once it is safe.
+    /// Proposes `action`; returns once it is applied and durable.
     func propose(
         _ action: EtcdCommand.Action, by author: Author
     ) async throws(EtcdError) -> EtcdAnswer {

@@ -1,5 +1,5 @@
-/// A service whose requests a process of this program answers: the process itself, the member that
-/// may start it again, or either of them asked in somebody's name.
+/// An `EtcdService` served by an `EtcdProcess` in this program: the process itself, the member that
+/// can restart it, or a wrapper of either that acts as a given caller.
 protocol ProcessBacked: EtcdService {
     var caller: EtcdCaller { get }
     /// Has the process that runs carry out `body`.
@@ -8,7 +8,7 @@ protocol ProcessBacked: EtcdService {
     ) async throws(EtcdError) -> Response
 }
 
-/// Another service, asked in the name of `caller`.
+/// Wraps a service so that its requests are made as `caller`.
 private struct NamedService: ProcessBacked {
     let base: any ProcessBacked
     let caller: EtcdCaller

@@ -1,13 +1,12 @@
 package import Simulation
 
-/// A client of several members: it stays with one while that one is of use, else tries the next.
+/// A client of several members: it uses one until that one fails, then tries the next.
 ///
-/// Differs: etcd's client library takes the endpoints in turn; this one moves on only when a member
-/// cannot be reached, has died, or has had no leader for as long as a request may take. So the API
-/// server finds the majority of a parted cluster by itself, after a few requests that took long.
+/// Differs: the etcd client switches endpoints only when a member is unreachable, has died, or has
+/// had no leader for a request timeout; upstream's uses round robin. So the API server finds the
+/// majority of a partitioned cluster by itself, after a few slow requests.
 ///
-/// A read that a member could not answer is asked of the next one; a write is not, since the group
-/// may still carry it out.
+/// A failed read is retried on the next member; a write is not, since the group may still apply it.
 ///
 /// Upstream: etcd client/v3/retry.go `isSafeRetryImmutableRPC`.
 package final class EtcdBalancer: ProcessBacked {

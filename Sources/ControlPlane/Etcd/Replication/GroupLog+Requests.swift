@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// What the clients of this member want of the group.
+/// Client requests that go through the Raft group.
 extension GroupLog {
     /// Has the group agree on `command`, and gives the answer of this member's own state machine.
     ///
@@ -24,7 +24,7 @@ extension GroupLog {
         }
     }
 
-    /// Returns false while there is nobody to propose it to.
+    /// Returns false while no leader can accept the proposal.
     private func propose(_ logged: LoggedCommand) throws(EtcdError) -> Bool {
         let outcome: RaftNode<LoggedCommand>.Outcome
         if let change = logged.command.action.configurationChange {

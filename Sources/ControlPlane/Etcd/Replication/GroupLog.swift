@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// The log of a member that shares it with others: it drives a `RaftNode`.
+/// The replicated log of one member of a group: the driver of its `RaftNode`.
 ///
 /// ```
 ///   requests ──▶ propose, readIndex ─┐                   ┌─▶ 1. MemberDisk
@@ -16,7 +16,7 @@ import Simulation
 final class GroupLog: Sendable {
     struct State {
         var node: RaftNode<LoggedCommand>
-        /// Begins with the time, so that no request of an earlier life has the same number.
+        /// Initialized from the clock, so that request numbers do not repeat after a restart.
         var lastRequest: UInt64
         /// Requests of this member that wait; nil until their entry is applied.
         var answers: [UInt64: Result<EtcdAnswer, EtcdError>?] = [:]
@@ -44,7 +44,7 @@ final class GroupLog: Sendable {
     private let transport: any PeerTransport
     private let onNews: @Sendable (MemberNews) -> Void
 
-    /// A life of the member whose disk this is. **Order**: `run()` starts it.
+    /// Restores the member from its disk. **Order**: `run()` starts it.
     init(
         _ member: EtcdConfiguration, group: [EtcdConfiguration], watchable: WatchableStore,
         disk: MemberDisk, transport: any PeerTransport,
@@ -124,7 +124,8 @@ final class GroupLog: Sendable {
         endOrphanedWatches()
     }
 
-    /// Who watches a member without a leader hears nothing new, and may be better off elsewhere.
+    /// Ends watches that require a leader once this member has been without one for too long, so
+    /// that their clients can try another member.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/interceptor.go `monitorLeader`.
     private func endOrphanedWatches() {
@@ -167,9 +168,10 @@ final class GroupLog: Sendable {
 
     // MARK: - Write, send, apply
 
-    /// Does all that the node wants done, and wakes who waits for it.
+    /// Processes every pending `Ready`, then wakes the waiting requests.
     ///
-    /// Without news nobody is woken: two who cannot propose would wake each other for ever.
+    /// Without a `Ready` it wakes none: two requests that cannot propose would wake each other
+    /// forever.
     func pump() {
         guard state.value.node.hasReady else { return }
         while state.value.node.hasReady {
@@ -177,7 +179,7 @@ final class GroupLog: Sendable {
             do throws(EtcdError) {
                 try write(ready)
             } catch {
-                // A member that cannot write must not say a word more, as if it had died.
+                // A member that cannot write must stop sending, as if it had crashed.
                 watchable.fail(error)
                 return progress.wakeAll()
             }
@@ -204,7 +206,7 @@ final class GroupLog: Sendable {
         send(.raft(message, state: contents), to: message.to.rawValue)
     }
 
-    /// Makes safe what has to be, and installs a snapshot that came.
+    /// Writes the `Ready` to disk, and installs its snapshot if it has one.
     private func write(_ ready: Ready<LoggedCommand>) throws(EtcdError) {
         guard let snapshot = ready.snapshot else { return try disk.write(ready, arrived: nil) }
         let arrived = state.value.arrived[snapshot.position.index]
@@ -245,7 +247,7 @@ final class GroupLog: Sendable {
         return contents
     }
 
-    /// Forgets the old part of a long log; who lags behind gets the state itself.
+    /// Compacts a long log; followers that lag behind then get a snapshot.
     private func compactIfLong() throws(EtcdError) {
         let log = state.value.node.log
         let onDisk = disk.now.base.position.index

@@ -1,6 +1,6 @@
 import Raft
 
-/// A command as it stands in the log of a group: with the request that waits for its answer.
+/// A command in the Raft log, with the id of the request that waits for its result.
 struct LoggedCommand: RaftCommand {
     /// The member that proposed it.
     var origin: UInt64
@@ -15,7 +15,7 @@ struct LoggedCommand: RaftCommand {
 }
 
 extension EtcdCommand.Action {
-    /// What the command changes of the log's own quorum; nil for all others.
+    /// The command's Raft membership change; nil for other commands.
     var configurationChange: ConfigurationChange? {
         switch self {
         case .addMember(let member):

@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// What a crashed member of a group still has: its hard state, its log, and a snapshot below it.
+/// The state of a group member that survives a crash: its hard state, latest snapshot and log.
 ///
 /// In memory it lives as long as the simulation, as the disk of a simulated machine; with a
 /// `MemberFile` it outlives the program. Whatever changes goes to the file first.
@@ -21,7 +21,7 @@ final class MemberDisk: Sendable {
     private let simulation: Simulation
     private let file: MemberFile?
     private let state: Confined<State>
-    /// The world in which the data began.
+    /// The seed and start time of the simulation that created the data.
     let origin: DiskOrigin
 
     /// The disk of one of `members` members, with what `directory` holds; in memory without one.
@@ -49,7 +49,7 @@ final class MemberDisk: Sendable {
 
     var now: Contents { state.value.contents }
 
-    /// Begins another life of the member, on what the file has.
+    /// Reloads the file for another start of the member.
     ///
     /// **Throws** `.disk` if that has been damaged meanwhile.
     func begin() throws(EtcdError) {

@@ -77,7 +77,7 @@ struct EntryRow {
     var position: UInt64
     var term: UInt64
     var kind = Kind.noOperation
-    /// Whom a change of the group is about.
+    /// The member that a membership change concerns.
     var member: UInt64 = 0
     var command: [UInt8] = []
 

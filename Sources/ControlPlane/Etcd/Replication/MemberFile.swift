@@ -3,7 +3,7 @@ import GRDB
 import Raft
 import Simulation
 
-/// The data directory of one member of a group: its hard state, its log, and a snapshot below it.
+/// The data directory of one member of a group: its hard state, latest snapshot and log.
 ///
 /// ```
 /// header(number, starts, instant, members, term, vote, commitIndex, checksum)   one row
@@ -11,12 +11,12 @@ import Simulation
 /// entry(position, term, kind, member, command, checksum)                        from there on
 /// origin(seed, start)                                                           one row
 /// ```
-/// What `commit` has returned from is safe from a kill and from a power cut (`DataDirectory`).
+/// Once `commit` has returned, the data survives a kill or a power cut (`DataDirectory`).
 ///
-/// Differs: etcd's members keep their keys in a bbolt file, too; here the keys are those of the
-/// snapshot and of the entries above it, which are applied once more at each start.
+/// Differs: a member of an etcd group rebuilds its keys at each start from its snapshot and the
+/// later log entries; upstream also keeps the keys in a bbolt file.
 final class MemberFile: Sendable {
-    /// The numbers beside the log.
+    /// The counters and hard state that are stored with the log.
     struct Header {
         /// Grows with each commit.
         var number: Int64 = 0
@@ -35,7 +35,7 @@ final class MemberFile: Sendable {
         var origin: DiskOrigin?
     }
 
-    /// What goes to the disk at once, besides the header.
+    /// What one commit writes, besides the header.
     struct Change {
         /// A snapshot in the place of all up to its position.
         var base: (metadata: SnapshotMetadata, state: DiskContents)?

@@ -1,6 +1,6 @@
 import Raft
 
-/// What one member of a group says to another; opaque to whoever carries it.
+/// A message between two members of a group; opaque to the transport.
 package struct PeerMessage: Sendable {
     enum Body: Sendable {
         /// A step of Raft, and the state that a snapshot stands for.
@@ -15,24 +15,24 @@ package struct PeerMessage: Sendable {
     var body: Body
 }
 
-/// The network between the members: it may lose, delay, double and reorder what it carries.
+/// The network between the members: it may lose, delay, duplicate and reorder messages.
 package protocol PeerTransport: Sendable {
     func send(_ message: PeerMessage)
 }
 
-/// Where a member of a group stands, told whenever that changes.
+/// The Raft status of a member, reported whenever it changes.
 package struct MemberStanding: Sendable, Hashable {
     package enum Role: Sendable { case follower, candidate, leader }
     package var role: Role
     package var term: UInt64
-    /// Whom the member takes for the leader; 0 for nobody.
+    /// The leader according to this member; 0 if it knows of no leader.
     package var leader: UInt64
     package var lastIndex: UInt64
     package var commitIndex: UInt64
     package var appliedIndex: UInt64
 }
 
-/// A line of a member's log about its group, in etcd's words, and where the member stood then.
+/// A member's log lines about Raft events, worded as in etcd, and its status at that time.
 package struct MemberNews: Sendable {
     package var texts: [String]
     package var standing: MemberStanding

@@ -1,4 +1,4 @@
-/// One change of users, roles, and whether they are asked for.
+/// One change to users, roles, or whether authentication is enabled.
 package enum AuthChange: Sendable, Hashable {
     case enable
     case disable
@@ -18,7 +18,7 @@ package enum Credential: Sendable, Hashable {
     /// Only by a certificate with their name.
     case none
     case password(String)
-    /// As the log has it: nobody can read a password out of a disk.
+    /// The form stored in the log, so that passwords cannot be read from a disk.
     case hashed(PasswordHash)
 }
 

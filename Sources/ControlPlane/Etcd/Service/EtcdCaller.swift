@@ -1,6 +1,7 @@
-/// Who asks etcd for something, as far as etcd can tell.
+/// The credentials of an etcd request.
 ///
-/// A token comes before a certificate. While authentication is off, everybody may do everything.
+/// A token takes precedence over a certificate. While authentication is off, all requests are
+/// allowed.
 package struct EtcdCaller: Sendable, Hashable {
     /// What `authenticate` returned.
     package var token: String?

@@ -1,7 +1,7 @@
 extension EtcdError {
     static let compactedText = "etcdserver: mvcc: required revision has been compacted"
 
-    /// What an error is on the wire.
+    /// The gRPC code and message of an error.
     struct Wire: Sendable {
         var code: GRPCCode
         var text: String
@@ -23,7 +23,7 @@ extension EtcdError {
         return known
     }()
 
-    /// The way back; every text is one error's.
+    /// The reverse of `known`; each text belongs to one error.
     static let byText: [String: EtcdError] = Dictionary(
         known.map { ($0.value.text, $0.key) }, uniquingKeysWith: { first, _ in first })
 

@@ -18,7 +18,7 @@ package protocol EtcdService: KeyValueStore {
 
     @discardableResult
     func revokeLease(_ id: Int64) async throws(EtcdError) -> ResponseHeader
-    /// Starts the lease's time anew.
+    /// Resets the lease to its full time to live.
     ///
     /// **Throws** `.leaseNotFound` if it has ended. On etcd's wire that is an answer with a time to
     /// live of 0, which clients turn into this error.

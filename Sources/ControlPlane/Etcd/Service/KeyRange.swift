@@ -23,7 +23,7 @@ package enum KeyRange: Hashable, Sendable {
 }
 
 extension KeyRange {
-    /// The range as etcd's messages say it: a key alone, or with an end, where `[0]` is no end.
+    /// The range in etcd's wire form: a key alone, or with an end, where `[0]` means unbounded.
     package init(key: [UInt8], rangeEnd: [UInt8]) {
         if rangeEnd.isEmpty {
             self = .key(Key(key))

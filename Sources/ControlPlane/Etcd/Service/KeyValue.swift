@@ -1,5 +1,5 @@
-/// The value of a key. The API server keeps object trees here, and whoever asks for bytes
-/// (a disk, `etcdctl`) gets them encoded then, not before.
+/// The value of a key. The API server stores object trees here; they are encoded only when a reader
+/// (a disk, `etcdctl`) asks for bytes.
 package protocol StoredPayload: Sendable {
     var bytes: [UInt8] { get }
     /// How many bytes there are, for the limit on a request's size. Asked for with every write:

@@ -4,8 +4,8 @@
 /// answer takes a round of messages, or a real etcd cluster. Errors carry etcd's own texts.
 /// `EtcdService` is the whole of etcd's interface.
 package protocol KeyValueStore: Sendable {
-    /// Whether others than the cluster may have keys there, which then also need not be allowed to
-    /// it.
+    /// Whether the store may also hold other users' keys, which the cluster may not be allowed to
+    /// access.
     var isShared: Bool { get }
     func range(_ request: RangeRequest) async throws(EtcdError) -> RangeResponse
     /// Compares and writes in one step. A write without conditions is a transaction without

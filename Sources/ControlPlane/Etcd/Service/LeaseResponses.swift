@@ -38,7 +38,7 @@ package struct LeaseTimeToLive: Sendable, Hashable {
 
 package struct LeaseList: Sendable, Hashable {
     package var header: ResponseHeader
-    /// Those that end first in front.
+    /// Sorted by expiry, earliest first.
     package var ids: [Int64]
 
     package init(header: ResponseHeader, ids: [Int64]) { (self.header, self.ids) = (header, ids) }

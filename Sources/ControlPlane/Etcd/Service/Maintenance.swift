@@ -1,4 +1,4 @@
-/// How one endpoint is, as `etcdctl endpoint status` shows it.
+/// The status of one endpoint, as `etcdctl endpoint status` shows it.
 package struct StoreStatus: Sendable {
     package var header: ResponseHeader
     /// The version of etcd that answers.
@@ -11,7 +11,7 @@ package struct StoreStatus: Sendable {
     package var databaseSizeInUse: Int64 = 0
     /// **Unit**: bytes that the database may take.
     package var databaseQuota: Int64 = Defaults.quotaBytes
-    /// 0 while there is none.
+    /// 0 while there is no leader.
     package var leader: UInt64 = 0
     package var isLearner = false
     package var raftIndex: UInt64 = 0
@@ -27,7 +27,7 @@ package struct StoreStatus: Sendable {
     package init(header: ResponseHeader) { self.header = header }
 }
 
-/// Why a member takes no more writes, until somebody disarms the alarm.
+/// An alarm that makes a member reject writes until it is disarmed.
 package struct Alarm: Sendable, Hashable {
     package enum Kind: Int, Sendable, Comparable {
         /// In requests: any kind.
@@ -66,7 +66,7 @@ package struct AlarmRequest: Sendable, Hashable {
 
 package struct AlarmResponse: Sendable, Hashable {
     package var header: ResponseHeader
-    /// For `.get` those that ring, else those that the request changed.
+    /// For `.get` the active alarms, else those that the request changed.
     package var alarms: [Alarm]
 
     package init(header: ResponseHeader, alarms: [Alarm]) {

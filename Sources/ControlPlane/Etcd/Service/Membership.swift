@@ -17,7 +17,7 @@ package struct StoreMember: Sendable, Hashable {
     }
 }
 
-/// One change of who belongs to the cluster.
+/// One change to the cluster's membership.
 package enum MembershipChange: Sendable, Hashable {
     case add(peerURLs: [String], isLearner: Bool)
     case promote(UInt64)

@@ -12,7 +12,7 @@ package struct RangeRequest: Sendable, Hashable {
     package var countOnly = false
     /// Answered by the member itself, perhaps stale; else linearizable.
     package var isSerializable = false
-    /// Without an order, keys come in theirs, and anything else in ascending order.
+    /// With `.none`, results are in ascending order of `sortTarget`.
     package var sortOrder = SortOrder.none
     package var sortTarget = SortTarget.key
     package var modRevisions = RevisionFilter()
@@ -20,7 +20,7 @@ package struct RangeRequest: Sendable, Hashable {
 
     package init(_ range: KeyRange) { self.range = range }
 
-    /// Bounds, both included; 0 for none.
+    /// Inclusive bounds on a revision; 0 means no bound.
     package struct RevisionFilter: Sendable, Hashable {
         package var min: Int64
         package var max: Int64

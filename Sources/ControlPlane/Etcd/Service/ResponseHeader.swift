@@ -1,7 +1,7 @@
-/// The numbers at the head of every answer of etcd.
+/// The header of every etcd response.
 package struct ResponseHeader: Sendable, Hashable {
     package var clusterID: UInt64
-    /// Who answered.
+    /// The member that answered.
     package var memberID: UInt64
     /// The store's revision when it answered.
     package var revision: Int64

@@ -1,12 +1,12 @@
 /// Which keys to watch, and from when on.
 package struct WatchRequest: Sendable, Hashable {
     package var range: KeyRange
-    /// The first revision to tell of; 0 for what comes from now on.
+    /// The first revision to report; 0 for changes from now on.
     package var startRevision: Int64 = 0
     package var withPrevious = false
     /// Kinds of events that are not wanted.
     package var excluded: Set<KeyValueEvent.Kind> = []
-    /// Whether a word is wanted now and then when nothing happens.
+    /// Whether to send periodic progress notifications while there are no events.
     package var wantsProgress = false
     /// Whether the watch is to end when its member has had no leader for a while; else it stays
     /// open, and silent.
@@ -30,11 +30,11 @@ package struct KeyValueEvent: Sendable {
     }
 }
 
-/// What a watch says at once: the events of one revision or, out of the past, of several, in
-/// order; or how far it is.
+/// One response of a watch: the events of one revision (of several, in order, while catching up),
+/// or a progress notification.
 package struct WatchResponse: Sendable {
     package var header: ResponseHeader
-    /// Empty in a notice of progress: all up to `header.revision` has been told.
+    /// Empty in a progress notification: all events up to `header.revision` have been sent.
     package var events: [KeyValueEvent]
 
     package var isProgress: Bool { events.isEmpty }
@@ -46,15 +46,14 @@ package struct WatchResponse: Sendable {
 
 /// An open watch.
 ///
-/// The ids that etcd's wire gives to watches are those of the stream they share, which is the
-/// business of the wire.
+/// It has no id: etcd's watch ids belong to the shared gRPC stream, so the wire layer assigns them.
 package protocol KeyValueWatch: Sendable {
     /// What comes next; nil once the watch is cancelled.
     ///
     /// **Throws** `.compacted` when the start lies before the last compaction, `.cancelled` when
     /// the reading task is.
     func nextResponse() async throws(EtcdError) -> WatchResponse?
-    /// Asks for a notice of progress, once the watch has caught up.
+    /// Asks for a progress notification, once the watch has caught up.
     func requestProgress()
     func cancel()
 }

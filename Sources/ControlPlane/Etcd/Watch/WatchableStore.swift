@@ -1,9 +1,9 @@
 import Simulation
 
-/// The store together with those who watch it.
+/// The store together with its watchers.
 ///
-/// What a transaction wrote is told to watchers when it is *published*: at once in memory, after
-/// the disk has it otherwise, so that nobody hears of a write that a crash could still undo.
+/// Watchers see a transaction's writes when they are *published*: at once without a disk, otherwise
+/// after the disk has them. So no watcher sees a write that a crash could still undo.
 ///
 /// **Invariants**
 /// 1. Revisions are published in order, each once; `published` ≤ the store's revision.
@@ -24,7 +24,7 @@ final class WatchableStore: Sendable {
         state = Confined(simulation, State(published: machine.store.revision))
     }
 
-    /// How far watchers have been told.
+    /// The last revision published to watchers.
     var published: Int64 { state.value.published }
 
     /// Why nothing is served any more, if so.
@@ -44,7 +44,7 @@ final class WatchableStore: Sendable {
 
     func remove(_ watcher: Watcher) { state.value.watchers.removeAll { $0 === watcher } }
 
-    /// Tells the watchers of one revision.
+    /// Delivers one revision to the watchers.
     func publish(_ records: [Record]) {
         guard let revision = records.first?.revision.main else { return }
         state.value.published = revision
@@ -56,8 +56,7 @@ final class WatchableStore: Sendable {
         machine.value = try EtcdStateMachine(restoring: contents, now: simulation.now)
     }
 
-    /// Puts the state of another member in the place of this one's, and tells the watchers of all
-    /// that lies between.
+    /// Replaces the state with another member's, and sends watchers the revisions in between.
     func replace(_ contents: DiskContents) throws(EtcdError) {
         try restore(contents)
         state.value.published = machine.value.store.revision
@@ -72,7 +71,7 @@ final class WatchableStore: Sendable {
         for watcher in watchers { watcher.end() }
     }
 
-    /// Ends the watches of those who asked for a leader; the others stay open.
+    /// Ends the watches that require a leader; the others stay open.
     func endOrphans() {
         let orphans = state.value.watchers.filter(\.request.requiresLeader)
         state.value.watchers.removeAll(where: \.request.requiresLeader)
@@ -127,7 +126,7 @@ final class WatchableStore: Sendable {
 }
 
 extension WatchRequest {
-    /// Whether the write is one that the watch tells of.
+    /// Whether the watch reports this write.
     func wants(_ record: Record) -> Bool {
         range.contains(record.keyValue.key)
             && (excluded.isEmpty || !excluded.contains(record.isTombstone ? .delete : .put))

@@ -25,9 +25,9 @@ final class Watcher: KeyValueWatch {
         var phase: Phase
         /// The first revision that was neither delivered nor read.
         var nextRevision: Int64
-        /// Whether a notice of progress was asked for while there was still something to tell.
+        /// Whether a progress notification was requested while events were still pending.
         var owesProgress = false
-        /// Whether anything was told since the last time progress was looked at.
+        /// Whether anything was sent since the last progress check.
         var wasTold = false
         /// Why it has ended, if that is not the store's own end.
         var failure: EtcdError?
@@ -60,7 +60,7 @@ final class Watcher: KeyValueWatch {
         if !events.isEmpty { send(events, of: revision) }
     }
 
-    /// Tells at once what the history has from here on; it has jumped.
+    /// Delivers the missed history at once, after the store has jumped ahead.
     func skipAhead() {
         guard state.value.phase == .synced else { return }
         while true {
@@ -70,7 +70,7 @@ final class Watcher: KeyValueWatch {
                 if found.events.isEmpty { return }
                 send(found.events, of: found.nextRevision - 1)
             } catch {
-                // What lies between has been compacted away: the reader has to begin anew.
+                // The missed revisions have been compacted: the reader has to start over.
                 cancel()
                 return
             }
@@ -150,7 +150,7 @@ final class Watcher: KeyValueWatch {
         return WatchResponse(header: ResponseHeader(revision: store.published))
     }
 
-    /// Gives a notice after each while in which nothing was told.
+    /// Sends a progress notification after each interval without events.
     private func giveProgress() {
         store.simulation.spawn("etcd watch progress") {
             [weak self, simulation = store.simulation] in

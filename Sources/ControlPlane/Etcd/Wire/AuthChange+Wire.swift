@@ -1,8 +1,8 @@
 package import Encoding
 
-/// The requests that change users and roles: each a method of gRPC and a field of a log entry.
+/// The requests that change users and roles. Each is a gRPC method and a field of a log entry.
 ///
-/// The numbers are those of the fields.
+/// The raw values are the field numbers.
 ///
 /// Upstream: etcd api/etcdserverpb/raft_internal.proto `InternalRaftRequest`.
 package enum AuthMethod: Int, Sendable, CaseIterable {

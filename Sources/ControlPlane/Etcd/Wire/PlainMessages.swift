@@ -1,6 +1,6 @@
 package import Encoding
 
-/// A message without fields: a request that asks for one thing only.
+/// A message without fields: a request that takes no parameters.
 package struct EmptyMessage: WireMessage, Hashable {
     package init() {}
     package init(_ fields: WireFields) throws(WireError) {}

@@ -3,23 +3,23 @@ import Encoding
 import PKI
 import Simulation
 
-/// Requests for certificates: written once, approved or denied, then signed.
+/// The strategy for CertificateSigningRequests: created, approved or denied, then signed.
 ///
 /// ```
 ///   POST ──▶ pending ──/approval──▶ Approved ──/status (certificate)──▶ issued
 ///                          └──────▶ Denied
 /// ```
-/// Who asks is taken from the request, not from the object.
+/// The requester is the authenticated user, whatever the object says.
 ///
 /// Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go,
 /// pkg/apis/certificates/validation/validation.go.
 struct CertificateRequestStrategy: Strategy {
     let hasStatus = true
-    /// A request is written once; what becomes of it is on no record.
+    /// Neither the immutable spec nor the status is tracked in `managedFields`.
     let unmanagedMembers = ["spec", "status"]
     private static let legacySigner = "kubernetes.io/legacy-unknown"
     private static let decisions: Set<String> = ["Approved", "Denied"]
-    /// Conditions that only say yes, and stay.
+    /// Conditions that can only be `True` and cannot be removed.
     private static let verdicts = decisions.union(["Failed"])
 
     func nameProblems(_ name: String, isPrefix: Bool) -> [String] {
@@ -103,7 +103,7 @@ struct CertificateRequestStrategy: Strategy {
             object["metadata"] = given["metadata"]
             object["status"] = status
         case "status":
-            // The signer's words; what was decided before stays as it is.
+            // The signer may set conditions, but cannot change an earlier approval or denial.
             let conditions = wanted.map { condition in
                 isDecision(condition)
                     ? before.first { $0["type"] == condition["type"] } ?? condition : condition

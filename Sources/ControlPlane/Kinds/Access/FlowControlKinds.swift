@@ -94,7 +94,7 @@ enum FlowControlKinds {
         }
     }
 
-    /// Before all others comes only what must never wait.
+    /// Only the `exempt` schema may have precedence 1.
     private static func first(_ schema: Field) -> [FieldError] {
         let precedence = schema["spec"]["matchingPrecedence"]
         guard precedence.number == 1, schema["metadata"]["name"].text != "exempt" else { return [] }
@@ -179,7 +179,7 @@ enum FlowControlKinds {
 
     private static let queuesMax = 10_000_000
 
-    /// A flow is dealt a hand of queues, and waits in the shortest.
+    /// Shuffle sharding: a flow gets `handSize` of the queues and waits in the shortest.
     @Findings
     private static func queuing(_ queuing: Field) -> [FieldError] {
         let (queues, hand) = (queuing["queues"], queuing["handSize"])

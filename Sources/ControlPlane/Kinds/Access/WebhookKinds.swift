@@ -102,7 +102,7 @@ package enum WebhookKinds {
         rule["scope"].mayBeOneOf(Allowed.RuleWithOperations.scope)
     }
 
-    /// Who says everything need not say more.
+    /// `*` must be the only entry.
     @Findings
     private static func star(_ list: Field, _ what: String) -> [FieldError] {
         list.mustBeSet()
@@ -136,7 +136,7 @@ package enum WebhookKinds {
         } else if url.isSet {
             address(url)
         } else {
-            // Upstream takes the one for the other when it tells which is missing.
+            // Upstream swaps `name` and `namespace` in these two errors.
             if service["name"].isEmpty { service["namespace"].required() }
             if service["namespace"].isEmpty { service["name"].required() }
             if let port = service["port"].number, !(1...65535).contains(port) {

@@ -1,7 +1,7 @@
 import API
 
 extension Field {
-    /// A status' conditions as `meta/v1` has them, each type once.
+    /// Validates a list of `meta/v1` conditions; each type may appear only once.
     ///
     /// Upstream: kubernetes apimachinery/pkg/apis/meta/v1/validation ValidateConditions.
     @Findings

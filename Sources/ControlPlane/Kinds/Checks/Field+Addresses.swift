@@ -1,14 +1,14 @@
 import API
 package import Encoding
 
-/// Addresses, which Kubernetes reads in more forms than it writes.
+/// Checks of IP addresses and CIDRs. Kubernetes accepts some non-canonical forms with a warning.
 ///
 /// ```
 ///   010.9.8.7  ::ffff:10.9.8.7      both are 10.9.8.7, with a warning
 ///   2001:DB8:0::1                   2001:db8::1, with another one
 ///   10.9.8.7/24                     10.9.8.0/24 or 10.9.8.7/32? one more
 /// ```
-/// What is to be a name, or a range of the cluster's own, must be written exactly.
+/// An address used as an object's name, and the cluster's own ranges, must be canonical.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/validation/ip.go.
 extension Field {
@@ -21,7 +21,8 @@ extension Field {
             ] : []
     }
 
-    /// An address that a Service may lead to: one of a host, not of all, of none or of oneself.
+    /// An endpoint address must identify a host: it may not be unspecified or loopback, for
+    /// example.
     @Findings
     func mustBeReachable() -> [FieldError] {
         if let address = NetworkAddress(lenient: text) {
@@ -47,7 +48,7 @@ extension Field {
             ] : []
     }
 
-    /// A block that is written as Kubernetes would write it.
+    /// A CIDR in canonical form.
     @Findings
     func mustBeExactBlock() -> [FieldError] {
         if let block = AddressBlock(text) {
@@ -65,7 +66,7 @@ extension Field {
 
     // MARK: - Warnings
 
-    /// What is to be said of how an address is written.
+    /// Warnings about a non-canonical IP address.
     func doubtsOfAddress() -> [String] {
         guard let address = NetworkAddress(lenient: text), address.text != text else { return [] }
         let (given, better) = (GoText.quoted(text), GoText.quoted(address.text))
@@ -77,7 +78,7 @@ extension Field {
         ]
     }
 
-    /// The same of a block: `10.1.2.3/8` may mean one address or many.
+    /// Warnings about a non-canonical CIDR: `10.1.2.3/8` may mean one address or many.
     func doubtsOfBlock() -> [String] {
         guard let block = AddressBlock(lenient: text.trimmed) else { return [] }
         let given = GoText.quoted(text)

@@ -63,7 +63,7 @@ extension Field {
     /// The number of a user or group.
     func mustBeID() -> [FieldError] { mustBeWithin(0...Int(Int32.max)) }
 
-    /// A missing number counts as 0, which is no port.
+    /// A missing number counts as 0, which is not a valid port.
     func mustBePortNumber() -> [FieldError] {
         Names.portNumber(number ?? 0).map { invalid($0, showing: .int(Int64(number ?? 0))) }
     }
@@ -162,7 +162,7 @@ extension Field {
         "kubernetes", "orphan", "foregroundDeletion",
     ]
 
-    /// Whoever holds an object back must be known by a domain, except for Kubernetes itself.
+    /// A finalizer's name needs a domain prefix, unless it is one of Kubernetes' own.
     ///
     /// Upstream: kubernetes pkg/apis/core/validation/validation.go validateKubeFinalizerName.
     package func mustBeFinalizer() -> [FieldError] {
@@ -181,7 +181,7 @@ extension Field {
     }
 }
 
-/// What is known of the names of resources: `cpu`, `hugepages-2Mi`, `example.com/gpu`.
+/// Classifies and validates resource names: `cpu`, `hugepages-2Mi`, `example.com/gpu`.
 ///
 /// Upstream: kubernetes pkg/apis/core/helper/helpers.go.
 enum Resources {
@@ -203,19 +203,19 @@ enum Resources {
         !name.contains("/") || name.contains("kubernetes.io/")
     }
 
-    /// Devices, which a node's plugin tells of.
+    /// Extended resources, such as those that a device plugin advertises.
     static func isExtended(_ name: String) -> Bool {
         !isNative(name) && !name.hasPrefix("requests.")
             && Names.qualifiedName("requests." + name).isEmpty
     }
 
-    /// Resources of which there is no half.
+    /// Resources counted in whole units.
     static func isCounted(_ name: String) -> Bool { counted.contains(name) || isExtended(name) }
 
     /// Whether more may be used than was asked for.
     static func allowsOvercommit(_ name: String) -> Bool { isNative(name) && !isHugePages(name) }
 
-    /// What is wrong with the name of a resource, whoever has it.
+    /// Validates a resource name, wherever it is used.
     static func problems(of name: String) -> [String] {
         let problems = Names.qualifiedName(name)
         if !problems.isEmpty || name.contains("/") { return problems }

@@ -1,13 +1,13 @@
 package import API
 
-/// A value together with where it stands, so that whoever finds it wrong can say where.
+/// A value together with its field path, so that validation errors can name the field.
 ///
 /// ```swift
 /// let port = Field(service)["spec"]["ports"].items[0]["port"]
 /// port.mustBePortNumber()        // spec.ports[0].port: Invalid value: 0: must be between ...
 /// ```
-/// What is wrong is told by the members that return a `FieldError`; the checks, whose names begin
-/// with `must`, return what they find (`Field+Checks.swift`).
+/// The members that return a `FieldError` build one error; the checks, whose names begin with
+/// `must`, return what they find (`Field+Checks.swift`).
 package struct Field {
     package let value: Value?
     package let path: FieldPath
@@ -75,7 +75,7 @@ package struct Field {
     }
 }
 
-/// Puts together what the checks in a function's body find, line by line, in their order.
+/// A result builder that collects the errors of the checks in a function's body, in order.
 ///
 /// ```swift
 /// @Findings static func problems(_ port: Field) -> [FieldError] {
@@ -99,13 +99,13 @@ package enum Findings {
     }
 }
 
-/// What a list has had already, to find what comes twice.
+/// Remembers the items of a list in order to find duplicates.
 package final class Seen {
     private var known: Set<String>
 
     package init(_ known: [String] = []) { self.known = Set(known) }
 
-    /// Finds `field` a duplicate if the same was here before; `key` stands for it if it is no text.
+    /// Reports `field` as a duplicate if it was seen before; `key` identifies a non-string value.
     package func mustBeNew(
         _ field: Field, as key: String? = nil, showing shown: Value? = nil
     ) -> [FieldError] {

@@ -1,10 +1,10 @@
 package import API
 import Encoding
 
-/// An object as Go prints the API server's own types, which have no names for JSON.
+/// Formats an object as Go prints upstream's internal types, which have no JSON tags.
 ///
 /// Some messages show a whole object, or the difference of two. Where its type is an internal one,
-/// every field is there, in capitals and with its zero:
+/// every field is there, capitalized, even with a zero value:
 /// ```
 /// {"Key":"a","Operator":"Exists","Value":"b","Effect":"","TolerationSeconds":null}
 /// ```
@@ -17,7 +17,7 @@ package enum GoStruct {
             object[renamed[field.name] ?? goName(field.name)] = shown(value[field.name], field)
         }
         if typeName == "core/v1.PodSpec" { moveHostFields(&object) }
-        // There the metadata are no member of their own.
+        // In these internal types the metadata is inlined.
         if ["core/v1.PodTemplateSpec", "resource/v1.ResourceClaimTemplateSpec"].contains(typeName) {
             let spec = object["Spec"]
             object = value["metadata"].object ?? Object()
@@ -27,7 +27,7 @@ package enum GoStruct {
         return .object(object)
     }
 
-    /// Fields that stand elsewhere inside than outside, and behind which other one.
+    /// Fields that have another position in the internal type, each with the field it follows.
     private static let moved: [String: KeyValuePairs<String, String>] = [
         "core/v1.PodSpec": [
             "SetHostnameAsFQDN": "Subdomain", "PreemptionPolicy": "Priority",
@@ -44,7 +44,7 @@ package enum GoStruct {
         "core/v1.ISCSIPersistentVolumeSource": ["SessionCHAPAuth": "DiscoveryCHAPAuth"],
     ]
 
-    /// Fields that have another name inside.
+    /// Fields that have another name in the internal type.
     private static let renamed: [String: [String: String]] = {
         let iscsi = [
             "chapAuthDiscovery": "DiscoveryCHAPAuth", "chapAuthSession": "SessionCHAPAuth",

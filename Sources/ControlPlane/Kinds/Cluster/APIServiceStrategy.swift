@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Registrations of groups and versions.
+/// The strategy for APIServices, which register API groups and versions.
 ///
 /// Upstream: kubernetes kube-aggregator/pkg/registry/apiservice/strategy.go and
 /// pkg/apis/apiregistration/validation.
@@ -22,7 +22,7 @@ struct APIServiceStrategy: Strategy {
         }
     }
 
-    /// What this server serves itself is there at once.
+    /// A local APIService is available at once.
     func prepareForCreate(_ object: inout Value, _ context: StrategyContext) {
         object["status"] = .object(Object())
         guard object["spec"]["service"] == nil else { return }

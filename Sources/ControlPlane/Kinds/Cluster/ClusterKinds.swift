@@ -1,6 +1,6 @@
 import API
 
-/// Namespaces: the label with their name, the finalizer that empties them, their phase.
+/// The strategy for Namespaces: sets their name label, their finalizer and their phase.
 ///
 /// Upstream: kubernetes pkg/registry/core/namespace/strategy.go.
 struct NamespaceStrategy: Strategy {
@@ -87,7 +87,7 @@ struct NamespaceStrategy: Strategy {
     }
 }
 
-/// Nodes: whoever registers one reports its status at once.
+/// The strategy for Nodes, which unlike most kinds may be created with a status.
 ///
 /// Upstream: kubernetes pkg/registry/core/node/strategy.go.
 struct NodeStrategy: Strategy {
@@ -103,7 +103,7 @@ struct NodeStrategy: Strategy {
     private static let status = DefaultFields("core/v1.NodeStatus")
     private static let spec = DefaultFields("core/v1.NodeSpec")
 
-    /// Who says nothing else gives pods all that the machine has.
+    /// `allocatable` defaults to `capacity`.
     func setDefaults(_ object: inout Value) {
         object.editObject { node in
             Self.node.fill(&node)

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// What is kept inside a namespace to configure pods, and what bounds them.
+/// Strategies for configuration kinds, such as ConfigMaps, Secrets, LimitRanges and ResourceQuotas.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go.
 enum ConfigKinds {
@@ -31,7 +31,7 @@ enum ConfigKinds {
         "leases.coordination.k8s.io": KindRules(
             hasStatus: false, allowsCreateOnUpdate: true, allowsUnconditionalUpdate: false,
             stamp: { lease, _, _ in
-                // The server chooses no leaders: upstream's gate for it is closed.
+                // Coordinated leader election is off, as upstream's feature gate is.
                 for name in ["strategy", "preferredHolder"] { lease["spec"][name] = nil }
             }, validation: lease),
         "priorityclasses.scheduling.k8s.io": KindRules(
@@ -138,7 +138,7 @@ enum ConfigKinds {
         }
     }
 
-    /// What logs a node in at a registry is JSON; the message does not show it.
+    /// Registry credentials must be JSON; the error does not show them.
     private static func registryLogins(_ entry: Field) -> [FieldError] {
         guard entry.isSet, let bytes = Base64.decode(entry.text) else { return [] }
         let text = String(decoding: bytes, as: UTF8.self)
@@ -174,8 +174,7 @@ enum ConfigKinds {
 
     private static let limitItem = DefaultFields("core/v1.LimitRangeItem")
 
-    /// For containers: the default limit is the maximum, the default request the default limit.
-    /// The one kind whose objects need no name.
+    /// Names an unnamed LimitRange with a UUID; no other kind may omit its name.
     @Sendable private static func nameLimits(
         _ object: inout Value, _ old: Value?, _ context: StrategyContext
     ) {
@@ -207,7 +206,7 @@ enum ConfigKinds {
     // MARK: Event, Lease, PriorityClass
 
     @Sendable private static func event(_ object: Value) -> [FieldError] {
-        // Who gives the new time must give everything that is new.
+        // An Event with `eventTime` must also have the newer reporting fields.
         let isNew = object["eventTime"].string != nil
         return (isNew ? EventStrategy.reporter(Field(object), "reportingComponent") : [])
             + eventNamespace(object)

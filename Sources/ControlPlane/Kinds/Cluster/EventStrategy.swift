@@ -1,8 +1,9 @@
 import API
 
-/// Events as `events.k8s.io/v1` has them: who reports must say everything.
+/// The strategy for `events.k8s.io/v1` Events, whose reporting fields are required.
 ///
-/// Upstream: kubernetes pkg/apis/core/validation/events.go ValidateEventCreate, ValidateEventUpdate.
+/// Upstream: kubernetes pkg/apis/core/validation/events.go ValidateEventCreate,
+/// ValidateEventUpdate.
 struct EventStrategy: Strategy {
     var allowsCreateOnUpdate: Bool { true }
 
@@ -14,7 +15,7 @@ struct EventStrategy: Strategy {
     private static let lengthMax = 128
     private static let noteLengthMax = 1024
 
-    /// Who reports, and what it has done; the reporter's name is in `member`.
+    /// Validates the reporter and its action; `member` is the field with the reporter's name.
     @Findings
     static func reporter(_ event: Field, _ member: String) -> [FieldError] {
         event[member].mustBeSet()
@@ -72,7 +73,7 @@ struct EventStrategy: Strategy {
         ]
     }
 
-    /// An event happened as it did: only how often it was seen may change.
+    /// An Event is immutable except for its series.
     func validateUpdate(
         _ object: Value, old: Value, _ context: StrategyContext
     ) -> [FieldError] {
@@ -81,7 +82,7 @@ struct EventStrategy: Strategy {
             ? namespace(object) : Self.change(Field(object), Field(old))
     }
 
-    /// What stays, and what it was called before; the type of objects.
+    /// The immutable fields, with their `core/v1` names and, for objects, their types.
     private static let frozen: [(name: String, older: String, type: String?)] = [
         ("regarding", "involvedObject", "core/v1.ObjectReference"), ("reason", "reason", nil),
         ("note", "message", nil), ("deprecatedSource", "source", "core/v1.EventSource"),

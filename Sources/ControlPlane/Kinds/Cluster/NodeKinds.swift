@@ -1,6 +1,6 @@
 import API
 
-/// Runtime classes: how the containers of a pod are run.
+/// The strategy for RuntimeClasses.
 ///
 /// Upstream: kubernetes pkg/apis/node/validation/validation.go.
 enum NodeKinds {
@@ -23,7 +23,7 @@ enum NodeKinds {
         for name in overhead.keys {
             overhead.entry(name).mustBeAmount(of: name)
             for problem in Resources.problems(ofContainers: name) {
-                // Upstream tells it as of the limits of a container.
+                // Upstream reports this as if it were a container's limits.
                 .invalid(FieldPath("overhead.limits").key(name), .string(name), problem)
             }
         }

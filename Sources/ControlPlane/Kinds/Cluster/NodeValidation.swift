@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with a node, and with a change of one.
+/// Validates a Node and updates to it.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go ValidateNode, ValidateNodeUpdate.
 enum NodeValidation {
@@ -31,7 +31,7 @@ enum NodeValidation {
         }
     }
 
-    /// What the kubelet tells of the machine.
+    /// Validates the resources that the kubelet reports.
     @Findings
     static func resources(_ object: Value) -> [FieldError] {
         let status = Field(object)["status"]

@@ -1,6 +1,6 @@
 import API
 
-/// Autoscalers as `autoscaling/v1` and as `autoscaling/v2` write them.
+/// Converts HorizontalPodAutoscalers between `autoscaling/v1` and `autoscaling/v2`.
 ///
 /// `v1` has one field for the CPU; whatever else there is stands in annotations, as JSON:
 /// ```
@@ -149,7 +149,7 @@ enum AutoscalerConversion {
         }
         result["spec"]["targetCPUUtilizationPercentage"] = nil
         metrics += (take("metrics", &result).array ?? []).map(newSpec)
-        // Who says nothing wants 80 % of the CPU.
+        // Without metrics, the target is 80% CPU utilization.
         if metrics.isEmpty { metrics.append(cpu(80)) }
         result["spec"]["metrics"] = .array(metrics)
         if let behavior = take("behavior", &result) {
@@ -173,7 +173,7 @@ enum AutoscalerConversion {
         return ["type": "Resource", "resource": ["name": "cpu", "target": target]]
     }
 
-    /// The value of an annotation, which goes; what is no JSON is as if it were not there.
+    /// Removes an annotation and returns its value; nil if it is missing or not JSON.
     private static func take(_ name: String, _ object: inout Value) -> Value? {
         guard let text = object["metadata"]["annotations"][prefix + name].string else {
             return nil

@@ -35,7 +35,7 @@ enum DeviceKinds {
 
     private static let taint = DefaultFields("resource/v1.DeviceTaint")
 
-    /// A taint that does not say since when holds from now on.
+    /// A taint's `timeAdded` defaults to now.
     @Sendable private static func stampTaints(
         _ slice: inout Value, _ old: Value?, _ context: StrategyContext
     ) {
@@ -54,7 +54,7 @@ enum DeviceKinds {
 
     private static let toleration = DefaultFields("resource/v1.DeviceToleration")
 
-    /// Who does not say how many devices wants one.
+    /// A request without a count asks for one device.
     @Sendable private static func fillClaim(_ spec: inout Object) {
         spec.edit("devices") { devices in
             devices.editItems("requests") { request in

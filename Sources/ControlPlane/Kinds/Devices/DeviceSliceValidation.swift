@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with what a driver tells of its devices.
+/// Validates a ResourceSlice, in which a driver publishes its devices.
 ///
 /// Upstream: kubernetes pkg/apis/resource/validation/validation.go ValidateResourceSlice.
 enum DeviceSliceValidation {

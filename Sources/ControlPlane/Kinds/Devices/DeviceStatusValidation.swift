@@ -1,9 +1,10 @@
 import API
 import Encoding
 
-/// What is wrong with the status of a claim: which devices it has got, and who uses them.
+/// Validates the status of a ResourceClaim: its allocated devices and their consumers.
 ///
-/// Upstream: kubernetes pkg/apis/resource/validation/validation.go ValidateResourceClaimStatusUpdate.
+/// Upstream: kubernetes pkg/apis/resource/validation/validation.go
+/// ValidateResourceClaimStatusUpdate.
 enum DeviceStatusValidation {
     private static let usersMax = 256
     private static let interfaceNameMax = 256
@@ -44,7 +45,7 @@ enum DeviceStatusValidation {
         result["device"].mustObey(Names.dns1123Label)
     }
 
-    /// Who may use the devices: nobody before there are any, and each once.
+    /// Validates `reservedFor`: empty until the claim is allocated, and without duplicates.
     @Findings
     private static func users(_ users: Field, isAllocated: Bool) -> [FieldError] {
         if users.items.count > usersMax { users.tooMany(usersMax) }

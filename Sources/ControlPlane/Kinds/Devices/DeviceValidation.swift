@@ -1,7 +1,7 @@
 import API
 import CEL
 
-/// What is wrong with a claim to devices, or with a class of them.
+/// Validates ResourceClaims and DeviceClasses.
 ///
 /// Upstream: kubernetes pkg/apis/resource/validation/validation.go.
 enum DeviceValidation {
@@ -176,7 +176,7 @@ enum DeviceValidation {
         }
     }
 
-    /// What a driver is told, in words that only it knows.
+    /// Validates opaque driver configuration.
     @Findings
     private static func configurations(_ list: Field) -> [FieldError] {
         if list.items.count > listMax { list.tooMany(listMax) }

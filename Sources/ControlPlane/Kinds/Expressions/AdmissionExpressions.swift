@@ -1,11 +1,11 @@
 package import API
 package import CEL
 
-/// What expressions about a request may use, and what it is worth for one request.
+/// The CEL environment of admission: its functions, its variables and their values for a request.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/cel/compile.go.
 package enum AdmissionExpressions {
-    /// What an expression that is asked of every request may cost.
+    /// The cost budget of expressions that are evaluated for each request.
     ///
     /// Source: kubernetes apiserver/pkg/apis/cel/config.go RuntimeCELCostBudget.
     package static let budget = 10_000_000
@@ -34,7 +34,7 @@ package enum AdmissionExpressions {
     }()
     private static let jsonPatch = "JSONPatch"
 
-    /// What a mutation must come to.
+    /// The result type that a mutation must have.
     static func mutationType(isJSONPatch: Bool) -> CELType {
         let name = isJSONPatch ? jsonPatch : "Object"
         let type = mutationFunctions.message(name).map { CELType.object($0) } ?? .dyn
@@ -77,7 +77,7 @@ package enum AdmissionExpressions {
             ])
     }()
 
-    /// Whether `source` can be asked, and comes to one of `types`; none stand for any.
+    /// Checks that `source` compiles and returns one of `types`; an empty list allows any type.
     static func problems(
         _ source: String, _ path: FieldPath, types: [CELType] = [.bool],
         variables: [String: CELType], functions: FunctionTable = functions

@@ -105,7 +105,7 @@ extension FunctionTable {
     }
 }
 
-/// Whom to ask, and for whom.
+/// The CEL value `authorizer`: an authorizer and the user to check.
 struct AuthorizerValue: CELOpaque {
     static let typeName = "kubernetes.authorization.Authorizer"
     let authorizer: any Authorizer
@@ -138,7 +138,7 @@ private struct GroupCheckValue: CELOpaque {
     }
 }
 
-/// A question that lacks its verb.
+/// An authorization check on a resource, complete except for its verb.
 struct ResourceCheckValue: CELOpaque {
     static let typeName = "kubernetes.authorization.ResourceCheck"
     let authorizer: any Authorizer

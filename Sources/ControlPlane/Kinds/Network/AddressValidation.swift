@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What is wrong with ranges of addresses for services, and with single addresses.
+/// Validates ServiceCIDRs and IPAddresses.
 ///
 /// Upstream: kubernetes pkg/apis/networking/validation/validation.go ValidateServiceCIDR and
 /// ValidateIPAddress.
@@ -36,7 +36,7 @@ enum AddressValidation {
         if ranges.items.count < before.count { ranges.invalid("field is immutable") }
     }
 
-    /// An address is its own name, as Kubernetes writes it.
+    /// The name of an IPAddress must be the address in canonical form.
     @Sendable static func name(_ name: String) -> [String] {
         guard let address = NetworkAddress(name) else {
             return NetworkAddress(lenient: name) == nil
@@ -48,7 +48,7 @@ enum AddressValidation {
             ? [] : ["must be in canonical form (\(GoText.quoted(address.text)))"]
     }
 
-    /// Whose address it is.
+    /// Validates `parentRef`, the object that holds the address.
     @Findings
     static func parent(_ parent: Field) -> [FieldError] {
         if parent.isSet {

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What is wrong with the addresses behind a Service, in an EndpointSlice or in the older Endpoints.
+/// Validates EndpointSlices and the older Endpoints.
 ///
 /// Upstream: kubernetes pkg/apis/discovery/validation/validation.go ValidateEndpointSlice and
 /// pkg/apis/core/validation/validation.go ValidateEndpoints.
@@ -41,7 +41,7 @@ enum EndpointValidation {
         hints(endpoint["hints"]["forNodes"], Names.dns1123Subdomain)
     }
 
-    /// Who should use the endpoint: each zone or node once.
+    /// Validates topology hints: each zone or node may appear only once.
     @Findings
     private static func hints(
         _ list: Field, _ rule: (String) -> [String]

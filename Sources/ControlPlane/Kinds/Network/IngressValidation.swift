@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What is wrong with an Ingress, and with the class that serves it.
+/// Validates Ingresses and IngressClasses.
 ///
 /// Upstream: kubernetes pkg/apis/networking/validation/validation.go ValidateIngressSpec,
 /// ValidateIngressClass.
@@ -35,7 +35,7 @@ enum IngressValidation {
         ]
     }
 
-    /// Who names the class by the annotation only hears of the field when the Ingress is made.
+    /// Warns about the deprecated class annotation, on create only.
     @Sendable static func warnings(_ object: Value, _ old: Value?) -> [String] {
         old == nil && object["metadata"]["annotations"][classAnnotation] != nil
             ? [
@@ -86,7 +86,7 @@ enum IngressValidation {
         }
     }
 
-    /// Who answers: a port of a Service, or an object that the controller knows.
+    /// Validates a backend: a Service port, or a resource that the controller understands.
     @Findings
     private static func backend(_ backend: Field) -> [FieldError] {
         let (service, resource) = (backend["service"], backend["resource"])

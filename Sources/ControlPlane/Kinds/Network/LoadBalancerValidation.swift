@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What is wrong with the addresses that a load balancer has given to a Service or an Ingress.
+/// Validates the load balancer status of a Service or an Ingress.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go ValidateLoadBalancerStatus and
 /// pkg/apis/networking/validation/validation.go ValidateIngressLoadBalancerStatus.

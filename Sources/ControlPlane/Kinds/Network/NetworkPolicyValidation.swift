@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What is wrong with a NetworkPolicy: selectors, ports and blocks of addresses.
+/// Validates a NetworkPolicy: selectors, ports and IP blocks.
 ///
 /// Upstream: kubernetes pkg/apis/networking/validation/validation.go ValidateNetworkPolicySpec.
 enum NetworkPolicyValidation {
@@ -61,7 +61,7 @@ enum NetworkPolicyValidation {
         }
     }
 
-    /// A block, and what is not meant of it.
+    /// Validates an `ipBlock`: its CIDR and its `except` list.
     @Findings
     private static func block(_ block: Field) -> [FieldError] {
         let range = block["cidr"]

@@ -1,7 +1,7 @@
 package import API
 import Encoding
 
-/// What is wrong with the addresses of a Service: one of each family at most, and which goes first.
+/// Validates the cluster IPs of a Service: their order, and at most one per IP family.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go
 /// ValidateServiceClusterIPsRelatedFields, validateUpgradeDowngradeClusterIPs.
@@ -13,12 +13,12 @@ package enum ServiceAddressValidation {
             families(spec)
             let found = list(spec["clusterIPs"])
             found
-            // What is no address has no family.
+            // IP families are compared only if the addresses are valid.
             if found.isEmpty { compared(spec["clusterIPs"], with: spec["ipFamilies"]) }
         }
     }
 
-    /// The old field is the first of the new one.
+    /// `clusterIP` must be the first of `clusterIPs`.
     @Findings
     private static func pair(_ address: String, with all: Field) -> [FieldError] {
         if address.isEmpty {

@@ -56,7 +56,7 @@ struct ServiceStrategy: Strategy {
     }
 }
 
-/// What a Service holds after the client's part.
+/// Sets the defaults of a Service.
 package enum ServiceDefaults {
     private static let spec = DefaultFields("core/v1.ServiceSpec")
     private static let port = DefaultFields("core/v1.ServicePort")
@@ -94,7 +94,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// Whoever turns the affinity off need not take its settings away.
+    /// With `sessionAffinity: None`, a leftover `sessionAffinityConfig` is dropped.
     private static func fillAffinity(_ spec: inout Object) {
         switch spec["sessionAffinity"].string {
         case "None": spec["sessionAffinityConfig"] = nil
@@ -137,8 +137,8 @@ package enum ServiceDefaults {
         self.spec.setDefault("ipFamilyPolicy", "SingleStack", in: &spec)
     }
 
-    /// Whether somebody lists the addresses behind the name himself: then they may be of any family,
-    /// whatever the cluster has.
+    /// Whether the Service is headless and has no selector. Its manually listed endpoints may be of
+    /// any IP family, whichever the cluster supports.
     static func isListedByHand(_ spec: Object) -> Bool {
         (spec["clusterIP"] ?? spec["clusterIPs"].array?.first) == "None"
             && spec["selector"].object?.isEmpty != false
@@ -210,7 +210,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// What an old type wanted goes with it, unless the client has just changed it.
+    /// Drops fields that only the previous Service type needed, unless the update changes them.
     private static func dropUnwanted(_ spec: inout Object, _ before: Value?) {
         for (field, isWanted) in conditional
         where isWanted(before) && !isWanted(.object(spec)) && spec[field] == before[field] {
@@ -224,7 +224,7 @@ package enum ServiceDefaults {
             self.spec.set("clusterIP", old, in: &spec)
             if let all = before["clusterIPs"] { self.spec.set("clusterIPs", all, in: &spec) }
         } else if spec["clusterIPs"] == nil || spec["clusterIPs"] == before["clusterIPs"] {
-            // Whoever changes only the old field means the new one, too.
+            // An update that changes only `clusterIP` also changes `clusterIPs`.
             self.spec.set("clusterIPs", [.string(address)], in: &spec)
         }
     }

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What is wrong with a Service.
+/// Validates a Service.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go ValidateService.
 enum ServiceValidation {

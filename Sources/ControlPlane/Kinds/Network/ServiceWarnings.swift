@@ -1,6 +1,6 @@
 import API
 
-/// What is allowed in a Service, or in a policy, but hardly meant.
+/// Warnings about valid but probably unintended settings in Services and NetworkPolicies.
 ///
 /// Upstream: kubernetes pkg/api/service/warnings.go and pkg/api/networkpolicy/warnings.go.
 enum ServiceWarnings {

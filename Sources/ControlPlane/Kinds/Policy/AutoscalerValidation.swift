@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with a HorizontalPodAutoscaler.
+/// Validates a HorizontalPodAutoscaler.
 ///
 /// Upstream: kubernetes pkg/apis/autoscaling/validation/validation.go.
 enum AutoscalerValidation {
@@ -12,7 +12,7 @@ enum AutoscalerValidation {
 
     @Findings
     static func problems(_ autoscaler: Value) -> [FieldError] {
-        // Both versions are judged, and told of, as the newer one.
+        // Both versions are validated as `autoscaling/v2`, and errors use its field paths.
         let isOld = autoscaler["apiVersion"].string == "autoscaling/v1"
         let object = isOld ? AutoscalerConversion.toV2(autoscaler) : autoscaler
         let spec = Field(object)["spec"]
@@ -121,7 +121,7 @@ enum AutoscalerValidation {
         }
     }
 
-    /// Of a resource either so much, or so much of what was asked for.
+    /// A resource target has either `averageValue` or `averageUtilization`.
     @Findings
     private static func share(_ target: Field) -> [FieldError] {
         let (percent, average) = (target["averageUtilization"], target["averageValue"])

@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with a LimitRange: bounds that contradict each other.
+/// Validates a LimitRange: its bounds must not contradict each other.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go ValidateLimitRange.
 enum LimitRangeValidation {
@@ -57,7 +57,7 @@ enum LimitRangeValidation {
         }
     }
 
-    /// What may not be above what, where it is told, whose value is shown, and what the two are called.
+    /// Pairs where `low` may not exceed `high`, with the error's field, shown value and wording.
     private static let order:
         [(low: String, high: String, at: String, shown: String, names: (String, String))] = [
             ("min", "max", "min", "min", ("min", "max")),

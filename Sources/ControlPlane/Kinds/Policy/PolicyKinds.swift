@@ -45,7 +45,7 @@ enum PolicyKinds {
 
     private static let scalingRules = DefaultFields("autoscaling/v2.HPAScalingRules")
 
-    /// Who says how fast it scales one way gets the usual speed for the other.
+    /// If `behavior` sets only one scaling direction, the other gets the default rules.
     private static func fillBehavior(_ behavior: inout Object) {
         let members = DefaultFields("autoscaling/v2.HorizontalPodAutoscalerBehavior")
         members.fill(&behavior)

@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with a ResourceQuota.
+/// Validates a ResourceQuota.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go ValidateResourceQuota.
 enum QuotaValidation {
@@ -81,7 +81,7 @@ enum QuotaValidation {
     private static func selector(_ selector: Field, _ hard: [String]) -> [FieldError] {
         let list = selector["matchExpressions"]
         for item in list.items {
-            // Upstream tells what is wrong with any of them at the place of the list.
+            // Upstream reports errors in any item at the path of the list.
             let place = Field(item.value, list.path)
             let scope = place["scopeName"]
             if scopes[scope.text] == nil { scope.invalid("unsupported scope") }

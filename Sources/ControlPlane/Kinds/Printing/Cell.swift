@@ -1,7 +1,7 @@
 package import API
 import Simulation
 
-/// What the cells of many tables have in common.
+/// Cell formatting shared by many tables.
 package enum Cell {
     static let none: Value = "<none>"
 

@@ -12,7 +12,7 @@ enum FlowControlRows {
             cells: level),
     ]
 
-    /// Schemas are listed as a request meets them.
+    /// Flow schemas are listed in matching order.
     private static func isAskedBefore(_ first: Value, _ second: Value) -> Bool {
         func key(_ schema: Value) -> (Int, String) {
             (

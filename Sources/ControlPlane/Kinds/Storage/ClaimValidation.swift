@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with a claim for a volume, and with a change of one.
+/// Validates a PersistentVolumeClaim and updates to it.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimSpec,
 /// ValidatePersistentVolumeClaimUpdate.

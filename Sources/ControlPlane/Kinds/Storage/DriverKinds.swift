@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// What drivers of storage tell of themselves, and what they are asked to attach.
+/// Strategies for the CSI kinds, such as CSIDriver, CSINode and VolumeAttachment.
 ///
 /// Upstream: kubernetes pkg/apis/storage/v1/defaults.go and validation/validation.go.
 enum DriverKinds {
@@ -91,7 +91,7 @@ enum DriverKinds {
         }
     }
 
-    /// A driver may come and go, and bear more or fewer volumes, but not change on a node where it is.
+    /// A CSINode may add or remove drivers, but change only the volume limit of an existing one.
     @Sendable private static func driverChange(_ new: Value, _ old: Value) -> [FieldError] {
         func fixed(_ node: Value) -> [Value] {
             (node["spec"]["drivers"].array ?? []).map { driver in
@@ -151,7 +151,7 @@ enum DriverKinds {
         }
     }
 
-    /// What older attachments may have wrong.
+    /// Checks for new VolumeAttachments only; existing ones may violate them.
     @Findings
     private static func newAttachment(_ spec: Field) -> [FieldError] {
         spec["attacher"].mustBeDriverName()

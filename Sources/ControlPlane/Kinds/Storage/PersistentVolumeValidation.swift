@@ -1,11 +1,11 @@
 import API
 
-/// What is wrong with a PersistentVolume, and with a change of one.
+/// Validates a PersistentVolume and updates to it.
 ///
 /// Upstream: kubernetes pkg/apis/core/validation/validation.go ValidatePersistentVolumeSpec,
 /// ValidatePersistentVolumeUpdate.
 enum PersistentVolumeValidation {
-    /// What a volume says of itself; any other member is what it is made of.
+    /// The fields of the spec that are not volume sources.
     private static let plainFields: Set<String> = [
         "accessModes", "capacity", "claimRef", "mountOptions", "nodeAffinity",
         "persistentVolumeReclaimPolicy", "storageClassName", "volumeAttributesClassName",

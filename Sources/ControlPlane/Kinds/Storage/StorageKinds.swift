@@ -5,7 +5,8 @@ import Simulation
 /// Volumes, claims and classes.
 ///
 /// Upstream: kubernetes pkg/apis/core/v1/defaults.go, pkg/apis/storage/v1/defaults.go and their
-/// validation. Differs: the finalizers that protect volumes in use are an admission plugin's.
+/// validation.
+/// The finalizers that protect volumes in use are added by an admission plugin.
 enum StorageKinds {
     static let rules: [String: any Strategy] = [
         "persistentvolumes": KindRules(
@@ -110,7 +111,7 @@ enum StorageKinds {
                 {
                     spec["dataSource"] = nil
                 }
-                // A source in another namespace is behind a gate that is closed.
+                // Cross-namespace data sources are behind a disabled feature gate.
                 if spec["dataSourceRef"]["namespace"].string?.isEmpty == false {
                     spec["dataSourceRef"] = nil
                 }

@@ -1,13 +1,13 @@
 import API
 import Encoding
 
-/// Indexes of a Job as its fields write them: `0-2,5`. They must grow.
+/// A list of Job completion indexes in increasing order: `0-2,5`.
 ///
 /// Upstream: kubernetes pkg/apis/batch/validation/validation.go parseIndexInterval.
 struct IndexList {
     private(set) var intervals: [ClosedRange<Int>] = []
 
-    /// Why a text is no such list.
+    /// Why a string is not a valid index list.
     struct Problem: Error { let text: String }
 
     init(_ text: String, below completions: Int) throws(Problem) {

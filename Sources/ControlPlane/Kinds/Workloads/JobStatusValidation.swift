@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with what is reported of a Job: clients rely on its order, and on its end.
+/// Validates a Job's status: clients rely on the order of its transitions and on its final state.
 ///
 /// Upstream: kubernetes pkg/apis/batch/validation/validation.go validateJobStatus and
 /// ValidateJobUpdateStatus.

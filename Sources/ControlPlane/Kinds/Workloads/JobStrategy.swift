@@ -61,7 +61,7 @@ struct JobStrategy: Strategy {
             object["metadata"]["labels"] = nil
         }
         if object["spec"]["manualSelector"].bool != true { generateSelector(&object) }
-        // Upstream does this after the checks, which tell of a bad name once.
+        // Upstream does this after validation, so an invalid name is reported only once.
         let name = object["metadata"]["name"].string ?? ""
         if Names.labelValue(name).isEmpty { object.editObject(Self.takeLabels) }
         object["status"] = [:]
@@ -127,7 +127,7 @@ struct JobStrategy: Strategy {
             }
     }
 
-    /// What a job keeps, and as what Go shows it if that is a type of its own.
+    /// A Job's immutable fields, each with the Go type that errors print it as, if any.
     private static let kept: KeyValuePairs<String, String?> = [
         "selector": nil, "template": "core/v1.PodTemplateSpec", "completionMode": nil,
         "podFailurePolicy": "batch/v1.PodFailurePolicy", "backoffLimitPerIndex": nil,
@@ -172,7 +172,7 @@ struct JobStrategy: Strategy {
         }
     }
 
-    /// While it has never run, the template may still be directed elsewhere.
+    /// A suspended Job that has never started may still change its scheduling directives.
     private func isSuspended(_ old: Value) -> Bool {
         old["spec"]["suspend"].bool == true && old["status"]["startTime"] == nil
     }

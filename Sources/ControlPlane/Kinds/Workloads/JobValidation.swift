@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with a Job or a CronJob.
+/// Validates a Job or a CronJob.
 ///
 /// Upstream: kubernetes pkg/apis/batch/validation/validation.go.
 enum JobValidation {
@@ -186,7 +186,7 @@ enum JobValidation {
                     "must be less than or equal to \(completions) (the number of specified "
                         + "completions)")
             }
-            // Of a wrong list there are none.
+            // An invalid list counts as empty.
             let listed = list?.count ?? 0
             if indexes.isSet, number > listed {
                 count.invalid(

@@ -1,7 +1,7 @@
 package import API
 import Simulation
 
-/// Controllers of long-running pods.
+/// Strategies for workloads with long-running pods, such as Deployments and StatefulSets.
 ///
 /// Upstream: kubernetes pkg/apis/apps/v1/defaults.go and pkg/apis/apps/validation/validation.go.
 enum WorkloadKinds {
@@ -115,7 +115,7 @@ enum WorkloadKinds {
         generationMembers: ["spec"],
         stamp: countTemplates,
         defaults: { object in
-            // It is the client's as far as managed fields tell; the server counts.
+            // `managedFields` attributes this annotation to the client; the server increments it.
             if object["metadata"]["annotations"][templateGeneration] == nil {
                 object.edit("metadata") { Metadata.annotate(templateGeneration, "0", &$0) }
             }
@@ -162,7 +162,7 @@ enum WorkloadKinds {
             object.edit("spec") { spec in
                 statefulSetSpec.fill(&spec)
                 spec.edit("updateStrategy") { strategy in
-                    // Who names the type is left with what they said.
+                    // `rollingUpdate` is added only if the client did not set `type`.
                     if strategy["type"] == nil {
                         statefulStrategy.setDefault("rollingUpdate", [:], in: &strategy)
                     }

@@ -1,6 +1,6 @@
 import API
 
-/// What is wrong with the counts that a controller reports of its pods.
+/// Validates the pod counts in a workload's status.
 ///
 /// Upstream: kubernetes pkg/apis/apps/validation/validation.go ValidateDeploymentStatus and others.
 enum WorkloadStatusValidation {
@@ -61,7 +61,7 @@ enum WorkloadStatusValidation {
         names.flatMap { status[$0].mustNotBeNegative() }
     }
 
-    /// How often a name was taken already only grows.
+    /// `collisionCount` may not decrease.
     private static func collisions(_ status: Field, _ old: Value?) -> [FieldError] {
         let count = status["collisionCount"]
         let isLess = old["collisionCount"].int.map { count.number ?? -1 < $0 } ?? false
@@ -70,7 +70,7 @@ enum WorkloadStatusValidation {
             + (isLess ? [count.invalid("cannot be decremented", showing: shown)] : [])
     }
 
-    /// No part is more than the whole, which messages call `status.replicas` or as told.
+    /// No count in `names` may exceed `whole`, which errors call `status.replicas` or `shown`.
     private static func parts(
         _ status: Field, of whole: String, as shown: String? = nil, _ names: String...
     ) -> [FieldError] {

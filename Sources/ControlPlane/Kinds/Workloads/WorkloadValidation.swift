@@ -30,8 +30,8 @@ enum WorkloadValidation {
             ? [selector.invalid("empty selector is invalid for \(owner)")] : []
     }
 
-    /// The selector must choose the pods of the template. An empty one has been told of before; a
-    /// missing one chooses none.
+    /// The selector must match the template's labels. An empty selector was already reported; a
+    /// missing one matches nothing.
     static func mustMatch(_ spec: Field) -> [FieldError] {
         let selector = LabelSelector(spec["selector"].value ?? [:])
         let labels = spec["template"]["metadata"]["labels"]
@@ -270,7 +270,7 @@ enum WorkloadValidation {
 }
 
 extension Field {
-    /// Whether a number or a share such as `25%` is nothing; so is what is neither.
+    /// Whether a number or a percentage is zero; a missing or invalid value counts as zero.
     var isZeroShare: Bool {
         number == 0 || text == "0%" || number == nil && !mustBeNumberOrPercent().isEmpty || !isSet
     }
@@ -292,7 +292,7 @@ extension Field {
             ]
     }
 
-    /// A share of what there is.
+    /// A percentage may not exceed 100%.
     func mustNotBeMoreThanAll() -> [FieldError] {
         guard text.hasSuffix("%"), let percent = UInt32(text.dropLast()), percent > 100 else {
             return []

@@ -1,6 +1,6 @@
 package import API
 
-/// A node as the scheduler sees it: what it has, and what its pods have taken.
+/// A node as the scheduler sees it: its allocatable resources, its pods and their requests.
 package struct NodeInfo: Sendable {
     package private(set) var node: Node
     package private(set) var allocatable: Resources
@@ -10,7 +10,8 @@ package struct NodeInfo: Sendable {
     /// What pods without requests are counted as, for scoring only.
     package private(set) var nonZeroRequested = Resources()
     package private(set) var pods: [NamespacedName: PodInfo] = [:]
-    /// Those of its pods that care who their neighbours are: few, and asked for every newcomer.
+    /// The pods with pod affinity or anti-affinity: usually few, and checked for every incoming
+    /// pod.
     package private(set) var podsWithAffinity: [NamespacedName: PodInfo] = [:]
     package private(set) var labels: [String: String]
     /// Ports that its pods have taken on the host: how many pods want each.

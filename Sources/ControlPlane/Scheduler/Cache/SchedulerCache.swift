@@ -1,6 +1,6 @@
 package import API
 
-/// All nodes and the pods on them, with pods assumed to be where they are about to be bound.
+/// All nodes and their pods, including assumed pods, whose binding is not yet confirmed.
 ///
 /// **Invariants**
 /// 1. A pod counts on at most one node.
@@ -15,7 +15,7 @@ package struct SchedulerCache: Sendable {
     private var order: [String] = []
     private var namespaces: [String: [String: String]] = [:]
     private var budgets: [NamespacedName: PodDisruptionBudget] = [:]
-    /// For which pods room is being made, and where.
+    /// The nominated pods and their nodes.
     private var nominated: [NamespacedName: Nomination] = [:]
 
     package init() {}
@@ -61,12 +61,13 @@ package struct SchedulerCache: Sendable {
         budgets[name] = budget
     }
 
-    /// Keeps the room that victims leave on `node` for the pod; nil gives it up.
+    /// Nominates the pod to `node`, reserving the room that victims free; nil clears the
+    /// nomination.
     package mutating func nominate(_ pod: Pod, to node: String?) {
         nominated[pod.namespacedName] = node.map { Nomination(pod: PodInfo(pod), node: $0) }
     }
 
-    /// The pods of lower priority than `pod` that hoped for room on `node`.
+    /// The pods nominated to `node` that have a lower priority than `pod`.
     package func nominated(to node: String, below pod: Pod) -> [Pod] {
         nominated.values
             .filter { $0.node == node && $0.pod.pod.spec.priority < pod.spec.priority }

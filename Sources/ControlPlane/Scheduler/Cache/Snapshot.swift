@@ -7,13 +7,13 @@ package struct Snapshot: Sendable {
     /// The labels of each namespace, by its name.
     package var namespaces: [String: [String: String]] = [:]
     package var budgets: [PodDisruptionBudget] = []
-    /// Pods that have been promised the room of pods that are on their way out.
+    /// Nominated pods, which wait for their preemption victims to terminate.
     package var nominated: [Nomination] = []
 
     package init(nodes: [NodeInfo]) { self.nodes = nodes }
 
-    /// The same cluster with the promises kept to those who come before `pod`; nil if there are
-    /// none.
+    /// The snapshot with other nominated pods of equal or higher priority added to their nodes; nil
+    /// if there are no such pods.
     ///
     /// Without this a pod of low priority would take the room that was made for another.
     func honouringNominations(before pod: PodInfo) -> Snapshot? {
@@ -31,7 +31,7 @@ package struct Snapshot: Sendable {
     }
 }
 
-/// A pod and the node on which room is being made for it.
+/// A pod and its nominated node, on which preemption is making room for it.
 package struct Nomination: Sendable {
     package var pod: PodInfo
     package var node: String

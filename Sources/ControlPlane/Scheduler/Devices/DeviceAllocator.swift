@@ -6,13 +6,13 @@ import API
 ///   claim  gpus: 2 of class gpu, the same model        node has a (A100)  b (H100)  c (A100)
 ///          a ──▶ a, b ──▶ not the same model: back ──▶ a, c ──▶ found
 /// ```
-/// It tries in order and goes back where it is stuck, so that what can be had is found. The number of
-/// steps is limited: claims come from clients.
+/// It searches in order with backtracking, so it finds an allocation if one exists. The number of
+/// steps is limited, because claims come from clients.
 ///
 /// Upstream: kubernetes k8s.io/dynamic-resource-allocation/structured/allocator.go.
 ///
-/// Differs: no devices that share counters or are given to several claims, no taints of devices, no
-/// administrator's access.
+/// Differs: device allocation does not support shared counters, devices shared by several claims,
+/// device taints or admin access.
 struct DeviceAllocator {
     private static let stepLimit = 10_000
 
@@ -58,7 +58,8 @@ struct DeviceAllocator {
         return false
     }
 
-    /// Takes `count` more of `choices` for the first wish, and then what the others want.
+    /// Picks `count` more of `choices` for the first request, then continues with the other
+    /// requests.
     private mutating func choose(
         _ count: Int, of choices: ArraySlice<Int>, as name: String, _ wishes: ArraySlice<Wish>
     ) -> Bool {
@@ -81,7 +82,7 @@ struct DeviceAllocator {
             && !chosen.contains { $0.device == device }
     }
 
-    /// Whether the device has what the claim wants to be the same of all.
+    /// Whether the device satisfies the claim's `matchAttribute` constraints.
     private func isAllowed(_ choice: Choice) -> Bool {
         let constraints = claims[choice.wish.claim].value["spec"]["devices"]["constraints"]
         return (constraints.array ?? []).allSatisfy { constraint in
@@ -126,7 +127,7 @@ struct DeviceAllocator {
         return allocation
     }
 
-    /// What the drivers are to be told: by the classes first, then by the claim.
+    /// The driver configuration: first from the device classes, then from the claim.
     private func configuration(of claim: Int, _ choices: [Choice]) -> [Value] {
         var all: [Value] = []
         var seen: Set<String> = []

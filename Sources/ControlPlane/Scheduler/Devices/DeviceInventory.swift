@@ -3,7 +3,7 @@ import CEL
 
 /// The devices that drivers offer, and which of them are in use.
 package struct DeviceInventory: Sendable {
-    /// A device's name is its own within its pool only.
+    /// Identifies a device; its name is unique only within its pool.
     package struct DeviceID: Hashable, Sendable {
         package var driver, pool, name: String
     }
@@ -62,7 +62,7 @@ package struct DeviceInventory: Sendable {
     /// Nil for a class that does not exist.
     func deviceClass(_ name: String) -> DeviceClass? { classes[name] }
 
-    /// The places in `devices` of those that a wish and its class choose.
+    /// The indexes of the `devices` that match the selectors of a request and of its class.
     func choices(_ wish: DeviceRequest.Alternative, on node: Node) -> [Int] {
         guard let selectors = classes[wish.className]?.selectors else { return [] }
         let programs = (selectors + wish.selectors).map { try? DeviceSelector($0) }

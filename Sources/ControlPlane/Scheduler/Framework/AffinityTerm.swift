@@ -1,15 +1,15 @@
 package import API
 
-/// Which pods a pod wants near, or does not want near, and how near is near.
+/// A pod affinity or anti-affinity term: the pods that it selects and its topology key.
 package struct AffinityTerm: Sendable {
-    /// Nodes with one value of this label are one place.
+    /// Nodes with the same value of this label form one topology domain.
     package let topologyKey: String
     /// Nil matches no pod.
     private let selector: LabelSelector?
     private let namespaces: Set<String>
     private let namespaceSelector: LabelSelector?
 
-    /// `namespace` is that of the pod that has the term; it is meant where no other is named.
+    /// `namespace` is that of the pod with the term; it applies if the term names no namespaces.
     package init(_ term: PodAffinityTerm, namespace: String) {
         topologyKey = term.topologyKey
         selector = term.labelSelector
@@ -18,7 +18,7 @@ package struct AffinityTerm: Sendable {
         namespaces = isOwn ? [namespace] : Set(term.namespaces)
     }
 
-    /// Whether `pod` is one of those.
+    /// Whether the term selects `pod`.
     package func matches(_ pod: PodInfo, _ cluster: Snapshot) -> Bool {
         guard let selector, selector.matches(pod.labels) else { return false }
         let namespace = pod.pod.metadata.namespace
@@ -27,7 +27,7 @@ package struct AffinityTerm: Sendable {
     }
 }
 
-/// All that a pod says of its neighbours.
+/// All affinity and anti-affinity terms of a pod.
 package struct PodAffinityTerms: Sendable {
     package typealias Weighted = (weight: Int, term: AffinityTerm)
 
@@ -35,7 +35,7 @@ package struct PodAffinityTerms: Sendable {
     package let requiredAntiAffinity: [AffinityTerm]
     package let preferred: [Weighted]
 
-    /// Nil for a pod that does not care.
+    /// Nil for a pod without such terms.
     package init?(_ pod: Pod) {
         guard let affinity = pod.spec.affinity else { return nil }
         let namespace = pod.metadata.namespace
@@ -54,12 +54,12 @@ package struct PodAffinityTerms: Sendable {
     }
 }
 
-/// A place: all nodes that have `value` for the label `key`.
+/// A topology domain: all nodes that have `value` for the label `key`.
 struct TopologyPair: Hashable, Sendable {
     var key: String
     var value: String
 
-    /// Nil for a node that is in no such place.
+    /// Nil if the node does not have the label.
     init?(_ key: String, of node: NodeInfo) {
         guard let value = node.labels[key] else { return nil }
         (self.key, self.value) = (key, value)

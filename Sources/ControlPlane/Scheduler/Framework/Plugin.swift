@@ -11,10 +11,10 @@ package struct Rejection: Hashable, Sendable {
     }
 }
 
-/// Says whether a node can have a pod.
+/// Decides whether a pod can run on a node.
 package protocol FilterPlugin: Sendable {
     var name: String { get }
-    /// Nil if the node will do.
+    /// Nil if the node is feasible.
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection?
 }
 
@@ -33,15 +33,15 @@ extension ScorePlugin {
     package func normalize(_ scores: [Int]) -> [Int] { scores }
 }
 
-/// Looks at the whole cluster once, before each node is filtered by itself.
+/// Examines the whole cluster once per cycle, before the nodes are filtered one by one.
 ///
-/// What it has counted is in the filter that it gives. Upstream keeps it in a `CycleState`.
+/// The returned filter holds the computed state. Upstream keeps it in a `CycleState`.
 package protocol PreFilterPlugin: Sendable {
-    /// Nil, upstream's `Skip`, if this pod's place does not matter to the plugin.
+    /// Nil, upstream's `Skip`, if the plugin has nothing to check for this pod.
     func preFilter(_ pod: PodInfo, _ cluster: Snapshot) -> (any FilterPlugin)?
 }
 
-/// Looks at the whole cluster once, before each node that will do is scored by itself.
+/// Examines the whole cluster once per cycle, before the feasible nodes are scored one by one.
 package protocol PreScorePlugin: Sendable {
     /// Nil if all nodes are the same to this plugin. `nodes` are those that passed the filters.
     func preScore(_ pod: PodInfo, _ nodes: [NodeInfo], _ cluster: Snapshot) -> (any ScorePlugin)?

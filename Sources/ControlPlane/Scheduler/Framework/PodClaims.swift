@@ -1,12 +1,12 @@
 package import API
 
-/// What a pod's claims ask of its node.
+/// A pod's PersistentVolumeClaims and their volumes, which restrict the choice of node.
 package struct PodClaims: Sendable {
     /// The volumes of the claims that have one.
     package var bound: [PersistentVolume] = []
-    /// The claims whose class waits for a node, with whether somebody would make them a volume.
+    /// The unbound `WaitForFirstConsumer` claims, and whether each can be dynamically provisioned.
     package var waiting: [(claim: PersistentVolumeClaim, isProvisioned: Bool)] = []
-    /// The volumes that they may have.
+    /// The volumes available to those claims.
     package var free: [PersistentVolume] = []
 
     package init() {}

@@ -1,6 +1,6 @@
 package import API
 
-/// A pod with what plugins ask of it again and again.
+/// A pod with precomputed values that plugins need repeatedly.
 package struct PodInfo: Sendable {
     package let pod: Pod
     /// What the pod requests in all: `cpu` in thousandths, everything else in units.
@@ -15,7 +15,7 @@ package struct PodInfo: Sendable {
     package let claims: PodClaims
     package let devices: PodDevices
     package let labels: [String: String]
-    /// Nil for a pod that does not care who its neighbours are.
+    /// Nil for a pod without pod affinity or anti-affinity.
     package let affinity: PodAffinityTerms?
 
     package init(

@@ -1,6 +1,6 @@
 package import API
 
-/// Amounts of what a node has: CPU, memory, and others by name.
+/// Amounts of resources: CPU, memory, and others by name.
 package struct Resources: Hashable, Sendable {
     /// **Unit**: thousandths of a CPU.
     package var milliCPU = 0

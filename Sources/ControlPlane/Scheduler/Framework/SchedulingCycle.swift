@@ -1,6 +1,6 @@
 import API
 
-/// One pod against all nodes: filter, score, choose; or make room.
+/// Schedules one pod: filters the nodes, scores them and picks one, or else tries preemption.
 ///
 /// Pure: given the same cluster, pod and draw it decides the same.
 /// Upstream: kubernetes pkg/scheduler/schedule_one.go schedulePod.
@@ -26,7 +26,7 @@ package struct SchedulingCycle: Sendable {
         preScorers = [PodTopologySpread(), InterPodAffinity()]
     }
 
-    /// What a cycle came to, with its reasons, for Events, `describe` and labs.
+    /// The result of a cycle, with its reasons, for Events, `describe` and labs.
     package enum Decision: Sendable {
         case node(String, scores: [(node: String, score: Int)])
         /// No node fits now, but one will once the victims are gone.
@@ -42,7 +42,7 @@ package struct SchedulingCycle: Sendable {
         guard !feasible.isEmpty else {
             return makeRoom(for: pod, in: cluster, rejections.compactMap(\.self))
         }
-        // Room that was made for this pod is what it takes.
+        // The pod's nominated node is preferred if it is feasible.
         if let promised = pod.pod.status.nominatedNodeName,
             let node = feasible.first(where: { $0.node.metadata.name == promised })
         {
@@ -54,10 +54,10 @@ package struct SchedulingCycle: Sendable {
         return .node(winners[draw(winners.count)].node, scores: scores)
     }
 
-    /// What each node is refused for, in the order of the nodes; nil for those that will do.
+    /// The rejection of each node, in node order; nil for feasible nodes.
     ///
-    /// A node must do with the pods that it has been promised to and without them: they may never
-    /// come, and this pod may want them as neighbours.
+    /// A node must pass both with and without its nominated pods: they may never arrive, and this
+    /// pod's affinity may depend on them.
     func filter(_ pod: PodInfo, in cluster: Snapshot) -> [Rejection?] {
         let now = filterAsIs(pod, in: cluster)
         guard let promised = cluster.honouringNominations(before: pod) else { return now }

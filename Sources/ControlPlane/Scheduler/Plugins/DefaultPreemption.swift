@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Looks for less important pods whose end would make room for one that fits nowhere.
+/// Finds lower-priority pods whose eviction would make room for an unschedulable pod.
 ///
 /// ```
 ///   for each node that could be helped:
@@ -17,9 +17,9 @@ struct DefaultPreemption: Sendable {
 
     enum Result: Sendable {
         case candidate(PreemptionCandidate)
-        /// As the pod's condition tells it, behind `preemption: `.
+        /// Preemption cannot help; the text follows `preemption: ` in the pod's condition.
         case hopeless(String)
-        /// Pods are on their way out already.
+        /// Earlier victims are still terminating.
         case wait(String)
     }
 
@@ -50,7 +50,8 @@ struct DefaultPreemption: Sendable {
         return best.map(Result.candidate) ?? .hopeless(FitError(refusals).description)
     }
 
-    /// Whether pods are still leaving the node that was promised to the pod: more would be a waste.
+    /// Whether victims are still terminating on the pod's nominated node; if so, no others are
+    /// evicted.
     private func hasVictimsOnTheWay(
         _ pod: PodInfo, in cluster: Snapshot, _ rejections: [Rejection]
     ) -> Bool {
@@ -101,7 +102,7 @@ struct DefaultPreemption: Sendable {
         return .success(candidate)
     }
 
-    /// Tells the pods whose budgets would not let them go from the others.
+    /// Separates the pods whose eviction would violate a PodDisruptionBudget from the others.
     private func split(
         _ pods: [PodInfo], by budgets: [PodDisruptionBudget]
     ) -> (protected: [PodInfo], others: [PodInfo]) {
@@ -120,7 +121,7 @@ struct DefaultPreemption: Sendable {
     }
 }
 
-/// A node, and the pods that would have to leave it.
+/// A node and the victims that preemption would evict from it.
 package struct PreemptionCandidate: Sendable {
     package let node: String
     /// The most important first.
@@ -130,8 +131,8 @@ package struct PreemptionCandidate: Sendable {
 
     init(node: String) { self.node = node }
 
-    /// Whether less is lost here than there: budgets kept, then low priorities, then few pods, then
-    /// pods that have not run for long.
+    /// Whether this candidate is better than `other`: fewer budget violations, then lower
+    /// priorities, then fewer victims, then more recently started victims.
     func costs(lessThan other: PreemptionCandidate) -> Bool {
         if violations != other.violations { return violations < other.violations }
         let (own, others) = (priorities, other.priorities)

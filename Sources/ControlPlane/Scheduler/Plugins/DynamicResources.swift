@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Simulation
 
-/// What a pod asks for of devices, when its cycle begins.
+/// A pod's ResourceClaims at the start of its scheduling cycle.
 package struct PodDevices: Sendable {
     /// Claims that have their devices already.
     var allocated: [ResourceClaim] = []
@@ -42,9 +42,10 @@ struct DynamicResources: FilterPlugin {
     }
 }
 
-/// Finds a pod's claims of devices before its cycle, and gives them their devices after it.
+/// Looks up a pod's ResourceClaims before its cycle, and writes their allocations after it.
 ///
-/// Upstream: kubernetes pkg/scheduler/framework/plugins/dynamicresources, its PreFilter and PreBind.
+/// Upstream: kubernetes pkg/scheduler/framework/plugins/dynamicresources, its PreFilter and
+/// PreBind.
 struct DeviceBinder: Sendable {
     let client: KubeClient
     let claims: Informer<ResourceClaim>

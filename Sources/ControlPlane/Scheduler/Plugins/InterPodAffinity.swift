@@ -1,11 +1,11 @@
-/// Keeps pods near those that they want as neighbours, and away from others.
+/// Filters and scores nodes by pod affinity and anti-affinity.
 ///
 /// ```
 ///   zone a: [db]    zone b: []        podAffinity to db, topologyKey zone      ──▶ zone a
 ///                                     podAntiAffinity to db, topologyKey zone  ──▶ zone b
 /// ```
-/// Pods that run already have their say, too: a newcomer is kept out where one of them does not
-/// want it, though the newcomer may not care.
+/// The anti-affinity of existing pods also applies: it keeps the incoming pod out of their topology
+/// domain, even if that pod has no terms of its own.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/interpodaffinity.
 struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
@@ -64,16 +64,16 @@ struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
     }
 }
 
-/// Knows in which places a pod must be, and in which it must not.
+/// Filters nodes by the topology domains that the pod must be in or must avoid.
 private struct InterPodAffinityFilter: FilterPlugin {
     let name = "InterPodAffinity"
-    /// Where neighbours are that the pod demands.
+    /// Domains with pods that match the pod's required affinity.
     var wanted = Set<TopologyPair>()
-    /// Where pods are that it cannot stand.
+    /// Domains with pods that match the pod's required anti-affinity.
     var avoided = Set<TopologyPair>()
-    /// Where pods are that cannot stand it.
+    /// Domains with pods whose required anti-affinity matches the pod.
     var unwelcome = Set<TopologyPair>()
-    /// Whether the pod matches its own demands: then the first of its kind may go anywhere.
+    /// Whether the pod matches its own affinity terms: then the first such pod may go anywhere.
     var isItsOwnNeighbour = false
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
@@ -101,7 +101,7 @@ private struct InterPodAffinityFilter: FilterPlugin {
     }
 }
 
-/// Knows how much each place is liked.
+/// Scores nodes by the affinity weights of their topology domains.
 private struct InterPodAffinityScore: ScorePlugin {
     let name = "InterPodAffinity"
     let weight = 2
@@ -116,7 +116,7 @@ private struct InterPodAffinityScore: ScorePlugin {
         weights.reduce(0) { $0 + (node.labels[$1.key.key] == $1.key.value ? $1.value : 0) }
     }
 
-    /// The most liked node gets 100, the least liked 0.
+    /// The highest score becomes 100, the lowest 0.
     func normalize(_ scores: [Int]) -> [Int] {
         guard let most = scores.max(), let least = scores.min(), most > least else {
             return scores.map { _ in 0 }
@@ -126,7 +126,7 @@ private struct InterPodAffinityScore: ScorePlugin {
 }
 
 extension Set<TopologyPair> {
-    /// Notes the place that `node` is in as `term` sees it.
+    /// Adds the domain of `node` for the topology key of `term`.
     fileprivate mutating func insert(_ term: AffinityTerm, of node: NodeInfo) {
         if let place = TopologyPair(term.topologyKey, of: node) { insert(place) }
     }

@@ -1,6 +1,6 @@
 import API
 
-/// What a pod demands of its node's labels, and what it would like.
+/// Filters nodes by a pod's required node labels, and scores them by its preferred ones.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/nodeaffinity.
 struct NodeAffinityPlugin: FilterPlugin, ScorePlugin {
@@ -29,7 +29,8 @@ struct NodeAffinityPlugin: FilterPlugin, ScorePlugin {
     }
 }
 
-/// A pod whose every term names nodes, as those of a DaemonSet do, is not tried on any other.
+/// Restricts a pod to the named nodes if all its node affinity terms name nodes, as a DaemonSet's
+/// do.
 ///
 /// Upstream: NodeAffinity's `PreFilter`, which comes before all filters.
 struct NamedNodesFilter: FilterPlugin {

@@ -1,6 +1,6 @@
 import API
 
-/// A pod that names its node fits no other.
+/// Rejects all other nodes if the pod sets `spec.nodeName`.
 struct NodeNameFilter: FilterPlugin {
     let name = "NodeName"
 
@@ -12,7 +12,7 @@ struct NodeNameFilter: FilterPlugin {
     }
 }
 
-/// A cordoned node takes only pods that tolerate it.
+/// Rejects a cordoned node unless the pod tolerates the unschedulable taint.
 struct NodeUnschedulableFilter: FilterPlugin {
     let name = "NodeUnschedulable"
 

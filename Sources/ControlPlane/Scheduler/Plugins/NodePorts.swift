@@ -1,6 +1,6 @@
 import API
 
-/// Two pods that want the same port of the host cannot share a node.
+/// Rejects a node on which one of the pod's host ports is already in use.
 struct NodePortsFilter: FilterPlugin {
     let name = "NodePorts"
 

@@ -1,6 +1,6 @@
 import API
 
-/// A node must have left what a pod requests; of those that have, emptier ones are better.
+/// Rejects nodes without enough free resources for the pod's requests, and prefers emptier nodes.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/noderesources (Fit with LeastAllocated).
 struct NodeResourcesFit: FilterPlugin, ScorePlugin {
@@ -10,7 +10,7 @@ struct NodeResourcesFit: FilterPlugin, ScorePlugin {
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         let (wanted, has, taken) = (pod.requests, node.allocatable, node.requested)
         var reasons: [String] = []
-        // What is asked beyond the whole node cannot be had by evicting anybody.
+        // Preemption cannot help if a request exceeds the node's allocatable amount.
         var isResolvable = true
         func check(_ name: String, _ wanted: Int, _ has: Int, _ taken: Int) {
             guard wanted > 0, wanted > has - taken else { return }
@@ -43,7 +43,7 @@ struct NodeResourcesFit: FilterPlugin, ScorePlugin {
     }
 }
 
-/// Prefers nodes whose CPU and memory are used to a like degree.
+/// Prefers nodes on which similar fractions of CPU and memory would be requested.
 struct NodeResourcesBalancedAllocation: ScorePlugin {
     let name = "NodeResourcesBalancedAllocation"
     let weight = 1
@@ -64,7 +64,8 @@ struct NodeResourcesBalancedAllocation: ScorePlugin {
 
 /// Prefers nodes that have the pod's images already.
 ///
-/// Differs: upstream counts an image for less while few nodes have it, against a rush on one node.
+/// Differs: `ImageLocality` ignores how many nodes have an image; upstream scores rare images
+/// lower, so that pods do not pile up on one node.
 struct ImageLocality: ScorePlugin {
     let name = "ImageLocality"
     let weight = 1

@@ -4,17 +4,17 @@ import API
     import Glibc
 #endif
 
-/// Spreads pods that are alike over places: zones, nodes, or whatever a label tells apart.
+/// Spreads matching pods over topology domains: zones, nodes, or the values of any node label.
 ///
 /// ```
 ///   zone a: 2 pods   zone b: 1 pod    maxSkew 1: a third pod in a would be 3 - 1 = 2 ahead,
 ///                                     so the next one goes to b
 /// ```
-/// `DoNotSchedule` refuses the crowded places, `ScheduleAnyway` only likes them less.
+/// `DoNotSchedule` rejects the crowded domains, `ScheduleAnyway` only scores them lower.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/podtopologyspread.
-/// Differs: pods without constraints are spread by the other plugins only; upstream prefers for
-/// them nodes and zones with fewer pods of the same Service or ReplicaSet.
+/// Differs: there are no default topology spread constraints; for pods without their own, upstream
+/// prefers nodes and zones with fewer pods of the same Service or ReplicaSet.
 struct PodTopologySpread: PreFilterPlugin, PreScorePlugin {
     func preFilter(_ pod: PodInfo, _ cluster: Snapshot) -> (any FilterPlugin)? {
         let constraints = pod.pod.spec.topologySpreadConstraints.filter {
@@ -41,13 +41,13 @@ struct PodTopologySpread: PreFilterPlugin, PreScorePlugin {
     }
 }
 
-/// One constraint, with how many matching pods each place has.
+/// One constraint, with the number of matching pods in each topology domain.
 private struct Spread: Sendable {
     let key: String
     let maxSkew: Int
     /// Whether the pod itself is one of those that are counted.
     let countsItself: Bool
-    /// Only places that the pod could go to.
+    /// Only eligible domains are counted.
     private(set) var counts: [String: Int] = [:]
     private let minDomains: Int
 
@@ -61,7 +61,7 @@ private struct Spread: Sendable {
     static func count(
         _ constraints: [TopologySpreadConstraint], of pod: PodInfo, in nodes: [NodeInfo]
     ) -> [Spread] {
-        // A node without one of the labels is in no place at all and does not count for any.
+        // A node that lacks one of the topology keys is ignored for all constraints.
         let places = nodes.filter { node in
             constraints.allSatisfy { node.labels[$0.topologyKey] != nil }
         }
@@ -93,11 +93,11 @@ private struct Spread: Sendable {
         }
     }
 
-    /// What the fullest place is compared with. With fewer places than wanted, it is an empty one.
+    /// The global minimum that skew is measured from; 0 with fewer domains than `minDomains`.
     var minimum: Int { counts.count < minDomains ? 0 : counts.values.min() ?? 0 }
 }
 
-/// Refuses places that would be too far ahead of the emptiest.
+/// Rejects nodes in domains where the pod would exceed `maxSkew`.
 private struct PodTopologySpreadFilter: FilterPlugin {
     let name = "PodTopologySpread"
     let spreads: [Spread]
@@ -121,16 +121,16 @@ private struct PodTopologySpreadFilter: FilterPlugin {
     }
 }
 
-/// Likes places the more the fewer matching pods they have.
+/// Prefers nodes in domains with fewer matching pods.
 private struct PodTopologySpreadScore: ScorePlugin {
     let name = "PodTopologySpread"
     let weight = 2
     let spreads: [(Spread, weight: Double)]
 
-    /// With many places each has few pods, and a difference of one says more.
+    /// With many domains each has few pods, so a difference of one weighs more.
     static func weight(ofPlaces count: Int) -> Double { log(Double(count + 2)) }
 
-    /// How crowded the node's places are; -1 for a node that is in none.
+    /// How crowded the node's domains are; -1 for a node that lacks a topology key.
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
         var sum = 0.0
         for (spread, weight) in spreads {

@@ -1,6 +1,6 @@
 import API
 
-/// A node's taints keep away the pods that do not tolerate them, or make the node less welcome.
+/// Rejects nodes with taints that the pod does not tolerate; `PreferNoSchedule` lowers the score.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/tainttoleration.
 struct TaintToleration: FilterPlugin, ScorePlugin {

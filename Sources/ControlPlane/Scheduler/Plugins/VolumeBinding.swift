@@ -20,7 +20,7 @@ struct VolumeBindingFilter: FilterPlugin {
     }
 }
 
-/// Finds a pod's claims before its cycle, and keeps volumes for those that wait, after it.
+/// Looks up a pod's PersistentVolumeClaims before its cycle, and binds the unbound ones after it.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/volumebinding, its PreFilter and PreBind.
 struct VolumeBinder: Sendable {
@@ -36,7 +36,7 @@ struct VolumeBinder: Sendable {
         classes = informers.make()
     }
 
-    /// Why no node at all will do.
+    /// Why the pod cannot be scheduled on any node.
     struct Refusal: Error {
         var text: String
     }

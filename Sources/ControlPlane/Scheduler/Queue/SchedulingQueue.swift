@@ -53,8 +53,8 @@ package struct SchedulingQueue: Sendable {
 
     /// A new pod, or a waiting one that changed.
     ///
-    /// A hopeless pod whose spec changed is tried again after its back-off; a change of its status,
-    /// which the scheduler itself writes, is no reason to.
+    /// An unschedulable pod whose spec changed is tried again after its back-off; a change of its
+    /// status, which the scheduler itself writes, is no reason to.
     package mutating func add(_ pod: Pod, at now: SimulatedInstant) {
         let name = pod.namespacedName
         if inFlight[name] != nil { return }
@@ -97,8 +97,8 @@ package struct SchedulingQueue: Sendable {
     /// The popped pod has its node.
     package mutating func done(_ name: NamespacedName) { inFlight[name] = nil }
 
-    /// No node fits the popped pod. With `retries`, something failed on the way: it comes again
-    /// after its back-off, whatever else happens.
+    /// Requeues the popped pod as unschedulable. With `retries`, the attempt failed with an error,
+    /// and the pod is always retried after its back-off.
     package mutating func putBack(
         _ name: NamespacedName, at now: SimulatedInstant, retries: Bool
     ) {
@@ -112,9 +112,9 @@ package struct SchedulingQueue: Sendable {
         }
     }
 
-    /// The world changed so that hopeless pods may have a chance: a node came, a pod left.
+    /// Retries unschedulable pods after a cluster event, such as a new node or a deleted pod.
     ///
-    /// `mayHelp` tells for which of them; without it, for all.
+    /// `mayHelp` selects the pods; without it, all are retried.
     package mutating func moveAllToActive(
         at now: SimulatedInstant, where mayHelp: ((Pod) -> Bool)? = nil
     ) {
@@ -127,7 +127,7 @@ package struct SchedulingQueue: Sendable {
         flush(at: now)
     }
 
-    /// When `pop` may next have something that it has not now.
+    /// The next time at which a back-off or an unschedulable timeout ends.
     package func nextWakeUp() -> SimulatedInstant? {
         let ends = backoff.values.map { backoffEnd($0) }
         let flushes = unschedulable.values.map {

@@ -1,6 +1,6 @@
 import Encoding
 
-/// Why bytes are no JSON, in the words of Go's decoder, which learners meet at every error.
+/// A JSON syntax error, with the message of Go's decoder that learners see on real clusters.
 package struct JSONError: Error, Hashable, CustomStringConvertible {
     /// `invalid character 'x' looking for beginning of value`, without a prefix.
     package var message: String

@@ -1,12 +1,12 @@
 /// Reads JSON bytes into a value tree, with the tolerance and the error texts of Go's decoder.
 ///
-/// Members keep the order in which they stand. Of two members with one name the later counts, and
-/// the name is reported for strict decoding. Invalid UTF-8 and lone surrogates become U+FFFD.
+/// Members keep their order. If a name appears twice, the later member wins and the name is
+/// reported for strict decoding. Invalid UTF-8 and lone surrogates become U+FFFD.
 ///
-/// Differs: nesting is limited to 500 levels where Go allows 10,000, so that no input can exhaust
-/// the one thread's stack.
+/// Differs: JSON nesting is limited to 500 levels where Go allows 10,000, so that no input can
+/// exhaust the stack of the simulation's single thread.
 package struct JSONParser {
-    /// A parsed value and what strict decoding wants to know about its text.
+    /// A parsed value and its duplicate fields, which strict decoding reports.
     package struct Document {
         package var value: Value
         /// Paths of members that were given twice, in the order of the text: `metadata.name`.
@@ -170,7 +170,7 @@ package struct JSONParser {
 
     // MARK: Characters
 
-    /// The next byte that is no white space, not consumed.
+    /// Skips white space and returns the next byte without consuming it.
     private mutating func peek() throws(JSONError) -> UInt8 {
         skipWhiteSpace()
         guard position < bytes.count else { throw .unexpectedEnd(at: position) }

@@ -7,8 +7,8 @@ import Encoding
 ///   --- # the address              a separator; only white space or a comment may follow `---`
 ///   {"apiVersion": "v1", ...}      JSON; several objects need no separator
 /// ```
-/// A file that begins with `{` is read as JSON until a text comes that is none. From there on it is
-/// read as YAML, which also accepts JSON with a comma too many.
+/// A file that begins with `{` is read as JSON up to the first value that is not valid JSON. The
+/// rest is read as YAML, which also accepts JSON with a trailing comma.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/yaml/decoder.go.
 package enum Manifest {
@@ -75,7 +75,7 @@ package enum Manifest {
 
     // MARK: - YAML
 
-    /// Reads what stands behind `position`, section by section.
+    /// Reads the text after `position`, section by section.
     private static func readYAML(
         _ bytes: [UInt8], at position: Int, into documents: inout [Document]
     ) throws(Failure) {
@@ -126,7 +126,7 @@ package enum Manifest {
 
     // MARK: - JSON
 
-    /// Reads one value after the other, up to the end or to what is no JSON.
+    /// Reads values one by one, up to the end or the first invalid JSON.
     private static func readJSON(
         _ bytes: [UInt8], into documents: inout [Document]
     ) throws(Failure) -> (position: Int, complaint: Failure?) {

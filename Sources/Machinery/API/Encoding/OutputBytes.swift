@@ -1,4 +1,4 @@
-/// Bytes that are written piece by piece, without an array's checks at every one of them.
+/// An output buffer that avoids `Array`'s checks on every write.
 ///
 /// A pod is four thousand bytes in four hundred pieces, and a list has thousands of pods.
 struct OutputBytes: ~Copyable {

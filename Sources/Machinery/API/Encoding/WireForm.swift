@@ -1,6 +1,6 @@
 import Encoding
 
-/// How objects are written for the outside.
+/// How objects are serialized for clients.
 extension Value {
     /// The object with `kind` and `apiVersion` in front, as the API server writes every object.
     package var withKindFirst: Value {
@@ -36,7 +36,7 @@ extension WatchEvent {
     /// Upstream: kubernetes apimachinery/pkg/util/framer lengthDelimitedFrameWriter.
     private var protobufFrame: [UInt8] {
         var raw = WireWriter()
-        // What has no protobuf form is not watched in it, so that this cannot fail.
+        // This cannot fail: kinds without a protobuf form are never watched as protobuf.
         raw.bytes(1, (try? ProtobufCodec.encode(object)) ?? [])
         var event = WireWriter()
         event.bytes(1, type.rawValue.utf8)

@@ -1,20 +1,20 @@
 import Encoding
 package import Simulation
 
-/// When something is due again and again, in cron's five fields: `*/15 8-18 * * mon-fri`.
+/// A recurring schedule in cron's five fields: `*/15 8-18 * * mon-fri`.
 ///
 /// Upstream: github.com/robfig/cron/v3 parser.go, spec.go, whose texts upstream shows to the user.
 package struct CronSchedule: Sendable, Hashable {
     package struct Failure: Error, Hashable { package let text: String }
 
-    /// The values of one field that count.
+    /// The values that one field matches.
     private struct Field: Hashable {
         var values: Set<Int> = []
         /// Whether it began with a star: then it says nothing of the day.
         var isStar = false
     }
     private let minutes, hours, days, months, weekdays: Field
-    /// `@every 90s`: not by the clock on the wall, but from the last time on.
+    /// `@every 90s`: measured from the previous run, not by the time of day.
     private let interval: Duration?
 
     private typealias Bound = (min: Int, max: Int, names: [String])
@@ -133,12 +133,12 @@ package struct CronSchedule: Sendable, Hashable {
 
     // MARK: - Asking
 
-    /// How far ahead is looked: `0 0 30 2 *` is never due.
+    /// How far ahead the search goes: `0 0 30 2 *` is never due.
     private static let daysMax = 5 * 366
 
-    /// The first time after `instant` that it is due by the clocks of `zone`; nil if never.
+    /// The first scheduled time after `instant`, in the local time of `zone`; nil if never.
     ///
-    /// An hour that is left out in spring is due to nobody; one that comes twice in autumn, twice.
+    /// An hour that daylight saving time skips never matches; a repeated hour matches twice.
     package func next(after instant: SimulatedInstant, in zone: TimeZone) -> SimulatedInstant? {
         var (start, lastChange) = (instant, instant)
         var offset = zone.offset(at: instant)

@@ -21,7 +21,7 @@ package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
     package func key(_ key: String) -> FieldPath { FieldPath("\(description)[\(key)]") }
 }
 
-/// One thing wrong with one field, in upstream's words.
+/// A validation error for one field, with upstream's message.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/validation/field/errors.go.
 package struct FieldError: Hashable, Sendable, CustomStringConvertible {

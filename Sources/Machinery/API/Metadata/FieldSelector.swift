@@ -1,4 +1,4 @@
-/// A query over the few fields that can be selected by: `metadata.name=x,status.phase!=Running`.
+/// A query over an object's selectable fields: `metadata.name=x,status.phase!=Running`.
 ///
 /// Upstream: kubernetes apimachinery/pkg/fields/selector.go.
 package struct FieldSelector: Hashable, Sendable, CustomStringConvertible {
@@ -17,7 +17,7 @@ package struct FieldSelector: Hashable, Sendable, CustomStringConvertible {
         requirements = [Requirement(field: field, isEqual: true, value: value)]
     }
 
-    /// **Throws** with upstream's text when `text` is no selector.
+    /// **Throws** with upstream's text when `text` is not a valid selector.
     package init(parsing text: String) throws(SelectorError) {
         requirements = []
         for term in Self.terms(of: text) where !term.isEmpty {

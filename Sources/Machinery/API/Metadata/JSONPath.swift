@@ -5,8 +5,9 @@ import Encoding
 /// A template is text with actions in braces. An action is a chain of steps, each of which turns a
 /// list of values into another: fields, indexes and slices, filters, wildcards, recursive descent.
 ///
-/// Upstream: kubernetes client-go/util/jsonpath. Differs: the members of an object are walked in
-/// the order of their names, where upstream's order changes from run to run.
+/// Upstream: kubernetes client-go/util/jsonpath.
+/// Differs: JSONPath visits an object's members sorted by name; upstream's order changes from run
+/// to run.
 package struct JSONPath: Sendable {
     private let nodes: [Node]
 

@@ -1,7 +1,7 @@
-/// Which labels an object must have, as objects of the API say it: pairs and expressions.
+/// A label selector as it appears in API objects: `matchLabels` and `matchExpressions`.
 ///
-/// An empty selector matches everything; whether a missing one matches all or nothing is for the
-/// field's owner to decide.
+/// An empty selector matches everything. Whether a missing selector matches everything or nothing
+/// depends on the field.
 package struct LabelSelector: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -1,8 +1,8 @@
-/// Which names the API accepts. Each check gives upstream's messages; none means the name is good.
+/// Validates names. Each check returns upstream's messages, or an empty list for a valid name.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/validation/validation.go.
 package enum Names {
-    /// A name of the DNS with dots, as most objects have: `web-1.example`.
+    /// A DNS subdomain, which most objects use as their name: `web-1.example`.
     package static func dns1123Subdomain(_ name: String) -> [String] {
         tooLong(name, limit: 253) + subdomain(name)
     }
@@ -16,7 +16,7 @@ package enum Names {
             examples: ["example.com"], pattern: label + "(\\." + label + ")*")
     }
 
-    /// The same with underscores allowed but at the ends, as names to search under may have.
+    /// A DNS subdomain with underscores allowed except at the end of a label, as in search domains.
     package static func underscoredSubdomain(_ name: String) -> [String] {
         let labels = name.split(separator: ".", omittingEmptySubsequences: false).map { label in
             let rest = label.hasPrefix("_") ? label.dropFirst() : label
@@ -34,7 +34,7 @@ package enum Names {
     /// A name without dots, as namespaces and containers have.
     package static func dns1123Label(_ name: String) -> [String] {
         if isLabel(name.utf8[...]) { return tooLong(name, limit: 63) }
-        // Upstream spares a name that is at least a subdomain the full explanation.
+        // Upstream gives a shorter message if the name is a valid subdomain.
         if dns1123Subdomain(name).isEmpty {
             return tooLong(name, limit: 63) + ["must not contain dots"]
         }

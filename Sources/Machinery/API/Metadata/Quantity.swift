@@ -6,7 +6,7 @@
 ///
 /// Upstream: kubernetes apimachinery/pkg/api/resource/quantity.go.
 package struct Quantity: Sendable {
-    /// How an amount is written; it follows from how it was first written.
+    /// The notation of an amount, taken from the text it was parsed from.
     package enum Format: Hashable, Sendable {
         /// `100m`, `5k`, `2G`.
         case decimalSI
@@ -40,13 +40,13 @@ package struct Quantity: Sendable {
         self.init(nanos: Int128(milli) * 1_000_000, format: format)
     }
 
-    /// The amount that `text` says; nil if it says none.
+    /// Parses `text`; nil if it is not a valid quantity.
     package init?(_ text: String) {
         guard let parsed = try? QuantityParser.parse(text) else { return nil }
         self = parsed
     }
 
-    /// **Throws** with upstream's text when `text` is no quantity.
+    /// **Throws** with upstream's text when `text` is not a valid quantity.
     package init(parsing text: String) throws(QuantityError) {
         self = try QuantityParser.parse(text)
     }

@@ -1,4 +1,4 @@
-/// Why a text is no quantity; the descriptions are upstream's.
+/// An error in parsing a quantity; the descriptions are upstream's.
 package enum QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
     case wrongFormat
     /// The letters behind the number mean nothing: `1i`.

@@ -1,6 +1,6 @@
 import Encoding
 
-/// Which fields of which kinds a field selector may name, and how they read.
+/// The fields that a field selector supports for each kind, and how their values are read.
 ///
 /// Upstream: kubernetes pkg/apis/core/v1/conversion.go and the registries' `ToSelectableFields`.
 package enum SelectableFields {
@@ -28,7 +28,7 @@ package enum SelectableFields {
         "involvedObject.fieldPath", "reason", "reportingComponent", "source", "type",
     ]
 
-    /// The same by the names that the newer group gives them.
+    /// The selectable fields of Events, under their names in `events.k8s.io`.
     private static let newEventFields = [
         "regarding.kind", "regarding.namespace", "regarding.name", "regarding.uid",
         "regarding.apiVersion", "regarding.resourceVersion", "regarding.fieldPath", "reason",
@@ -51,7 +51,8 @@ package enum SelectableFields {
         }
     }
 
-    /// Kinds without fields of their own name those that all have; two have words of their own.
+    /// For kinds without extra fields, the message lists the common ones; two kinds have a special
+    /// message.
     private static func refusal(
         of field: String, for kind: GroupVersionKind, hasFields: Bool
     ) -> String {

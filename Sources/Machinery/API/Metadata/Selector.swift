@@ -1,6 +1,6 @@
 import Encoding
 
-/// A query over labels in the form of a text: `app=web,tier!=db,env in (a,b),!legacy,gpu`.
+/// A label selector in its string form: `app=web,tier!=db,env in (a,b),!legacy,gpu`.
 ///
 /// Upstream: kubernetes apimachinery/pkg/labels/selector.go.
 package struct Selector: Hashable, Sendable, CustomStringConvertible {
@@ -23,7 +23,7 @@ package struct Selector: Hashable, Sendable, CustomStringConvertible {
             labels.map { LabelRequirement(key: $0.key, operation: .equals, values: [$0.value]) })
     }
 
-    /// **Throws** with upstream's text when `text` is no selector.
+    /// **Throws** with upstream's text when `text` is not a valid selector.
     package init(parsing text: String) throws(SelectorError) {
         var parser = SelectorParser(text)
         self.init(try parser.parse())

@@ -85,7 +85,7 @@ extension Status {
             "\(who) \(what) \(scope)\(reason)")
     }
 
-    /// Nothing new comes into a namespace that is on its way out.
+    /// Objects cannot be created in a terminating namespace.
     package static func namespaceTerminating(
         _ resource: GroupResource, _ name: String, namespace: String
     ) -> Status {
@@ -125,7 +125,7 @@ extension Status {
         invalid(group: kind.group, kind: kind.kind, name: name, errors)
     }
 
-    /// A patch that cannot be applied, or another 422 of which the server says no more.
+    /// A 422 without details, such as for a patch that cannot be applied.
     package static var unprocessable: Status {
         Status(
             code: 422, reason: .invalid,
@@ -217,7 +217,7 @@ extension Status {
             details: Details(causes: [Cause(reason: "", message: message)]))
     }
 
-    /// A 500 of which upstream says only the text.
+    /// A 500 with only a message, as upstream sends it.
     package static func plainInternal(_ message: String) -> Status {
         Status(code: 500, reason: nil, message: message)
     }

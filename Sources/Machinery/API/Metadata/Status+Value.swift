@@ -11,7 +11,7 @@ extension Status {
         return .object(object)
     }
 
-    /// Nil unless `value` is a `Status` that tells of a failure.
+    /// Nil unless `value` is a `Status` that reports a failure.
     package init?(_ value: Value) {
         guard value["kind"].string == "Status", value["status"].string == "Failure" else {
             return nil

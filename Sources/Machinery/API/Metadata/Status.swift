@@ -1,7 +1,7 @@
-/// The one error of the API: what a request was answered instead of an object.
+/// The API's only error type: the response to a request that failed.
 ///
-/// The texts are upstream's, because learners will meet them again; the makers for the usual ones
-/// are in `Status+Makers.swift`.
+/// The messages are upstream's, because learners will meet them again. Constructors for the common
+/// errors are in `Status+Makers.swift`.
 package struct Status: Error, Hashable, Sendable {
     package var code: Int
     /// Nil for an internal error without one.
@@ -62,7 +62,7 @@ package struct Status: Error, Hashable, Sendable {
         }
     }
 
-    /// One thing wrong, with the field it is in.
+    /// One cause of the error, and the field it concerns.
     package struct Cause: Hashable, Sendable {
         /// `FieldValueRequired`, `FieldValueInvalid`, ...
         package var reason: String

@@ -1,19 +1,19 @@
 package import Simulation
 
-/// How far the clocks of a place are from UTC: `Europe/Berlin`.
+/// A time zone such as `Europe/Berlin`: its offset from UTC and its summer time rule.
 ///
 /// ```
 ///   CET-1CEST,M3.5.0,M10.5.0/3
 ///   └┬┘│ └┬─┘ └─┬──┘ └──┬────┘
 ///    │ │  │     │       └ summer time ends on the last (5) Sunday (0) of October at 3:00
 ///    │ │  │     └ and begins on the last Sunday of March, at 2:00 if no hour is given
-///    │ │  └ its name; an hour ahead, if no distance is given
+///    │ │  └ its name; an hour ahead, if no offset is given
 ///    │ └ one hour *east* of UTC, which POSIX writes as -1
-///    └ the name of the normal time
+///    └ the name of standard time
 /// ```
 /// Source: POSIX.1-2017, section 8.3, TZ. Go's time package reads the same lines.
 ///
-/// Differs: the rules are those of 2025, whatever the year; what a place did earlier is not kept.
+/// Differs: time zones use their rules of 2025 for every year; historical rules are not kept.
 package struct TimeZone: Sendable, Hashable {
     /// **Unit**: seconds east of UTC.
     private let standard: Int
@@ -25,7 +25,7 @@ package struct TimeZone: Sendable, Hashable {
         var begin: Turn
         var end: Turn
     }
-    /// A day of each year, and the time on it by the clock that is about to be changed.
+    /// When summer time begins or ends: a day of the year, and the local time before the change.
     private struct Turn: Hashable {
         var month, week, weekday: Int
         /// **Unit**: seconds after midnight; may be negative, or lie on a later day.

@@ -1,7 +1,7 @@
-/// The places of IANA's time zone database, release 2025b, by the rule that holds there now.
+/// The zones of IANA's time zone database, release 2025b, grouped by their current rule.
 ///
-/// The database is in the public domain. A line begins with a rule (see `TimeZone`); lines that are
-/// indented go on with its places.
+/// The database is in the public domain. A line begins with a rule (see `TimeZone`); indented lines
+/// continue the list of its zones.
 enum TimeZoneData {
     static let rules: [String: String] = {
         var rules: [String: String] = [:]

@@ -13,8 +13,7 @@ enum Directive {
         name.hasPrefix(deletionPrefix) || name.hasPrefix(orderPrefix)
     }
 
-    /// What a patch says about something that is not there yet: its data, without instructions
-    /// and without nulls.
+    /// The patch without directives and nulls, for a target that does not exist yet.
     static func dropped(from value: Value) throws(Status) -> Value {
         switch value {
         case .object(let object):

@@ -15,7 +15,7 @@ package struct JSONPatch: Sendable {
 
     package let operations: [Operation]
 
-    /// **Throws** a bad request when `body` is no list of operations.
+    /// **Throws** a bad request when `body` is not a list of operations.
     package init(_ body: Value) throws(Status) {
         guard let items = body.isNull ? [] : body.array else {
             throw .badRequest(

@@ -12,7 +12,7 @@ package enum MergePatch {
         return .object(result)
     }
 
-    /// The patch that makes `modified` of `original`; empty if they are equal.
+    /// The patch that turns `original` into `modified`; empty if they are equal.
     package static func create(from original: Object, to modified: Object) -> Object {
         var patch = Object()
         for (name, old) in original {

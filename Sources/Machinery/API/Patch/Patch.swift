@@ -1,6 +1,6 @@
-/// A change of an object, in one of the three forms that a PATCH request may send.
+/// A change to an object, in one of the three forms that a PATCH request may send.
 ///
-/// Server-side apply is no patch in this sense: it needs the field managers of the live object.
+/// Server-side apply is not handled here: it needs the field managers of the live object.
 package enum Patch: Sendable {
     case json(JSONPatch)
     case merge(Object)
@@ -69,7 +69,7 @@ extension Value {
     }
 }
 
-/// What a patch may do at most.
+/// Size limits for patches.
 enum PatchLimits {
     /// Operations of one JSON patch. Upstream: apiserver/pkg/endpoints/handlers/patch.go.
     static let operations = 10_000

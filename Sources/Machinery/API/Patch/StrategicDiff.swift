@@ -16,7 +16,7 @@ package struct StrategicDiff<Schema: SchemaLookup> {
         var buildsRetainKeys = false
     }
 
-    /// The patch that makes `modified` of `original`; empty if they are equal.
+    /// The patch that turns `original` into `modified`; empty if they are equal.
     package func create(
         from original: Object, to modified: Object, type: TypeSchema?
     ) throws(Status) -> Object {
@@ -50,7 +50,7 @@ package struct StrategicDiff<Schema: SchemaLookup> {
             inner.buildsRetainKeys = field?.patch?.retainsKeys ?? false
             switch (old, new) {
             case (.object, .object) where field?.patch?.replaces ?? false:
-                // Upstream does not look whether it is another one.
+                // Upstream does not check whether the value changed.
                 if !options.ignoresChanges { patch[name] = new }
             case (.object(let old), .object(let new)):
                 let changes = try diff(old, new, merger.itemType(of: field), inner)

@@ -27,7 +27,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         try merge(original, patch, type, .obeying)
     }
 
-    /// What becomes of directives.
+    /// Whether directives are applied or kept.
     enum Mode {
         /// The left side is an object.
         case obeying

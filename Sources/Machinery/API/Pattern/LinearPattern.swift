@@ -1,14 +1,15 @@
-/// A regular expression in Go's syntax (RE2), matched in time that grows with the text alone.
+/// A regular expression in Go's syntax (RE2), matched in time linear in the length of the text.
 ///
-/// The `pattern` of a schema comes from a client, so a matcher that backtracks would let one
-/// definition stop the server. This one walks all ways through the program side by side, as
-/// Thompson showed: at each character the set of instructions that may come next.
+/// The `pattern` of a schema comes from a client, so a backtracking matcher would let one
+/// definition stall the server. This matcher uses Thompson's method and follows all paths through
+/// the program at once: at each character it keeps the set of instructions that may come next.
 ///
-/// Differs: `\p{…}` classes and `\Q…\E` are refused by name; case is folded for ASCII only.
+/// Differs: regular expressions reject `\p{…}` classes and `\Q…\E` as unsupported, and fold case
+/// for ASCII only.
 ///
 /// Source: https://github.com/google/re2/wiki/Syntax; swtch.com/~rsc/regexp/regexp2.html.
 package struct LinearPattern: Sendable {
-    /// Why a text is no pattern, in the words of Go's `regexp`.
+    /// A syntax error in a pattern, with the message of Go's `regexp`.
     package struct Failure: Error, CustomStringConvertible { package let description: String }
 
     /// One instruction of the program.
@@ -24,7 +25,7 @@ package struct LinearPattern: Sendable {
 
     enum Assertion: Sendable { case start, end, lineStart, lineEnd, wordEdge, notWordEdge }
 
-    /// Characters by ranges, or all but those.
+    /// A set of character ranges, possibly negated.
     struct CharacterSet: Sendable {
         var ranges: [ClosedRange<UInt32>]
         var isNegated = false
@@ -37,7 +38,7 @@ package struct LinearPattern: Sendable {
     package let source: String
     private let program: [Instruction]
 
-    /// **Throws** what Go says of a text that is no pattern.
+    /// **Throws** with Go's message if `source` is not a valid pattern.
     package init(_ source: String) throws(Failure) {
         self.source = source
         var parser = LinearPatternParser(source)
@@ -76,7 +77,7 @@ package struct LinearPattern: Sendable {
                 guard case .match(let set) = program[place], set.contains(scalars[position]) else {
                     continue
                 }
-                // Who comes later in the order no longer matters.
+                // A match discards the threads of lower priority.
                 if follow(place + 1, &next, scalars, position + 1) {
                     end = position + 1
                     break
@@ -143,7 +144,7 @@ package struct LinearPattern: Sendable {
     }
 }
 
-/// The tree that a pattern is read into.
+/// The syntax tree of a pattern.
 indirect enum PatternNode: Sendable {
     case set(LinearPattern.CharacterSet)
     case assert(LinearPattern.Assertion)
@@ -152,10 +153,10 @@ indirect enum PatternNode: Sendable {
     case repetition(PatternNode, min: Int, max: Int?)
 }
 
-/// Lays a tree out as a program.
+/// Compiles a pattern's syntax tree into a program.
 struct LinearPatternCompiler {
     private var program: [LinearPattern.Instruction] = []
-    /// Repetitions multiply; Go limits what comes of them.
+    /// Nested repetitions multiply a program's size; Go limits it too.
     private static let instructionsMax = 20_000
 
     mutating func compile(

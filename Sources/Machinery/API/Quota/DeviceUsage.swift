@@ -3,7 +3,7 @@
 /// Upstream: kubernetes pkg/quota/v1/evaluator/core/resource_claims.go.
 enum DeviceUsage {
     static let resource = GroupResource(group: "resource.k8s.io", resource: "resourceclaims")
-    /// Of the name in a quota: `gpu.example.com.deviceclass.resource.k8s.io/devices`.
+    /// The suffix of the name in a quota: `gpu.example.com.deviceclass.resource.k8s.io/devices`.
     static let suffix = ".deviceclass.resource.k8s.io/devices"
     /// As many devices as one claim can be given: what a request for all of them is charged.
     private static let devicesMax = 32

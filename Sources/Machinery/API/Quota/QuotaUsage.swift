@@ -1,9 +1,9 @@
 package import Simulation
 
-/// What one object takes from the quotas of its namespace.
+/// How much one object counts against the quotas of its namespace.
 ///
-/// The API server asks before it stores an object, the quota controller when it counts again; both
-/// must come to the same numbers.
+/// The API server uses this before it stores an object, and the quota controller when it recounts;
+/// both must get the same numbers.
 ///
 /// Upstream: kubernetes pkg/quota/v1/evaluator/core.
 package struct QuotaUsage: Sendable {
@@ -54,7 +54,7 @@ package struct QuotaUsage: Sendable {
         }
         guard isCore else { return amounts }
         if resource.resource == "pods" {
-            // A pod that has ended, or should have, holds nothing but its name.
+            // A pod that has ended, or is past its grace period, counts only toward `count/pods`.
             guard Self.isLive(object, now: now) else { return amounts }
             addPod(object["spec"], to: &amounts)
         }

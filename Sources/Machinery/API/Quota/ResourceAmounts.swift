@@ -7,7 +7,7 @@ package struct ResourceAmounts: Hashable, Sendable {
 
     package init(_ amounts: [String: Quantity] = [:]) { self.amounts = amounts }
 
-    /// Reads a map of quantities; what is no quantity is left out.
+    /// Reads a map of quantities, skipping invalid ones.
     package init(_ value: Value?) {
         amounts = [:]
         for member in value.object ?? Object() { amounts[member.name] = Quantity(member.value) }

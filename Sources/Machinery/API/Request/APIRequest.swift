@@ -1,10 +1,10 @@
 package import Encoding
 package import Simulation
 
-/// A request to the API server, before anybody has looked at it.
+/// A request to the API server, as received.
 ///
-/// The same type carries what a real socket received and what a component inside the cluster asks:
-/// the pipeline cannot tell them apart, except that the latter may pass value trees unencoded.
+/// Requests from a real socket and from a component inside the cluster use the same type. The
+/// pipeline cannot tell them apart, except that components may pass value trees unencoded.
 package struct APIRequest: Sendable {
     /// `GET`, `POST`, `PUT`, `PATCH`, `DELETE`, `HEAD`, `OPTIONS`.
     package var method: String
@@ -14,7 +14,7 @@ package struct APIRequest: Sendable {
     package var query: [(name: String, value: String)]
     package var headers: HTTPHeaders
     package var body: Body
-    /// Who is at the other end of the connection.
+    /// The client at the other end of the connection.
     package var peer: Peer
     /// The caller's own terminal, for an `exec` with a tty from inside the process.
     package var terminal: (any Terminal)?

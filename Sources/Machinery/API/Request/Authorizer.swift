@@ -12,7 +12,7 @@ package struct AccessRequest: Hashable, Sendable {
     package var name = ""
     /// What a list or a watch is limited to: `spec.nodeName=server5-node1`.
     package var fieldSelector = ""
-    /// For what is no resource: `/healthz`.
+    /// The path of a non-resource request: `/healthz`.
     package var path = ""
     package var isResourceRequest: Bool
 

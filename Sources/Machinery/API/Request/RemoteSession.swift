@@ -1,6 +1,6 @@
 package import Simulation
 
-/// The open streams of a command that runs in a container for somebody far away.
+/// The open streams of a command that a remote client runs in a container.
 ///
 /// Made by the API server for `exec` and `attach`, joined to the process by the kubelet, used by
 /// kubectl in this process or carried over a WebSocket by the gateway.

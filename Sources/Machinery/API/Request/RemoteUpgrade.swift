@@ -1,10 +1,10 @@
 package import Simulation
 
-/// What a connection carries from now on: nothing has begun until whoever holds the connection
-/// says so.
+/// What a connection carries after a protocol upgrade. Nothing runs until the owner of the
+/// connection starts it.
 ///
-/// Upstream: kubernetes apiserver `StreamTranslatorHandler`, which answers the upgrade first and
-/// asks the kubelet then: what goes wrong there is told on the error stream.
+/// Upstream: kubernetes apiserver `StreamTranslatorHandler`, which accepts the upgrade before it
+/// contacts the kubelet, and reports later failures on the error stream.
 package enum RemoteUpgrade: Sendable {
     /// A command in a container, or its main process.
     case command(RemoteCommandRequest)
@@ -31,7 +31,7 @@ package struct RemoteCommandRequest: Sendable {
     }
 }
 
-/// The ports of a pod, for somebody far away.
+/// Access to a pod's ports, for port forwarding.
 package protocol PodPorts: Sendable {
     /// Opens a connection to a port of the pod's own loopback address.
     ///
@@ -39,10 +39,10 @@ package protocol PodPorts: Sendable {
     func connect(to port: Int) async throws(PortForwardFailure) -> any ByteChannel
 }
 
-/// A connection: bytes come and go.
+/// A two-way byte stream.
 package typealias ByteChannel = ByteSource & ByteSink
 
-/// Why a port could not be joined to; the text goes to the client as it is.
+/// Why connecting to a port failed; the message goes to the client unchanged.
 package struct PortForwardFailure: Error, Hashable, Sendable {
     package var message: String
 

@@ -13,7 +13,7 @@ package struct RequestInfo: Hashable, Sendable {
     /// As sent, without the query, but decoded.
     package var path: String
     /// `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection`; the
-    /// method in lower case when it is no resource request.
+    /// method in lower case for a non-resource request.
     package var verb: String
     /// `api` or `apis`; empty otherwise.
     package var prefix = ""
@@ -36,10 +36,10 @@ package struct RequestInfo: Hashable, Sendable {
     ) {
         self.path = URLQuery.decode(path) ?? path
         verb = method.lowercased()
-        // No address begins so.
+        // No resource path begins with two slashes.
         if self.path.hasPrefix("//") { return }
-        // An encoded slash parts the segments like any other. Nothing between two slashes is a name,
-        // too, which nothing has.
+        // An encoded slash separates segments like a plain one. An empty segment counts as a name,
+        // which matches nothing.
         let inner = self.path.utf8.drop { $0 == UInt8(ascii: "/") }
         let end = inner.lastIndex { $0 != UInt8(ascii: "/") }.map(inner.index(after:))
         let segments = inner[..<(end ?? inner.startIndex)].split(
@@ -64,7 +64,7 @@ package struct RequestInfo: Hashable, Sendable {
         self.init(method: request.method, path: request.path, query: request.query)
     }
 
-    /// The segments behind the group and version; nil if this is no path of the API's resources.
+    /// The segments after the group and version; nil for a non-resource path.
     private mutating func readGroup(_ segments: [String]) -> [String]? {
         guard segments.count >= 3, let first = segments.first, first == "api" || first == "apis"
         else { return nil }
@@ -96,7 +96,7 @@ package struct RequestInfo: Hashable, Sendable {
         if rest.count >= 3, verb != "proxy" { subresource = rest[2] }
     }
 
-    /// Lists, watches and deletions of collections are told from single ones by the missing name.
+    /// A request without a name is a list, a watch or a `deletecollection`.
     private mutating func adjustVerb(_ query: [(name: String, value: String)]) {
         if name.isEmpty, verb == "get" {
             verb = Self.asksToWatch(query) ? "watch" : "list"

@@ -1,4 +1,4 @@
-/// Who asks, as authentication found out.
+/// The authenticated user of a request.
 package struct UserInfo: Hashable, Sendable {
     /// `kubernetes-admin`, `system:serviceaccount:default:default`, `system:node:server5-node1`.
     package var username: String
@@ -14,7 +14,7 @@ package struct UserInfo: Hashable, Sendable {
         (self.username, self.uid, self.groups, self.extra) = (username, uid, groups, extra)
     }
 
-    /// Whoever shows neither certificate nor token.
+    /// The user of requests without a certificate or token.
     package static let anonymous = UserInfo(
         username: "system:anonymous", groups: ["system:unauthenticated"])
 

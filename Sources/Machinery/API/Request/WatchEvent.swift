@@ -1,6 +1,6 @@
 package import Simulation
 
-/// One change that a watcher is told of.
+/// One change delivered to a watcher.
 package struct WatchEvent: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable {
         case added = "ADDED"
@@ -42,10 +42,10 @@ package final class WatchStream: Sendable {
     /// For the server: one more event.
     package func send(_ event: WatchEvent) { events.send(event) }
 
-    /// For the server: no more events.
+    /// For the server: ends the stream.
     package func end() { events.finish() }
 
-    /// For the watcher: it wants no more.
+    /// For the watcher: stops the watch.
     package func stop() {
         events.finish()
         onStop()

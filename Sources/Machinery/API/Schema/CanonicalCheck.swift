@@ -1,11 +1,11 @@
-/// Tells whether an object is in canonical form already, as nearly every one is that a component
-/// sends: then `ObjectDecoder` need not look at it.
+/// Checks whether an object is already in canonical form, so that `ObjectDecoder` can skip it.
+/// Nearly all objects that components send are.
 ///
-/// It may say no of an object that is canonical (a time with an unusual day), never yes of one that
-/// is not: `ObjectDecoder` decides what a no means.
+/// The check may fail for a canonical object (a time with an unusual day), but never passes one
+/// that is not canonical. `ObjectDecoder` handles every object that fails.
 ///
-/// What an object has in common, in memory, with one that is known to be canonical is not looked at
-/// again: after a change of one field that is nearly everything.
+/// Subtrees shared in memory with a known canonical object are skipped. After a change to one
+/// field, that is nearly the whole object.
 struct CanonicalCheck {
     let schema: Schema
     let fillsZeros: Bool

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A type as `CanonicalCheck` wants it: fields side by side, references to other types resolved.
+/// A compact form of a type for `CanonicalCheck`: an array of fields, type references resolved.
 ///
 /// `TypeSchema` describes a field in full; reading a pod looks at some three hundred fields and
 /// needs only these three facts of each.

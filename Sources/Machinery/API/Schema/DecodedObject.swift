@@ -1,4 +1,4 @@
-/// An object as it was received, in canonical form, and what strict decoding has against it.
+/// A received object in canonical form, with its strict decoding errors.
 package struct DecodedObject: Sendable {
     package var value: Value
     /// `unknown field "spec.foo"`, `duplicate field "spec.x"`, in the order of the text.
@@ -52,8 +52,8 @@ extension Schema {
         }
     }
 
-    /// What is of a type but of no resource's kind, such as the options of a request, in canonical
-    /// form. `fillsZeros` is that of `decode`.
+    /// Decodes a value that has a type but is not a resource, such as the options of a request.
+    /// `fillsZeros` works as in `decode`.
     ///
     /// **Throws** 500, as upstream does, with the first value of a wrong type.
     package func decodeOptions(
@@ -66,14 +66,14 @@ extension Schema {
         } catch { throw .plainInternal(error.description) }
     }
 
-    /// Brings an object of a kind into canonical form; one without a type passes as it is.
+    /// Brings an object into canonical form; an object whose kind has no type is left unchanged.
     ///
     /// `duplicates` are the paths that `JSONParser.document` found. With `fillsZeros` the fields
     /// that upstream always writes are added (`"resources": {}`), as for objects to be stored.
-    /// `known` is a canonical object of the kind that `value` was made from; what they share in
-    /// memory is taken as it is. With `keepsEmptyLists` a list that is always written stays as it was
-    /// given, until it is stored: who sends one is its manager. `isTree` says that upstream has no text here either: its mistakes
-    /// have other names then.
+    /// `known` is the canonical object that `value` was derived from; subtrees they share in memory
+    /// are not checked. With `keepsEmptyLists` a list that is always written stays as given until
+    /// it is stored, so that its sender becomes its field manager. `isTree` means that upstream
+    /// also converts a tree here instead of parsing text, which gives different error messages.
     ///
     /// **Throws** a 400 that names the first value of a wrong type.
     package func decode(

@@ -1,8 +1,8 @@
-/// Brings a received object into the form in which the API server keeps and writes it.
+/// Brings a received object into the canonical form in which the API server stores and writes it.
 ///
-/// That form has the fields in their type's order, the members of maps sorted, no nulls, no
-/// unknown fields, and scalars in canonical text. An object that is in it already, as nearly every
-/// one is that a component sends, is returned without a copy.
+/// That form has the fields in their type's order, the members of maps sorted, no nulls, no unknown
+/// fields, and scalars in canonical text. An object that is already canonical, like nearly all that
+/// components send, is returned without a copy.
 struct ObjectDecoder {
     private let schema: Schema
     private let fillsZeros: Bool
@@ -90,8 +90,8 @@ struct ObjectDecoder {
         return members.map { Object(uniqueMembers: $0) }?.sorted ?? object.sorted
     }
 
-    /// What stands for a JSON schema, or is one. Go's types read themselves there, and say nothing
-    /// of unknown fields.
+    /// Decodes a JSON schema or its alternative. Go's types have custom decoders here, which do not
+    /// report unknown fields.
     private mutating func canonical(
         _ value: Value, as message: FieldSchema.Message
     ) throws(TypeMismatch) -> Value? {
@@ -214,7 +214,7 @@ struct ObjectDecoder {
         }
     }
 
-    /// A zero of another type than the field's is a mistake, and stays to be found.
+    /// A zero value of the wrong type is kept, so that it is reported as an error.
     private static func isZero(_ value: Value, _ type: FieldType) -> Bool {
         switch type {
         case .string, .bytes: value == ""
@@ -227,7 +227,7 @@ struct ObjectDecoder {
         }
     }
 
-    /// Whether what always writes such a field writes null when there is nothing in it.
+    /// Whether an always-written field of this type is written as null when empty.
     private static func isNullable(_ type: FieldType) -> Bool {
         switch type {
         case .time, .microTime, .array: true

@@ -1,4 +1,4 @@
-/// What is served, in the order of the discovery documents.
+/// The resources that the API server serves, in the order of the discovery documents.
 ///
 /// `shared` holds the built-in resources. The API server makes a catalog of its own by adding the
 /// resources that CustomResourceDefinitions define.

@@ -16,7 +16,7 @@ enum ScalarDecoder {
             throw TypeMismatch(outOfRange: number, expected: "int32")
         case (.intOrString, .int(let number)):
             if Int32(exactly: number) != nil { return nil }
-            // This type reads itself, and does not know where it stands.
+            // In Go this type has a custom decoder, so the error has no field path.
             throw TypeMismatch(
                 "json: cannot unmarshal number \(number) into Go value of type int32")
         case (.bytes, .string(let text)):

@@ -20,8 +20,8 @@ package struct Schema: SchemaLookup {
         self.init(groups: byLabel.map { label, types in SchemaGroup(String(label)) { types } })
     }
 
-    /// The types of one group, in the form that `SchemaText` reads: for files that are typed as
-    /// API objects are, and are none.
+    /// The types of one group, in the form that `SchemaText` reads. Used for files that are typed
+    /// like API objects but are not served by the API.
     package init(group: String, text: String) {
         self.init(groups: [
             SchemaGroup(group) { SchemaText(group: group, text: text).types }

@@ -1,9 +1,9 @@
 import Synchronization
 
-/// The types of one group and version, read when the first of them is asked for.
+/// The types of one group and version, parsed on first use.
 ///
-/// A cluster needs half of the groups, and a command such as `kubectl version` next to none.
-/// Nothing waits here: should two threads come at once, both read and one result is kept.
+/// A cluster needs half of the groups, and a command such as `kubectl version` almost none. There
+/// is no lock: if two threads arrive at once, both parse and one result is kept.
 final class SchemaGroup: Sendable {
     /// `core/v1`.
     let label: String

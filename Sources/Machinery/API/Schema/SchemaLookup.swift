@@ -1,4 +1,4 @@
-/// Where types are looked up: what patches need to know of the schema.
+/// Looks up types; the part of the schema that patches need.
 package protocol SchemaLookup: Sendable {
     /// By unique name: `core/v1.PodSpec`.
     func type(named name: String) -> TypeSchema?

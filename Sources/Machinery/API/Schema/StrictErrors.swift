@@ -1,6 +1,6 @@
-/// What strict decoding has against an object, in the order of its text.
+/// The strict decoding errors of an object, in the order of its text.
 ///
-/// A field that is not known is said once, and what is inside it or given twice there not at all.
+/// An unknown field is reported once; unknown or duplicate fields inside it are not reported.
 ///
 /// Upstream: sigs.k8s.io/json internal/golang/encoding/json/kubernetes_patch.go.
 struct StrictErrors {

@@ -8,7 +8,7 @@ struct TypeMismatch: Error {
     private enum Problem {
         /// What was given, and the Go type that was expected.
         case type(given: String, expected: String)
-        /// The text of a type that reads itself, such as a quantity.
+        /// The message from a type with a custom decoder, such as a quantity.
         case text(String)
     }
 

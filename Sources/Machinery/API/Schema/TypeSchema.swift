@@ -36,7 +36,7 @@ package struct TypeSchema: Sendable {
 package struct FieldSchema: Sendable {
     package var name: String
     package var type: FieldType
-    /// The path of protobuf field numbers, innermost first as in `schema.txt` (`1/3`: field 3 of
+    /// The path of protobuf field numbers, outermost first as in `schema.txt` (`1/3`: field 3 of
     /// the message in field 1 is `[1, 3]`); empty if the field has none.
     package var protobufPath: [Int]
     package var isRequired: Bool
@@ -64,18 +64,18 @@ package struct FieldSchema: Sendable {
         (self.isRequired, self.list, self.patch, self.allowed) = (isRequired, list, patch, allowed)
     }
 
-    /// Fields that hold anything in JSON, and in protobuf a message that tells what it is.
+    /// The protobuf message of a field that may hold any value in JSON.
     package enum Message: String, Hashable, Sendable {
         /// `JSONSchemaPropsOrArray`: what the items of a list are, all or one by one.
         case schemaOrArray
         /// `JSONSchemaPropsOrBool`: what further members are, or whether there may be any.
         case schemaOrBool
-        /// A message without fields, whose being there is all that it says.
+        /// A message without fields; only its presence matters.
         case empty = "any"
     }
 
-    /// What becomes of a zero value (`""`, `0`, `false`, `{}`, no time), as Go's `omitempty` and
-    /// pointers decide it upstream.
+    /// Whether a zero value (`""`, `0`, `false`, `{}`, no time) is written. Upstream this depends
+    /// on Go's `omitempty` and pointers.
     package enum ZeroRule: Hashable, Sendable {
         /// A pointer: written if and only if it was given.
         case kept

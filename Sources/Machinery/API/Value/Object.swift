@@ -1,8 +1,7 @@
 /// The members of a JSON object, in a definite order.
 ///
-/// Two objects are equal when they have the same members, in whatever order: the order belongs to
-/// how an object is written (the API server writes a type's fields as upstream declares them), not
-/// to what it says.
+/// Two objects are equal when they have the same members, in any order. The order matters only for
+/// output: the API server writes a type's fields as upstream declares them.
 package struct Object: Sendable {
     package typealias Member = (name: String, value: Value)
 

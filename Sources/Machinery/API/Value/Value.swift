@@ -14,10 +14,10 @@ package enum Value: Hashable, Sendable {
 }
 
 extension Value {
-    /// The member called `name`; nil if there is none or if this is no object.
+    /// The member called `name`; nil if it is missing or if this is not an object.
     ///
-    /// Assigning nil removes the member. Assigning to a member of a value that is no object makes
-    /// it one, so that `pod["metadata"]["labels"]["app"] = "web"` builds what it needs.
+    /// Assigning nil removes the member. Assigning to a member of a non-object turns the value into
+    /// an object, so that `pod["metadata"]["labels"]["app"] = "web"` builds what it needs.
     package subscript(name: String) -> Value? {
         get { if case .object(let object) = self { object[name] } else { nil } }
         set {
@@ -32,7 +32,7 @@ extension Value {
     package var bool: Bool? { if case .bool(let flag) = self { flag } else { nil } }
     package var array: [Value]? { if case .array(let items) = self { items } else { nil } }
     package var object: Object? { if case .object(let object) = self { object } else { nil } }
-    /// Whether both are one object in memory, which is more than to be equal, and known at once.
+    /// Whether both are the same object in memory: stricter than equality, and O(1).
     package func isSameTree(as other: Value) -> Bool {
         guard let object, let other = other.object else { return false }
         return object.sharesMembers(with: other)

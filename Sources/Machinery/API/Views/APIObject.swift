@@ -16,7 +16,7 @@ package protocol ValueView: Hashable, Sendable {
     init(_ value: Value)
 }
 
-/// A whole object of the API, of a kind that is served by itself.
+/// A view of a top-level API object, whose kind is served as a resource.
 package protocol APIObject: ValueView {
     /// Where objects of this kind are served.
     static var resource: GroupVersionResource { get }

@@ -15,9 +15,9 @@ package struct BootstrapToken: Sendable {
     package let secret: String
     /// Until when it is good; nil for ever.
     package let expiration: SimulatedInstant?
-    /// Whether who has it is a user.
+    /// Whether the token can be used to authenticate.
     package let authenticates: Bool
-    /// Whether the cluster proves with it who it is.
+    /// Whether the cluster signs with the token to prove its identity.
     package let signs: Bool
     package let extraGroups: [String]
 
@@ -31,7 +31,7 @@ package struct BootstrapToken: Sendable {
             let secret = text("token-secret"), !secret.isEmpty
         else { return nil }
         (self.id, self.secret) = (id, secret)
-        // An end that cannot be read is over, not far.
+        // An unreadable expiration counts as expired.
         expiration = text("expiration").flatMap {
             $0.isEmpty
                 ? nil

@@ -1,4 +1,4 @@
-/// Somebody's wish for a certificate, and what became of it.
+/// A request for a certificate, and its outcome.
 package struct CertificateSigningRequest: APIObject {
     package static let resource = GroupVersionResource(
         group: "certificates.k8s.io", version: "v1", resource: "certificatesigningrequests")

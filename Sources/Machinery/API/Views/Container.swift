@@ -169,7 +169,7 @@ package struct VolumeMount: ValueView {
     }
 }
 
-/// As whom, and with which rights, a container runs.
+/// The user and privileges that a container runs with.
 package struct SecurityContext: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -223,7 +223,7 @@ package struct Capabilities: ValueView {
     }
 }
 
-/// As whom all containers of a pod run, unless they say otherwise.
+/// The user and groups that a pod's containers run as, unless a container overrides them.
 package struct PodSecurityContext: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

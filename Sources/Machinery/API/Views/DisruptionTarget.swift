@@ -1,9 +1,9 @@
 package import Simulation
 
-/// Who makes a pod go, as its condition `DisruptionTarget` tells it.
+/// The reason a pod is terminated, as recorded in its `DisruptionTarget` condition.
 ///
-/// The condition is written before the pod is deleted, so that whoever sees the pod end can tell
-/// why: a Job may not count it as a failure.
+/// The condition is written before the pod is deleted, so that observers know why it ended. A Job
+/// can then choose not to count it as a failure.
 package enum Disruption: Sendable {
     case eviction
     /// By the scheduler of this name.
@@ -42,7 +42,7 @@ package enum Disruption: Sendable {
         return condition
     }
 
-    /// A patch of the status that tells it, behind the conditions that `pod` has.
+    /// A status patch that adds the condition after the pod's existing ones.
     package func patch(of pod: Pod, at now: SimulatedInstant) -> Value {
         let present = pod.status.conditions.map(\.type).filter {
             $0 != PodCondition.disruptionTarget

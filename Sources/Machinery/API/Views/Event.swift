@@ -70,7 +70,7 @@ package struct Event: APIObject {
     }
 }
 
-/// Who reported an event.
+/// The component that reported an event.
 package struct EventSource: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -85,7 +85,7 @@ package struct EventSource: ValueView {
     }
 }
 
-/// How often an event has come again.
+/// How often an event has repeated.
 package struct EventSeries: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -168,7 +168,7 @@ package struct EventsV1Event: APIObject {
     }
 }
 
-/// Another object, with as many of its coordinates as the writer knew.
+/// A reference to another object; only the fields that the writer knew are set.
 package struct ObjectReference: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -28,7 +28,7 @@ package enum IntOrString: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The number, or of a percentage that share of `total`; nil if the text is no percentage.
+    /// The number itself, or the given percentage of `total`; nil for any other text.
     ///
     /// Upstream: kubernetes apimachinery/pkg/util/intstr/intstr.go GetScaledValueFromIntOrPercent.
     package func scaled(to total: Int, roundsUp: Bool) -> Int? {
@@ -51,7 +51,7 @@ extension ValueView {
         get { value[name].flatMap { IntOrString($0) } }
         set { value[name] = newValue?.value }
     }
-    /// Nil if absent or if the text is no quantity.
+    /// Nil if absent or not a valid quantity.
     package subscript(name: String) -> Quantity? {
         get { value[name].flatMap { Quantity($0) } }
         set { value[name] = newValue.map { .string($0.description) } }

@@ -18,7 +18,7 @@ package struct Job: APIObject {
     }
 }
 
-/// How many successes are wanted, and of which pods.
+/// A Job's desired state: which pods to run, and how many must succeed.
 package struct JobSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -83,12 +83,12 @@ package struct JobSpec: ValueView {
         get { self["managedBy"] }
         set { self["managedBy"] = newValue }
     }
-    /// What each way to fail means.
+    /// How each kind of pod failure is handled.
     package var podFailurePolicy: PodFailurePolicy? {
         get { self["podFailurePolicy"] }
         set { self["podFailurePolicy"] = newValue }
     }
-    /// Which indexes are enough.
+    /// Which indexes must succeed for the Job to succeed.
     package var successPolicy: SuccessPolicy? {
         get { self["successPolicy"] }
         set { self["successPolicy"] = newValue }
@@ -146,7 +146,7 @@ package struct PodFailurePolicyExitCodes: ValueView {
     }
 }
 
-/// Rules of which one is enough.
+/// Rules for a Job's success; meeting one of them is enough.
 package struct SuccessPolicy: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -157,7 +157,7 @@ package struct SuccessPolicy: ValueView {
     }
 }
 
-/// Which indexes must succeed, how many, or how many of which.
+/// The indexes that must succeed, a minimum count, or a minimum count among given indexes.
 package struct SuccessPolicyRule: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -173,7 +173,7 @@ package struct SuccessPolicyRule: ValueView {
     }
 }
 
-/// How far it is.
+/// The progress of a Job.
 package struct JobStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -224,7 +224,7 @@ package struct JobStatus: ValueView {
     }
 }
 
-/// The pods that a controller makes.
+/// The template from which a controller creates pods.
 package struct PodTemplateSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -1,4 +1,4 @@
-/// A heartbeat, or the seat of a leader.
+/// A lease, used for heartbeats and leader election.
 package struct Lease: APIObject {
     package static let resource = GroupVersionResource(
         group: "coordination.k8s.io", version: "v1", resource: "leases")
@@ -14,7 +14,7 @@ package struct Lease: APIObject {
     }
 }
 
-/// Who holds it and since when.
+/// The holder of a lease, and when it was acquired and renewed.
 package struct LeaseSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

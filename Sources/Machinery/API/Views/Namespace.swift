@@ -18,7 +18,7 @@ package struct Namespace: APIObject {
     }
 }
 
-/// What must happen before the namespace can go.
+/// The finalizers that must finish before the namespace is removed.
 package struct NamespaceSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -29,7 +29,7 @@ package struct NamespaceSpec: ValueView {
     }
 }
 
-/// Whether the namespace lives.
+/// Whether the namespace is active or terminating.
 package struct NamespaceStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -45,7 +45,7 @@ package struct NamespaceStatus: ValueView {
     }
 }
 
-/// Why a deletion is not through yet.
+/// Why the deletion of a namespace has not finished.
 package struct NamespaceCondition: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -1,4 +1,4 @@
-/// Which connections some pods may take and open.
+/// The ingress and egress connections allowed for a set of pods.
 package struct NetworkPolicy: APIObject {
     package static let resource = GroupVersionResource(
         group: "networking.k8s.io", version: "v1", resource: "networkpolicies")
@@ -10,7 +10,7 @@ package struct NetworkPolicy: APIObject {
 
     private var spec: Value? { value["spec"] }
 
-    /// For whom it is; an empty selector is all pods of the namespace.
+    /// The pods that the policy applies to; an empty selector means all pods of the namespace.
     package var podSelector: LabelSelector { LabelSelector(spec["podSelector"] ?? [:]) }
     package var ingress: [NetworkPolicyRule] {
         (spec["ingress"].array ?? []).map { NetworkPolicyRule($0, peers: "from") }
@@ -19,16 +19,16 @@ package struct NetworkPolicy: APIObject {
         (spec["egress"].array ?? []).map { NetworkPolicyRule($0, peers: "to") }
     }
 
-    /// `Ingress` and `Egress`; what it does not name it does not limit.
+    /// `Ingress` and `Egress`; a direction that is not listed is not restricted.
     package var policyTypes: [String] {
         if let types = spec["policyTypes"].array { return types.compactMap(\.string) }
         return egress.isEmpty ? ["Ingress"] : ["Ingress", "Egress"]
     }
 }
 
-/// One thing that a policy allows.
+/// One ingress or egress rule of a policy.
 package struct NetworkPolicyRule: Sendable {
-    /// The other ends; without any everybody is meant.
+    /// The allowed sources or destinations; empty allows all.
     package let peers: [NetworkPolicyPeer]
     /// `protocol`, `port` (a number or a name) and `endPort`; without any every port is meant.
     package let ports: [Value]
@@ -39,7 +39,7 @@ package struct NetworkPolicyRule: Sendable {
     }
 }
 
-/// Pods by their labels and their namespaces', or addresses.
+/// A source or destination: pods selected by pod and namespace labels, or an IP block.
 package struct NetworkPolicyPeer: Sendable {
     let value: Value
 

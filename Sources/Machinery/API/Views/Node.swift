@@ -18,7 +18,7 @@ package struct Node: APIObject {
     }
 }
 
-/// What the cluster decided about a node.
+/// The desired state of a node.
 package struct NodeSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -46,7 +46,7 @@ package struct NodeSpec: ValueView {
     }
 }
 
-/// What the kubelet says of its node.
+/// The state of a node, as its kubelet reports it.
 package struct NodeStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -99,7 +99,7 @@ package struct NodeStatus: ValueView {
     package func address(_ type: String) -> String? { addresses.first { $0.type == type }?.address }
 }
 
-/// One thing that holds of a node or not: `Ready`, `MemoryPressure`, ...
+/// One condition of a node: `Ready`, `MemoryPressure`, ...
 package struct NodeCondition: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -1,4 +1,4 @@
-/// Whether a node is one that a pod asks for.
+/// Matches a node against a pod's node selector and node affinity.
 ///
 /// Upstream: kubernetes k8s.io/component-helpers/scheduling/corev1/nodeaffinity; shared by the
 /// scheduler and the DaemonSet controller there, too.

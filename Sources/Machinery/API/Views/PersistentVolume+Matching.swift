@@ -12,7 +12,7 @@ extension PersistentVolumeClaim {
             ?? spec.storageClassName ?? ""
     }
 
-    /// Whether both sides have written that they belong together.
+    /// Whether the binding between claim and volume is complete.
     package var isBound: Bool {
         metadata.annotations[Self.bindCompleted] != nil && !spec.volumeName.isEmpty
     }

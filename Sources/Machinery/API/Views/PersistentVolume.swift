@@ -23,7 +23,7 @@ package struct PersistentVolume: APIObject {
     package var reclaimPolicy: String {
         value["spec"]["persistentVolumeReclaimPolicy"].string ?? "Retain"
     }
-    /// Whose it is; without a `uid` it is only kept for a claim of that name.
+    /// The claim in `claimRef`; without a `uid` the volume is only reserved for that name.
     package var claim: NamespacedName? {
         guard let reference = value["spec"]["claimRef"] else { return nil }
         return NamespacedName(

@@ -1,4 +1,4 @@
-/// A wish for storage.
+/// A request for storage.
 package struct PersistentVolumeClaim: APIObject {
     package static let resource = GroupVersionResource(
         group: "", version: "v1", resource: "persistentvolumeclaims")
@@ -18,7 +18,7 @@ package struct PersistentVolumeClaim: APIObject {
     }
 }
 
-/// How much, and of which kind.
+/// The amount and kind of storage that a claim requests.
 package struct PersistentVolumeClaimSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -49,7 +49,7 @@ package struct PersistentVolumeClaimSpec: ValueView {
     }
 }
 
-/// Whether it is bound.
+/// Whether a claim is bound.
 package struct PersistentVolumeClaimStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -18,7 +18,7 @@ package struct Pod: APIObject {
     }
 }
 
-/// What a pod should be.
+/// The desired state of a pod.
 package struct PodSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

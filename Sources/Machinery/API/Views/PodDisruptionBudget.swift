@@ -1,4 +1,4 @@
-/// How many of some pods may be taken away at once.
+/// Limits how many pods of a set may be evicted at once.
 package struct PodDisruptionBudget: APIObject {
     package static let resource = GroupVersionResource(
         group: "policy", version: "v1", resource: "poddisruptionbudgets")
@@ -37,7 +37,7 @@ package struct PodDisruptionBudgetSpec: ValueView {
     }
 }
 
-/// How many there are and how many may go now.
+/// The current pod counts of a budget, and how many disruptions it allows now.
 package struct PodDisruptionBudgetStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

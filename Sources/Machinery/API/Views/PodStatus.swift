@@ -1,4 +1,4 @@
-/// What a pod is, as its kubelet (and, before it has one, the scheduler) last said.
+/// The state of a pod, as last reported by its kubelet or, before binding, the scheduler.
 package struct PodStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -92,7 +92,7 @@ package struct PodIP: ValueView {
     }
 }
 
-/// One thing that holds of a pod or not: `PodScheduled`, `Initialized`, `Ready`, ...
+/// One condition of a pod: `PodScheduled`, `Initialized`, `Ready`, ...
 package struct PodCondition: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -215,7 +215,7 @@ package struct ContainerStateWaiting: ValueView {
     }
 }
 
-/// Running since a time.
+/// The state of a running container, with its start time.
 package struct ContainerStateRunning: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -227,7 +227,7 @@ package struct ContainerStateRunning: ValueView {
     }
 }
 
-/// Ended, and how.
+/// The state of a terminated container: how and when it ended.
 package struct ContainerStateTerminated: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

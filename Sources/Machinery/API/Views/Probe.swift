@@ -1,4 +1,4 @@
-/// A question that the kubelet asks a container again and again.
+/// A health check that the kubelet runs on a container periodically.
 package struct Probe: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -101,7 +101,7 @@ package struct HTTPHeader: ValueView {
     }
 }
 
-/// A connection that is only opened.
+/// A check that only opens a TCP connection.
 package struct TCPSocketAction: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

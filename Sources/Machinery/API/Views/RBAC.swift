@@ -1,4 +1,4 @@
-/// What may be done in one namespace.
+/// A set of permissions in one namespace.
 package struct Role: APIObject {
     package static let resource = GroupVersionResource(
         group: "rbac.authorization.k8s.io", version: "v1", resource: "roles")
@@ -14,7 +14,7 @@ package struct Role: APIObject {
     }
 }
 
-/// What may be done in the cluster.
+/// A cluster-scoped set of permissions.
 package struct ClusterRole: APIObject {
     package static let resource = GroupVersionResource(
         group: "rbac.authorization.k8s.io", version: "v1", resource: "clusterroles")
@@ -45,7 +45,7 @@ package struct AggregationRule: ValueView {
     }
 }
 
-/// Who has a role in one namespace.
+/// Grants a role to subjects in one namespace.
 package struct RoleBinding: APIObject {
     package static let resource = GroupVersionResource(
         group: "rbac.authorization.k8s.io", version: "v1", resource: "rolebindings")
@@ -65,7 +65,7 @@ package struct RoleBinding: APIObject {
     }
 }
 
-/// Who has a cluster role everywhere.
+/// Grants a cluster role to subjects across the whole cluster.
 package struct ClusterRoleBinding: APIObject {
     package static let resource = GroupVersionResource(
         group: "rbac.authorization.k8s.io", version: "v1", resource: "clusterrolebindings")
@@ -85,7 +85,7 @@ package struct ClusterRoleBinding: APIObject {
     }
 }
 
-/// Verbs on resources, or on paths that are no resources.
+/// The verbs allowed on resources or on non-resource URLs.
 package struct PolicyRule: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -1,4 +1,4 @@
-/// What somebody asks for of devices, such as GPUs, and which of them it was given.
+/// A request for devices, such as GPUs, and the devices allocated to it.
 package struct ResourceClaim: APIObject {
     package static let resource = GroupVersionResource(
         group: "resource.k8s.io", version: "v1", resource: "resourceclaims")
@@ -45,14 +45,14 @@ package struct ResourceClaimConsumer: ValueView {
     package var uid: String { value["uid"].string ?? "" }
 }
 
-/// One of a claim's wishes: `exactly` one, or the `firstAvailable` of several.
+/// One request of a claim: `exactly` one, or the `firstAvailable` of several.
 package struct DeviceRequest: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
 
     package var name: String { value["name"].string ?? "" }
 
-    /// What would do, the best first.
+    /// The acceptable alternatives, in order of preference.
     package var alternatives: [Alternative] {
         if let exactly = value["exactly"] { return [Alternative(name: name, exactly)] }
         return (value["firstAvailable"].array ?? []).map {

@@ -162,7 +162,7 @@ package struct NodeSelectorRequirement: ValueView {
     }
 }
 
-/// A preference and what it weighs.
+/// A preferred node selector term and its weight.
 package struct PreferredSchedulingTerm: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -178,7 +178,7 @@ package struct PreferredSchedulingTerm: ValueView {
     }
 }
 
-/// Next to which pods a pod needs or prefers to be.
+/// The pods that a pod must, or prefers to, run near.
 package struct PodAffinity: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -193,7 +193,7 @@ package struct PodAffinity: ValueView {
     }
 }
 
-/// Pods by label, and how near is near.
+/// Selects pods by label, with the topology key that defines "near".
 package struct PodAffinityTerm: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -207,7 +207,7 @@ package struct PodAffinityTerm: ValueView {
         get { self["namespaces"] }
         set { self["namespaces"] = newValue }
     }
-    /// Nodes with one value of this label are one place.
+    /// Nodes with the same value of this label form one topology domain.
     package var topologyKey: String {
         get { self["topologyKey", default: ""] }
         set { self["topologyKey", default: ""] = newValue }
@@ -226,7 +226,7 @@ package struct PodAffinityTerm: ValueView {
     }
 }
 
-/// A preferred neighbourhood and what it weighs.
+/// A preferred pod affinity term and its weight.
 package struct WeightedPodAffinityTerm: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -241,7 +241,7 @@ package struct WeightedPodAffinityTerm: ValueView {
     }
 }
 
-/// How evenly matching pods lie over places.
+/// How evenly matching pods must be spread over topology domains.
 package struct TopologySpreadConstraint: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

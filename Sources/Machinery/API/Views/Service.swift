@@ -18,7 +18,7 @@ package struct Service: APIObject {
     }
 }
 
-/// Which pods, at which ports, under which addresses.
+/// A Service's desired state: its pod selector, ports and addresses.
 package struct ServiceSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

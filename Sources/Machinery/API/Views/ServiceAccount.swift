@@ -22,7 +22,7 @@ package struct ServiceAccount: APIObject {
     }
 }
 
-/// A wish for a token, and the token: subresource `token` of a service account.
+/// A request for a token, and the result: subresource `token` of a service account.
 package struct TokenRequest: APIObject {
     package static let resource = GroupVersionResource(
         group: "authentication.k8s.io", version: "v1", resource: "serviceaccounts")
@@ -42,7 +42,7 @@ package struct TokenRequest: APIObject {
     }
 }
 
-/// For whom, for how long and bound to what a token is asked.
+/// The audiences, lifetime and bound object of a requested token.
 package struct TokenRequestSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -61,7 +61,7 @@ package struct TokenRequestSpec: ValueView {
     }
 }
 
-/// The pod, secret or node with which a token dies.
+/// The pod, secret or node whose deletion invalidates a token.
 package struct BoundObjectReference: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

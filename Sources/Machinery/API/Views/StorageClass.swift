@@ -19,7 +19,7 @@ package struct StorageClass: APIObject {
     }
 }
 
-/// What volumes may be like, to be chosen and changed by name: their speed, for example.
+/// A named set of volume attributes, such as speed, that a claim can choose and later change.
 package struct VolumeAttributesClass: APIObject {
     package static let resource = GroupVersionResource(
         group: "storage.k8s.io", version: "v1", resource: "volumeattributesclasses")

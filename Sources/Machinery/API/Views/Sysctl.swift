@@ -1,4 +1,4 @@
-/// Settings of the kernel that a pod may wish for.
+/// Kernel parameters that a pod may set.
 package enum Sysctl {
     /// Those that cannot harm a pod's neighbours: every node and every policy allows them.
     ///

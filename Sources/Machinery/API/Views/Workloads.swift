@@ -1,4 +1,4 @@
-/// So many pods of one template.
+/// Keeps a given number of pods of one template running.
 package struct ReplicaSet: APIObject {
     package static let resource = GroupVersionResource(
         group: "apps", version: "v1", resource: "replicasets")
@@ -18,7 +18,7 @@ package struct ReplicaSet: APIObject {
     }
 }
 
-/// How many, and of which template.
+/// A ReplicaSet's desired state: the replica count and pod template.
 package struct ReplicaSetSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -41,7 +41,7 @@ package struct ReplicaSetSpec: ValueView {
     }
 }
 
-/// How many there are.
+/// The observed replica counts of a ReplicaSet.
 package struct ReplicaSetStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -96,7 +96,7 @@ package struct Deployment: APIObject {
     }
 }
 
-/// How many, of which template, and how to get there.
+/// A Deployment's desired state: the replica count, pod template and update strategy.
 package struct DeploymentSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -151,7 +151,7 @@ package struct DeploymentStrategy: ValueView {
     }
 }
 
-/// How far the number of pods may stray on the way.
+/// How far the number of pods may go above or below the desired count during an update.
 package struct RollingUpdateDeployment: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -166,7 +166,7 @@ package struct RollingUpdateDeployment: ValueView {
     }
 }
 
-/// How far it is.
+/// The progress of a Deployment's rollout.
 package struct DeploymentStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -209,7 +209,7 @@ package struct DeploymentStatus: ValueView {
     }
 }
 
-/// One thing that holds of an object or not, for the kinds without a type of their own.
+/// A status condition, for kinds that have no condition type of their own.
 package struct Condition: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

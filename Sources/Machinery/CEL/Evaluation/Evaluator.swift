@@ -1,7 +1,7 @@
-/// Walks an expression and gives its value.
+/// Evaluates an expression tree.
 ///
-/// An error ends the evaluation, but for `&&` and `||`: there an error counts only if the other
-/// side does not settle the matter.
+/// An error ends the evaluation, except in `&&` and `||`: there an error counts only if the other
+/// operand does not decide the result.
 ///
 /// Source: CEL specification, "Evaluation".
 package struct Evaluator {
@@ -191,7 +191,7 @@ package struct Evaluator {
         }
     }
 
-    /// One item can settle `all` and `exists`, whatever went wrong at others.
+    /// One item can decide `all` and `exists`, even if other items caused errors.
     private mutating func quantified(
         _ macro: Comprehension, _ items: [[CELValue]], decisive: Bool
     ) throws(CELError) -> CELValue {

@@ -10,8 +10,8 @@ package struct Program: Sendable {
     let expression: Expression
     private let functions: FunctionTable
 
-    /// **Throws** all that is wrong with `source`. With `isChecked` false only its grammar is
-    /// looked at: names and types show when it runs.
+    /// **Throws** all issues found in `source`. With `isChecked` false only the syntax is checked;
+    /// wrong names and types then fail at run time.
     package init(
         _ source: String, variables: [String: CELType], functions: FunctionTable = .shared,
         isChecked: Bool = true
@@ -53,7 +53,7 @@ package struct Program: Sendable {
     }
 }
 
-/// Why an expression cannot be run.
+/// The compile errors of an expression.
 package struct CompileIssues: Error, Hashable, Sendable, CustomStringConvertible {
     package let source: String
     package let issues: [CompileIssue]

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Addresses and ranges of networks: `cidr("10.0.0.0/8").containsIP("10.1.2.3")`.
+/// IP addresses and CIDR ranges: `cidr("10.0.0.0/8").containsIP("10.1.2.3")`.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/library/ip.go, cidr.go.
 extension FunctionTable {

@@ -1,4 +1,4 @@
-/// Functions that give the items of a list in another order, or only some of them.
+/// Functions that reorder a list or select some of its items.
 ///
 /// Source: cel-go ext/lists.go, cel/library.go (`optional.unwrap`).
 extension FunctionTable {
@@ -54,7 +54,7 @@ extension FunctionTable {
         }
     }
 
-    /// `items` in the order of their `keys`; what is alike stays as it was.
+    /// Sorts `items` by `keys`; items with equal keys keep their order.
     static func sorted(
         _ items: [CELValue], by keys: [CELValue], _ budget: inout Budget
     ) throws(CELError) -> [CELValue] {

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// `int("1")`, `string(2.5)`, `type(x)` and their like.
+/// Type conversions such as `int("1")`, `string(2.5)` and `type(x)`.
 ///
 /// Source: CEL specification, "Type Conversions".
 extension FunctionTable {

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Formats by name: `format.dns1123Label().validate(self.name)` gives what is wrong, or nothing.
+/// Named formats: `format.dns1123Label().validate(self.name)` returns the errors, if any.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/library/format.go.
 extension FunctionTable {
@@ -56,7 +56,7 @@ private struct FormatValue: CELOpaque, Equatable {
         "datetime": { CivilTime(rfc3339: $0) != nil ? [] : ["invalid datetime"] },
     ]
 
-    /// A name that ends in a dash may go on.
+    /// A name prefix may end in a dash.
     private static func prefix(_ text: String) -> String {
         text.hasSuffix("-") ? text.dropLast() + "a" : text
     }

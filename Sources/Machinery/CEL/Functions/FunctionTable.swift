@@ -1,7 +1,7 @@
-/// One way to call a function: what it takes, what it gives, and how.
+/// One overload of a function: its parameter types, result type and implementation.
 ///
-/// The checker reads the types, the evaluator looks for the first whose parameters fit the values:
-/// declaration and deed stand together.
+/// The checker reads the types; the evaluator calls the first overload whose parameters fit the
+/// arguments.
 package struct Overload: Sendable {
     package typealias Body =
         @Sendable (_ arguments: [CELValue], _ budget: inout Budget) throws(CELError) -> CELValue
@@ -15,7 +15,7 @@ package struct Overload: Sendable {
 /// Every function by its name, members and operators included.
 package struct FunctionTable: Sendable {
     package private(set) var overloads: [String: [Overload]] = [:]
-    /// The messages that an expression may write down, by their names.
+    /// Looks up the message types that an expression may construct.
     package var message: @Sendable (_ name: String) -> ObjectType? = { _ in nil }
 
     /// What every expression may use.
@@ -69,10 +69,10 @@ package struct FunctionTable: Sendable {
     }
 }
 
-/// What an evaluation may still cost.
+/// The remaining cost budget of an evaluation.
 ///
-/// Differs: upstream prices each function by its own formula; here a step costs 1, and a function
-/// that reads a whole text or list a tenth of its length more.
+/// Differs: a CEL step costs 1 at run time, plus a tenth of the length for a function that reads a
+/// whole string or list; upstream has a cost formula for each function.
 package struct Budget: Sendable {
     package private(set) var left: Int
 

@@ -3,7 +3,7 @@ import Encoding
 
 /// Parts of URLs: `url("https://example.com:80/path").getHost()`.
 ///
-/// Differs: queries are taken apart without undoing `%` escapes.
+/// Differs: CEL's URL functions split a query without decoding `%` escapes.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/library/urls.go.
 extension FunctionTable {

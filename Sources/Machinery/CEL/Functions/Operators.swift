@@ -1,6 +1,6 @@
 import Simulation
 
-/// Comparison, arithmetic and look-up. `&&`, `||` and `?:` are the evaluator's own.
+/// Comparison, arithmetic and look-up. The evaluator itself implements `&&`, `||` and `?:`.
 ///
 /// Source: CEL specification, "List of Standard Definitions".
 extension FunctionTable {

@@ -1,4 +1,4 @@
-/// Help for expressions that write patches; no others have it.
+/// Helper functions that are available only to expressions that produce patches.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/library/jsonpatch.go.
 extension FunctionTable {

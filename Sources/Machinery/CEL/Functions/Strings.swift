@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Functions of texts: the standard ones and those of cel-go's string library.
+/// String functions: the standard ones and those of cel-go's string library.
 ///
 /// Positions count characters (code points).
 ///

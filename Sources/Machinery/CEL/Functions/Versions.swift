@@ -38,7 +38,7 @@ extension FunctionTable {
     }
 }
 
-/// `1.2.3-beta.1+build`: three numbers, and what came before the release.
+/// `1.2.3-beta.1+build`: major, minor and patch numbers, and pre-release identifiers.
 ///
 /// Source: Semantic Versioning 2.0.0 §§ 2, 9 to 11.
 private struct SemanticVersion: CELOpaque, Equatable {
@@ -86,7 +86,7 @@ private struct SemanticVersion: CELOpaque, Equatable {
         return Int64(text)
     }
 
-    /// -1, 0 or 1. A release comes after what led to it; numbers come before words.
+    /// -1, 0 or 1. A release sorts after its pre-releases; numbers sort before words.
     func compared(to other: SemanticVersion) -> Int {
         for (own, others) in zip(numbers, other.numbers) where own != others {
             return own < others ? -1 : 1

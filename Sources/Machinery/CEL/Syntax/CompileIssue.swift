@@ -1,4 +1,4 @@
-/// Something wrong with an expression, told as cel-go tells it:
+/// A compile error in an expression, formatted as cel-go does:
 ///
 /// ```
 /// ERROR: <input>:1:6: undefined field 'z'

@@ -45,7 +45,7 @@ indirect enum Expression: Sendable {
     }
 }
 
-/// One field of a message that an expression writes down.
+/// One field of a message literal.
 struct MessageField: Sendable {
     var name: String
     var value: Expression

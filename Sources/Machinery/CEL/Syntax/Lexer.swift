@@ -160,7 +160,7 @@ struct Lexer {
                 position = try literal.escape(source, position)
             } else {
                 literal.append(next)
-                // What a backslash stands before in a raw string does not end it.
+                // In a raw string, a quote after a backslash does not end the string.
                 if next == "\\", isRaw, let escaped = peek(), escaped == quote {
                     literal.append(escaped)
                     position += 1
@@ -173,7 +173,7 @@ struct Lexer {
     }
 }
 
-/// What has been read of a literal.
+/// The part of a string or bytes literal that has been read so far.
 private struct StringLiteral {
     let isBytes: Bool
     private(set) var bytes: [UInt8] = []

@@ -1,8 +1,8 @@
-/// Calls that bind names or ask whether something is there, and so are no functions.
+/// Expands macros: calls that bind variables or test for presence, which functions cannot do.
 ///
 /// Source: CEL specification, "Macros"; cel-go ext/comprehensions.go, ext/lists.go, cel/library.go (optionals).
 enum Macros {
-    /// The tree that a call stands for; nil if it is none of a macro.
+    /// The tree that a call expands to; nil if the call is not a macro.
     static func expand(
         _ name: String, target: Expression?, _ arguments: [Expression], _ place: Int
     ) throws(CompileIssue) -> Expression? {

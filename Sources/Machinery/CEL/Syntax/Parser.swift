@@ -17,7 +17,7 @@ struct Parser {
         var parser = Parser(tokens: try Lexer.tokens(of: source), functions: functions)
         let expression = try parser.expression()
         guard case .end = parser.token.kind else {
-            // One word too many is told otherwise than several.
+            // One extra token gets a different error message than several.
             guard case .end = parser.tokens[parser.position + 1].kind else {
                 throw parser.mismatch("<EOF>")
             }
@@ -201,7 +201,7 @@ struct Parser {
         let name: String
         switch token.kind {
         case .identifier(let text): name = text
-        // A keyword is no identifier, but may name a field in none of its meanings.
+        // Backticks allow a field name that is not an identifier, such as a keyword.
         case .quotedIdentifier(let text): name = text
         case .end:
             throw CompileIssue(
@@ -298,7 +298,7 @@ struct Parser {
         return .list(items, place)
     }
 
-    /// `a.b.c` as the name of a type; nil for what can be none.
+    /// `a.b.c` as the name of a type; nil if the expression is not a dotted name.
     private static func dottedName(_ expression: Expression) -> String? {
         switch expression {
         case .identifier(let name, _): name

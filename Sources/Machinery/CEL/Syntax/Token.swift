@@ -1,4 +1,4 @@
-/// The smallest piece of an expression that means something.
+/// One lexical token of an expression.
 struct Token: Sendable {
     enum Kind: Hashable, Sendable {
         case identifier(String)

@@ -1,6 +1,6 @@
-/// What an expression may be, as far as can be said without running it.
+/// The static type of an expression.
 package indirect enum CELType: Hashable, Sendable, CustomStringConvertible {
-    /// Anything; whether it fits shows when it runs.
+    /// Any type; checked at run time.
     case dyn
     case null, bool, int, uint, double, string, bytes, timestamp, duration
     case list(CELType)
@@ -44,8 +44,7 @@ package indirect enum CELType: Hashable, Sendable, CustomStringConvertible {
     ]
 }
 
-/// A type with named fields, which are looked up when they are asked for: a schema may lead back to
-/// itself.
+/// A type with named fields. Fields are looked up lazily, because a schema may be recursive.
 package struct ObjectType: Hashable, Sendable, CustomStringConvertible {
     package struct Field: Sendable {
         /// As in the object; an expression may have to write it otherwise (`EscapedName`).
@@ -72,7 +71,7 @@ package struct ObjectType: Hashable, Sendable, CustomStringConvertible {
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
 }
 
-/// How an expression writes the name of a property that is no identifier: `x__dash__y` for `x-y`.
+/// Escaping of property names that are not valid identifiers: `x__dash__y` for `x-y`.
 ///
 /// Source: the documentation of `x-kubernetes-validations`, "Property names".
 enum EscapedName {

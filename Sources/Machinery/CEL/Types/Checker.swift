@@ -1,4 +1,4 @@
-/// Finds out what an expression may be, and what in it cannot be right.
+/// Infers the type of an expression and reports type errors.
 ///
 /// Source: cel-go checker/checker.go, whose messages these are.
 struct Checker {
@@ -44,7 +44,7 @@ struct Checker {
         }
     }
 
-    /// A pattern or a time that is written down can be told to be wrong before anything runs.
+    /// Validates a literal pattern, duration or timestamp at compile time.
     private mutating func checkLiteral(_ name: String, _ arguments: [Expression]) {
         guard ["matches", "duration", "timestamp"].contains(name),
             case .literal(let value, let place)? = arguments.last, value.type == .string
@@ -112,7 +112,7 @@ struct Checker {
         return result
     }
 
-    /// What a format shows may be of several types, though it stands in one list.
+    /// The argument list of `format` may mix types.
     private mutating func mixed(_ argument: Expression) -> CELType {
         guard case .list(let items, _) = argument else { return type(of: argument) }
         for item in items { _ = element(item.item, item.isOptional) }

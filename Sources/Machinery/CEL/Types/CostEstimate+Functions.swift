@@ -140,7 +140,7 @@ extension CostEstimate {
         }
     }
 
-    /// Nothing times whatever it may be is nothing.
+    /// Zero times anything is zero, even times infinity.
     private static func product(_ left: Double, _ right: Double) -> Double {
         left == 0 || right == 0 ? 0 : left * right
     }

@@ -1,4 +1,4 @@
-/// How large a value can be, as far as its schema says: what an estimate of costs asks.
+/// The maximum size of a value according to its schema; used to estimate costs.
 package protocol SizedType: Sendable {
     /// The longest text, the most items or entries; 0 for everything else.
     var sizeMax: Double { get }
@@ -31,7 +31,7 @@ struct CostEstimate {
         var type: (any SizedType)?
         /// What the schema says of the items.
         var itemType: (any SizedType)?
-        /// How large items are for who takes one out, where no schema says it.
+        /// The size of an item taken from this value, if no schema gives it.
         var itemSize = 0.0
         var isList = false
         var isMap = false
@@ -124,7 +124,7 @@ struct CostEstimate {
         let isOptional = macro.kind == .optMap || macro.kind == .optFlatMap
         var inner = self
         for name in macro.variables { inner.variables[name] = nil }
-        // Only where a schema leads to the list itself its items are known to the body.
+        // The body knows the item type only if the list itself has a schema.
         if let value = macro.variables.last, macro.variables.count == 2 || !range.isMap {
             inner.variables[value] = range.type?.item
         }

@@ -1,6 +1,6 @@
 package import API
 
-/// An expression that chooses devices by what their driver says of them.
+/// An expression that selects devices by the properties that their driver publishes.
 ///
 /// ```
 ///   device.driver == "gpu.example.com"
@@ -9,15 +9,15 @@ package import API
 /// ```
 /// Upstream: kubernetes k8s.io/dynamic-resource-allocation/cel/compile.go.
 ///
-/// Differs: an expression that fails, because a device has no such attribute, does not choose it;
-/// upstream gives the pod up. Versions are texts.
+/// Differs: a device selector that fails on a missing attribute skips that device; upstream gives
+/// up on the pod. Version attributes are strings.
 package struct DeviceSelector: Sendable {
     private let program: Program
 
     /// Source: kubernetes api/resource/v1 CELSelectorExpressionMaxCost.
     private static let budget = 1_000_000
 
-    /// What an expression knows.
+    /// The variables available to an expression.
     package static let variables: [String: CELType] = {
         let fields: [String: CELType] = [
             "driver": .string, "attributes": .map(.string, .map(.string, .dyn)),

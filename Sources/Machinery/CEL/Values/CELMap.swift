@@ -1,6 +1,6 @@
 import API
 
-/// Entries by key: an object of JSON as it lies, or what an expression has put together.
+/// A CEL map: either a wrapped JSON object, or entries that an expression built.
 package struct CELMap: Sendable {
     /// Keys that are equal as numbers are one key.
     private enum Key: Hashable {
@@ -27,7 +27,7 @@ package struct CELMap: Sendable {
         case built([(key: CELValue, value: CELValue)], positions: [Key: Int])
     }
     private var storage: Storage
-    /// The message that it is, if an expression has written one down.
+    /// The message type, if the map comes from a message literal.
     var typeName: String?
 
     init(_ object: Object, as type: CELType) { storage = .object(object, type) }
@@ -68,7 +68,7 @@ package struct CELMap: Sendable {
         return self[.string(name)]
     }
 
-    /// Puts an entry in. **Throws** if there is one of that key, or if that can be none.
+    /// Adds an entry. **Throws** if the key is a duplicate or has an unsupported type.
     package mutating func insert(_ key: CELValue, _ value: CELValue) throws(CELError) {
         guard case .built(var entries, var positions) = storage else { return }
         guard let index = Key(key) else { throw CELError("unsupported key type") }

@@ -39,14 +39,14 @@ extension CELValue {
     /// Its type as a text, for messages.
     package var typeText: String { messageName ?? type.description }
 
-    /// The name of the message that it is; nil if it is none.
+    /// The name of the value's message type; nil if the value is not a message.
     package var messageName: String? {
         guard case .map(let map) = self else { return nil }
         return map.typeName
     }
 
-    /// Looks whether every message within is called as the place at which it stands:
-    /// `Object.spec` at `spec` of an `Object`.
+    /// Checks that the type name of every nested message matches its path: `Object.spec` at `spec`
+    /// of an `Object`.
     ///
     /// Upstream: kubernetes apiserver/pkg/cel/mutation/typeresolver.go.
     package func checkMessageNames(expecting name: String) throws(CELError) {

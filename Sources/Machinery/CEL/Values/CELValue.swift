@@ -23,7 +23,7 @@ package enum CELValue: Sendable {
     case opaque(any CELOpaque)
 }
 
-/// A value of a library, about which the language only knows whether two are equal.
+/// A value whose type a library defines; CEL itself can only test it for equality.
 package protocol CELOpaque: Sendable {
     static var typeName: String { get }
     func isEqual(to other: any CELOpaque) -> Bool
@@ -41,7 +41,7 @@ extension CELOpaque where Self: Equatable {
     package func isEqual(to other: any CELOpaque) -> Bool { other as? Self == self }
 }
 
-/// An evaluation that came to no value: `no such key: x`, `division by zero`.
+/// An evaluation error: `no such key: x`, `division by zero`.
 package struct CELError: Error, Hashable, Sendable, CustomStringConvertible {
     package var description: String
 
@@ -123,7 +123,7 @@ extension CELValue {
 // MARK: - Equality
 
 extension CELValue {
-    /// Values of different kinds are not equal; numbers are, whatever their kind.
+    /// Values of different types are unequal, except that numbers compare by value.
     func isEqual(to other: CELValue) -> Bool {
         switch (self, other) {
         case (.null, .null): true

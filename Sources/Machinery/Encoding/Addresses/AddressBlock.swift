@@ -1,10 +1,10 @@
-/// Neighbouring addresses with the same first bits: `10.96.0.0/12`, `fd00::/64`.
+/// A CIDR block: `10.96.0.0/12`, `fd00::/64`.
 package struct AddressBlock: Hashable, Sendable {
     package let address: NetworkAddress
     /// **Unit**: bits that all addresses of the block share.
     package let length: Int
 
-    /// Bits behind the prefix are let through; `isExact` tells whether there are none.
+    /// Accepts an address with host bits set; `isExact` is false in that case.
     package init?(_ text: String) {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2, let length = Int(parts[1]),
@@ -16,7 +16,7 @@ package struct AddressBlock: Hashable, Sendable {
 
     package var isExact: Bool { address.masked(length) == address }
 
-    /// The block without what is behind its prefix: `10.0.0.0/8` of `10.1.2.3/8`.
+    /// The block with its host bits cleared: `10.0.0.0/8` for `10.1.2.3/8`.
     package var exact: String { "\(address.masked(length).text)/\(length)" }
 
     package func contains(_ other: NetworkAddress) -> Bool {

@@ -1,4 +1,4 @@
-/// An address of IPv4 or IPv6, as Go's `netip` reads it: no zones, no leading zeros.
+/// An IPv4 or IPv6 address, as Go's `netip` reads it: no zones, no leading zeros.
 package struct NetworkAddress: Hashable, Sendable {
     /// 4 or 16 bytes.
     package let bytes: [UInt8]
@@ -14,7 +14,7 @@ package struct NetworkAddress: Hashable, Sendable {
     }
 
     package var isLong: Bool { bytes.count == 16 }
-    /// An address of IPv4 written as one of IPv6, which Kubernetes' library refuses.
+    /// Whether this is an IPv4-mapped IPv6 address, which Kubernetes' library rejects.
     package var isMapped: Bool {
         isLong && bytes.prefix(10).allSatisfy { $0 == 0 } && bytes[10] == 0xff && bytes[11] == 0xff
     }

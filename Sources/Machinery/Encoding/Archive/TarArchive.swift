@@ -1,12 +1,12 @@
 /// A tar archive as a list of members, and as bytes.
 ///
 /// ```
-///   header 512 │ content, filled up to 512 │ header │ content │ ... │ two blocks of zeros │ filling
+///   header 512 │ content, padded to 512 │ header │ content │ ... │ two blocks of zeros │ padding
 /// ```
 /// Source: POSIX.1-1988 `ustar`, as GNU tar writes it: records of twenty blocks.
 ///
-/// Differs: GNU's long names, sparse files and devices are refused as an unknown type; a name is at
-/// most 100 bytes, or 255 with a directory before it.
+/// Differs: tar rejects GNU long names, sparse files and devices as an unknown type; a member's
+/// name is at most 100 bytes, or 255 with a directory prefix.
 package struct TarArchive: Sendable {
     /// One file, directory or link of an archive.
     package struct Member: Sendable {
@@ -65,16 +65,16 @@ package struct TarArchive: Sendable {
 
     // MARK: - Reading
 
-    /// What was found in bytes that claim to be an archive.
+    /// The result of reading an archive that may be damaged.
     package struct Contents {
         package var archive = TarArchive()
-        /// Something that is no header stood where one was expected.
+        /// An invalid block was found where a header was expected.
         package var hasStrangeBlocks = false
         /// The bytes end within a block.
         package var isTruncated = false
         /// The blocks that end an archive were there.
         package var isComplete = false
-        /// There is something, but not one header.
+        /// The input is not empty, but has no valid header.
         package var isNoArchive: Bool {
             archive.members.isEmpty && (hasStrangeBlocks || isTruncated)
         }
@@ -135,7 +135,7 @@ package struct TarArchive: Sendable {
         return member
     }
 
-    /// A number in octal; nil if it is none, or beyond what twelve digits hold.
+    /// Parses an octal number; nil if it is invalid or too large for twelve digits.
     private static func number(_ field: ArraySlice<UInt8>) -> Int? {
         let digits = field.drop { $0 == UInt8(ascii: " ") }.prefix { $0 > UInt8(ascii: " ") }
         return Int(text(digits), radix: 8).flatMap { (0...(1 << 33)).contains($0) ? $0 : nil }

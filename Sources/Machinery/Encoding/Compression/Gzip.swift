@@ -1,6 +1,6 @@
 import CZlib
 
-/// gzip's file format: a head, a DEFLATE stream, a checksum, a length.
+/// gzip's file format: a header, a DEFLATE stream, a checksum, a length.
 ///
 /// Source: RFC 1952.
 package enum Gzip {

@@ -1,4 +1,4 @@
-/// What every component of Kubernetes tells of itself, whatever its work is.
+/// The metrics that every Kubernetes component exports.
 extension MetricFamily {
     /// All families that have been measured, in the order of their names.
     package static func page(_ families: [MetricFamily]) -> String {

@@ -1,4 +1,4 @@
-/// One measured thing, counted apart for each combination of its labels' values.
+/// One metric, with a separate series for each combination of label values.
 ///
 /// ```
 /// # HELP http_requests_total Requests that were answered.

@@ -1,8 +1,8 @@
-/// Why bytes are no protobuf message, or not the one that was expected.
+/// Why bytes cannot be decoded as the expected protobuf message.
 package enum WireError: Error, Hashable, Sendable, CustomStringConvertible {
     /// A field runs past the end of its message, or a number never ends.
     case truncated
-    /// A wire type that nobody has used for years (groups) or ever, with the field's number.
+    /// A deprecated (groups) or undefined wire type, with the field's number.
     case illegalWireType(Int)
     /// A field is not of the type that its message gives it: the field's number.
     case wrongType(Int)

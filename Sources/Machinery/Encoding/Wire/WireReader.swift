@@ -9,7 +9,7 @@
 ///
 /// Source: protobuf.dev, "Encoding".
 package struct WireReader: Sendable {
-    /// What stands behind a field's number.
+    /// The value of a field, by wire type.
     package enum Payload: Sendable {
         case varint(UInt64)
         case fixed64(UInt64)

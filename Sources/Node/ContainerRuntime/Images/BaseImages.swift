@@ -3,11 +3,10 @@ import PKI
 package import Simulation
 import Userland
 
-/// The file systems that images begin as: BusyBox alone, Alpine Linux, Debian.
+/// The base file systems of images: plain BusyBox, Alpine Linux and Debian.
 ///
-/// Each is made once; who asks for one gets a copy, which costs nothing until it is changed.
-/// Programs come from the catalog that a machine is given: a file with the content `#!program ls`
-/// runs the program `ls`.
+/// Each is built once; callers get a copy-on-write copy. Programs come from the machine's catalog:
+/// a file with the content `#!program ls` runs the program `ls`.
 package struct BaseImages: Sendable {
     private let simulation: Simulation
     private let busyboxFiles: FileSystem
@@ -78,8 +77,8 @@ package struct BaseImages: Sendable {
 
     var busybox: FileSystem { FileSystem(copying: busyboxFiles) }
 
-    /// A small Linux with a shell and BusyBox, as many images begin; `users` and `groups` are lines
-    /// more for its tables.
+    /// A small Linux with a shell and BusyBox, the base of many images. `users` and `groups` are
+    /// extra lines for `/etc/passwd` and `/etc/group`.
     package func alpine(users: String = "", groups: String = "") throws(FileError) -> FileSystem {
         try copy(alpineFiles, users, groups)
     }

@@ -2,7 +2,7 @@ import Encoding
 package import Machine
 import Simulation
 
-/// What a container starts from: files and how to run them.
+/// A container image: its files and the configuration for running it.
 package struct Image: Sendable {
     package var reference: ImageReference
     /// `sha256:` and 64 hexadecimal digits.
@@ -13,7 +13,7 @@ package struct Image: Sendable {
     /// Shared by all containers of the image; each copies what it changes.
     package var files: FileSystem
 
-    /// What the image says about running it.
+    /// The image's defaults for its containers, such as entrypoint, environment and user.
     package struct Config: Sendable {
         package var environment: Environment
         package var entrypoint: [String]

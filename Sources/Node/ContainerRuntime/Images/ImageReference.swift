@@ -1,4 +1,4 @@
-/// The name of an image, made whole: `busybox` is `docker.io/library/busybox:latest`.
+/// A fully qualified image name: `busybox` becomes `docker.io/library/busybox:latest`.
 ///
 /// Source: distribution reference grammar (`name[:tag][@digest]`).
 package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
@@ -8,7 +8,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
     /// `sha256:...`, when the name pins one.
     package var digest: String?
 
-    /// Nil if `text` is no image name; the kubelet then says `InvalidImageName`.
+    /// Nil if `text` is not a valid image name; the kubelet then reports `InvalidImageName`.
     package init?(_ text: String) {
         var rest = Substring(text)
         if let at = rest.firstIndex(of: "@") {
@@ -38,7 +38,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
         return first.contains(".") || first.contains(":") || first == "localhost"
     }
 
-    /// What is wrong with a text that is no image name, in the words of distribution's parser.
+    /// The error message that distribution's parser gives for an invalid image name.
     package static func mistake(in text: String) -> String {
         var parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         if namesRegistry(parts) {
@@ -64,7 +64,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
         return short.description
     }
 
-    /// Without what Docker's own registry adds.
+    /// The repository without the prefix `docker.io/` or `docker.io/library/`.
     package static func familiar(_ repository: String) -> String {
         for start in ["docker.io/library/", "docker.io/"] where repository.hasPrefix(start) {
             return String(repository.dropFirst(start.count))

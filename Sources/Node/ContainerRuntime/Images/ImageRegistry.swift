@@ -1,13 +1,13 @@
 package import Simulation
 
-/// Everything that can be pulled: the world's registries, as far as the labs need them.
+/// Simulates all public image registries; holds the images that the labs need.
 package final class ImageRegistry: Sendable {
     private let simulation: Simulation
     private struct State {
         /// Repository to its images by tag.
         var repositories: [String: [String: Image]] = [:]
         var isReachable = true
-        /// Asked for and not there, since somebody looked.
+        /// Images that were requested but not found since the last `takeMissed`.
         var missed: [ImageReference] = []
     }
     private let state: Confined<State>
@@ -27,12 +27,12 @@ package final class ImageRegistry: Sendable {
         }
     }
 
-    /// What can be pulled, in the order of the names; tags in their own.
+    /// The repositories that can be pulled and their tags, both sorted by name.
     package var offers: [(repository: String, tags: [String])] {
         state.value.repositories.sorted { $0.key < $1.key }.map { ($0.key, $0.value.keys.sorted()) }
     }
 
-    /// What was asked for in vain since the last call, each once.
+    /// Returns the images that were requested but not found since the last call, each once.
     package func takeMissed() -> [ImageReference] {
         defer { state.value.missed = [] }
         return state.value.missed

@@ -40,7 +40,7 @@ extension StandardImages {
         try registerSmallTestImages(in: registry)
     }
 
-    /// Those that show one thing: who a container runs as, how names are found.
+    /// Single-purpose test images, for example for a container's user or for name resolution.
     private func registerSmallTestImages(in registry: ImageRegistry) throws(FileError) {
         try register(
             bases.busybox, Self.project + "nonroot", size: 17_000_000,

@@ -1,8 +1,8 @@
 import Machine
 import Userland
 
-/// The images that courses deploy: those of kubernetes.io's tutorials, and of the book "Kubernetes in
-/// Action", whose examples the document of the labs takes up.
+/// The images that courses deploy: those of kubernetes.io's tutorials, and of the book "Kubernetes
+/// in Action", whose examples the labs use.
 extension StandardImages {
     // MARK: - The book
 
@@ -39,7 +39,7 @@ extension StandardImages {
     private static let batchJob =
         "echo \"$(date) Batch job starting\"; sleep 120; echo \"$(date) Finished succesfully\""
 
-    /// The seconds between two sayings are its argument, or the variable INTERVAL.
+    /// The interval between fortunes, in seconds, is the first argument or the variable INTERVAL.
     private static let fortuneLoop = """
         #!/bin/bash
         interval=${1:-${INTERVAL:-10}}

@@ -1,10 +1,9 @@
 package import Machine
 import Userland
 
-/// The images that the labs, a fresh cluster and the usual tutorials use, with files of our own
-/// making.
+/// The images that the labs, a fresh cluster and common tutorials use. Their files are our own.
 ///
-/// Differs: sizes and digests are plausible, not those of the real images.
+/// Differs: image sizes and digests are plausible, but not those of the real images.
 package struct StandardImages {
 
     let bases: BaseImages
@@ -73,7 +72,7 @@ package struct StandardImages {
         try files.makeDirectory("/home/curl_user")
         try files.setOwner("/home/curl_user", user: 100, group: 101)
         try files.addProgram("curl", at: "/usr/bin/curl")
-        // The real script runs curl when its first argument is none of its own commands.
+        // The real script runs curl unless its first argument is a command in the image.
         let script =
             "#!/bin/sh\nset -e\nif [ \"${1#-}\" != \"${1}\" ] || [ -z \"$(command -v \"${1}\")\" ]; then\n"
             + "  set -- curl \"$@\"\nfi\nexec \"$@\"\n"

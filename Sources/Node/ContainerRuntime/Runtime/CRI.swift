@@ -3,12 +3,12 @@ package import Machine
 package import PodNetwork
 package import Simulation
 
-/// The vocabulary between a kubelet and its container runtime.
+/// The types of the Container Runtime Interface (CRI), between a kubelet and its runtime.
 ///
 /// Upstream: kubernetes staging/src/k8s.io/cri-api `runtime.v1`. Mounts name file systems of the
 /// simulation instead of paths of the host.
 package enum CRI {
-    /// What the runtime answers instead of a result.
+    /// An error from the runtime: a gRPC code and a message.
     package struct Failure: Error, Hashable, Sendable, CustomStringConvertible {
         package enum Code: String, Sendable {
             case unknown = "Unknown"
@@ -29,7 +29,7 @@ package enum CRI {
         }
     }
 
-    /// What a pod's shared part should be.
+    /// The configuration of a pod sandbox, the environment that a pod's containers share.
     package struct PodSandboxConfig: Sendable {
         package var name: String
         package var namespace: String
@@ -66,7 +66,7 @@ package enum CRI {
         package var addresses: [IPv4Address]
     }
 
-    /// One thing that a container sees in its file system.
+    /// A file or directory mounted into a container.
     package struct Mount: Sendable {
         package var containerPath: String
         package var source: FileSystem
@@ -107,7 +107,7 @@ package enum CRI {
         package var resources = Resources()
         package var hasTerminal = false
         package var hasInput = false
-        /// Input ends when the first who attached leaves.
+        /// Standard input closes when the first attached client disconnects.
         package var inputOnce = false
         package var isRootReadOnly = false
         /// `SIGUSR1`; nil for the image's own.
@@ -121,9 +121,9 @@ package enum CRI {
         }
     }
 
-    /// What the kernel grants a container: its control group's limits.
+    /// The CPU and memory settings of a container's cgroup.
     package struct Resources: Hashable, Sendable {
-        /// **Unit**: thousandths of a CPU that are its own when others want more, too.
+        /// **Unit**: thousandths of a CPU, guaranteed when containers compete for CPU time.
         package var cpuRequestMilli = 0
         /// **Unit**: thousandths of a CPU; 0 is no limit, as for the next.
         package var cpuLimitMilli = 0
@@ -159,11 +159,11 @@ package enum CRI {
         /// `docker.io/library/busybox@sha256:...`.
         package var imageID: String
         package var resources = Resources()
-        /// Who it runs as; nil for one that was found dead.
+        /// The user it runs as; nil for a container that was found dead.
         package var user: SimulatedMachine.User?
     }
 
-    /// Something that happened to a container; the kubelet's PLEG listens.
+    /// A lifecycle event of a container, read by the kubelet's PLEG.
     package struct ContainerEvent: Sendable {
         package enum Kind: Sendable { case created, started, stopped, deleted }
         package var kind: Kind
@@ -171,14 +171,14 @@ package enum CRI {
         package var podUID: String
     }
 
-    /// What a command left behind that was run to its end.
+    /// The exit code and output of a command run with `execSync`.
     package struct ExecResult: Sendable {
         package var exitCode: Int
         package var output: [UInt8]
         package var error: [UInt8]
     }
 
-    /// What a container uses at this moment.
+    /// A container's current CPU and memory usage.
     package struct Usage: Sendable {
         /// **Unit**: billionths of a CPU.
         package var cpuNanoCores: Int

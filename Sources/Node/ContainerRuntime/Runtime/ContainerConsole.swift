@@ -2,12 +2,12 @@ import Machine
 package import Simulation
 package import Userland
 
-/// The streams of a container's main process: written to the log, and to whoever is attached.
+/// The standard streams of a container's main process. Output goes to the log and attached clients.
 ///
-/// A container with `stdin` reads what is attached; one with `tty` too has a terminal that is
-/// there before anybody sits at it (`ConsoleTerminal`).
+/// A container with `stdin` reads from attached clients. With `tty` it also has a terminal, which
+/// exists even when no client is attached (`ConsoleTerminal`).
 package final class ContainerConsole: Sendable {
-    /// Whoever is attached.
+    /// An attached client.
     private struct Listener {
         var token: Int
         var output: any ByteSink
@@ -20,7 +20,7 @@ package final class ContainerConsole: Sendable {
     package let log: ContainerLog
     /// Nil if the container was made without `stdin`.
     package let input: BytePipe?
-    /// Whether the input ends with that of the first who attached; if not, others may follow.
+    /// Whether standard input closes when the first attached client closes its input (`stdinOnce`).
     package let isInputOnce: Bool
     /// Nil if the container was made without `tty`.
     package let terminal: ConsoleTerminal?
@@ -87,7 +87,7 @@ package final class ContainerConsole: Sendable {
     }
 }
 
-/// The terminal of a container, at which people sit down (`attach`) and from which they leave.
+/// The terminal of a container; clients attach to it and detach from it.
 package final class ConsoleTerminal: ShellSeat, Sendable {
     private struct State {
         var seat: (any Terminal)?
@@ -108,7 +108,7 @@ package final class ConsoleTerminal: ShellSeat, Sendable {
 
     package var size: TerminalSize { state.value.seat?.size ?? TerminalSize() }
 
-    /// The shell of the container, if it runs one here; whoever sits down finds it.
+    /// The shell that runs on this terminal, if any; available to a client that attaches.
     package var shell: ShellSession? {
         get { state.value.shell }
         set {
@@ -134,9 +134,9 @@ package final class ConsoleTerminal: ShellSeat, Sendable {
         }
     }
 
-    /// Somebody sits down; Ctrl-C there reaches the program in front here.
+    /// Attaches a client's terminal; Ctrl-C there reaches the container's foreground program.
     ///
-    /// Returns what to do when they leave.
+    /// Returns a closure that detaches it.
     package func sit(_ terminal: any Terminal) -> @Sendable () -> Void {
         state.value.seat = terminal
         let outer = (terminal as? any ShellSeat)?.shell

@@ -1,8 +1,8 @@
 package import Simulation
 
-/// What a container has written, line by line, as the CRI log file keeps it.
+/// A container's output, line by line, as in the CRI log file.
 ///
-/// Bounded: beyond 10Mi the oldest lines go.
+/// Beyond 10Mi the oldest lines are dropped.
 package final class ContainerLog: Sendable {
     package enum Stream: String, Sendable {
         case standardOutput = "stdout", standardError = "stderr"

@@ -5,7 +5,7 @@ import Simulation
 ///
 /// Upstream: Linux `Documentation/admin-guide/cgroup-v2.rst`; runc's conversion of CPU shares.
 enum ControlGroup {
-    /// Made anew at each read, since limits change while a container runs.
+    /// Generated on each read, since limits can change while a container runs.
     static func files(
         _ simulation: Simulation, _ resources: @escaping @Sendable () -> CRI.Resources
     ) throws(FileError) -> FileSystem {

@@ -2,7 +2,7 @@ package import Encoding
 package import PodNetwork
 import Simulation
 
-/// Gives sandboxes their network: the CNI.
+/// A CNI plugin: sets up and tears down the network of sandboxes.
 package protocol NetworkPlugin: Sendable {
     /// Why no pod can have a network yet; nil when the plugin works.
     var failure: String? { get }
@@ -12,7 +12,7 @@ package protocol NetworkPlugin: Sendable {
     func detach(_ namespace: NetworkNamespace) async
 }
 
-/// For whom a network is made.
+/// Identifies the sandbox and pod whose network the plugin sets up.
 package struct PodAttachment: Sendable {
     package var sandboxID: String
     package var podName: String
@@ -22,7 +22,7 @@ package struct PodAttachment: Sendable {
     package var address: IPv4Address?
 }
 
-/// A plugin in Calico's manner: an address of the node's block, and a note of it on the pod.
+/// A Calico-like plugin: assigns an address from the node's block and annotates the pod with it.
 ///
 /// Upstream: projectcalico cni-plugin `cmdAdd`, which patches the pod's annotations
 /// `cni.projectcalico.org/containerID`, `podIP` and `podIPs` with the address and `/32`.
@@ -33,7 +33,7 @@ package final class CalicoPlugin: NetworkPlugin, Sendable {
     private let annotate: @Sendable (PodAttachment) async -> Void
     private let currentFailure: Confined<String?>
 
-    /// `annotate` writes the note through the API, under the plugin's own identity.
+    /// `annotate` writes the annotations through the API, under the plugin's own identity.
     package init(
         network: SimulatedNetwork, ipam: IPAM, host: NetworkNamespace,
         annotate: @escaping @Sendable (PodAttachment) async -> Void = { _ in }
@@ -42,7 +42,7 @@ package final class CalicoPlugin: NetworkPlugin, Sendable {
         currentFailure = Confined(network.simulation, nil)
     }
 
-    /// Set by whoever runs the cluster while calico-node is not up.
+    /// Set from outside the plugin while calico-node is not up.
     package var failure: String? {
         get { currentFailure.value }
         set { currentFailure.value = newValue }

@@ -1,7 +1,7 @@
 package import Machine
 import Simulation
 
-/// Running further commands in a container, and reading what it says.
+/// Running additional commands in a container (exec), and reading its output.
 extension NodeRuntime {
     package func exec(
         _ id: String, _ command: [String], streams: Process.Streams
@@ -23,7 +23,7 @@ extension NodeRuntime {
             return machine.processes.start(
                 program.program, arguments: program.arguments, environment: environment,
                 workingDirectory: container.workingDirectory, streams: streams, on: machine,
-                // A process of its own next to the main one: not of its family.
+                // The new process is a sibling of the main process, not its child.
                 parent: main.process.parent)
         } catch {
             throw CRI.Failure(

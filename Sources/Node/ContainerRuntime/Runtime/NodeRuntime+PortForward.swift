@@ -2,7 +2,7 @@ import Encoding
 package import PodNetwork
 import Simulation
 
-/// Joining somebody far away to a port inside a sandbox.
+/// Port forwarding: connects a remote client to a port inside a sandbox.
 extension NodeRuntime {
     /// The texts are containerd's.
     ///

@@ -61,7 +61,7 @@ extension NodeRuntime {
             memory: memory)
     }
 
-    /// Where the pod's users begin among those of the host: each pod's own have 65,536 numbers.
+    /// The host UID of the pod's root user; each user namespace has 65,536 IDs.
     private func usersBegin(in sandbox: Sandbox) -> Int {
         guard !sandbox.status.config.sharesUsers, let address = sandbox.status.addresses.first
         else {
@@ -136,7 +136,7 @@ extension Image {
 
 /// `/proc`, `/dev` and `/sys` of a node's containers.
 struct DeviceFiles: Sendable {
-    /// Those settings of the kernel that a pod may want otherwise.
+    /// The sysctls that a pod may override.
     private static let sysctls = [
         ("kernel.shm_rmid_forced", "0"), ("net.core.somaxconn", "4096"),
         ("net.ipv4.ip_local_port_range", "32768\t60999"),
@@ -144,7 +144,7 @@ struct DeviceFiles: Sendable {
         ("net.ipv4.tcp_syncookies", "1"), ("vm.max_map_count", "262144"),
     ]
 
-    /// Sets one for whoever sees `proc`.
+    /// Sets a sysctl in `proc`.
     static func set(
         _ name: String, _ value: String, in proc: FileSystem
     ) throws(FileError) {

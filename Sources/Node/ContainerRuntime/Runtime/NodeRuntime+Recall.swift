@@ -1,7 +1,7 @@
 import Machine
 package import Simulation
 
-/// A container of before the machine went down, as its disk still has it.
+/// A container from before a reboot, as recorded on the node's disk.
 package struct RecalledContainer: Sendable {
     package var id: String
     package var name: String
@@ -9,10 +9,10 @@ package struct RecalledContainer: Sendable {
     /// As the container's configuration had it.
     package var image: String
     package var startedAt: SimulatedInstant?
-    /// Nil for one that ran when the power went.
+    /// Nil if the container was running when the node went down.
     package var end: End?
 
-    /// How a container had ended by itself.
+    /// The exit status of a container that ended before the reboot.
     package struct End: Sendable {
         package var finishedAt: SimulatedInstant
         package var exitCode: Int
@@ -37,13 +37,13 @@ package struct RecalledContainer: Sendable {
 }
 
 extension NodeRuntime {
-    /// Puts a pod of before a reboot into the tables: its sandbox is gone, its containers have ended.
+    /// Restores a pod from before a reboot: its sandbox is gone and its containers have exited.
     ///
-    /// One that ran is found dead with exit code 255 and the reason `Unknown`, and ended when the
-    /// runtime noticed, which is now. Its image is still on the node. Oldest first.
+    /// A container that was running gets exit code 255, the reason `Unknown`, and the current time
+    /// as its finish time. Its image is still on the node. `containers` is ordered oldest first.
     ///
     /// Upstream: containerd internal/cri/server/restart.go.
-    /// Differs: what a container had written into its own files, and its log, are lost.
+    /// Differs: a container's writable layer and its log are lost when the node reboots.
     package func recall(_ config: CRI.PodSandboxConfig, containers: [RecalledContainer]) {
         let sandboxID = newID()
         let sandbox = Sandbox(

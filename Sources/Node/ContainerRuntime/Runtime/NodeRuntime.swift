@@ -13,11 +13,12 @@ import Userland
 /// ```
 ///
 /// **Invariants**
-/// 1. A container's sandbox is known as long as the container is.
-/// 2. What a container writes into its own files is its own; images never change.
-/// 3. It outlives its kubelet: a kubelet that starts anew finds the containers as they are.
+/// 1. A sandbox is never removed before its containers.
+/// 2. A container writes to its own copy of the files; images never change.
+/// 3. The runtime outlives the kubelet: a restarted kubelet finds the containers unchanged.
 package final class NodeRuntime: RuntimeService, Sendable {
-    /// What the node gives its containers.
+    /// The node's resources that the runtime uses, such as registry, programs, network and
+    /// hardware.
     package struct Configuration: Sendable {
         package var registry: ImageRegistry
         package var programs: ProgramCatalog

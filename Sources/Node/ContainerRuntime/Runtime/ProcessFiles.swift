@@ -5,7 +5,7 @@ import Userland
 /// `/proc/self` of a container.
 ///
 /// Upstream: Linux proc_pid_status(5), user_namespaces(7).
-/// Differs: it tells only what all processes of the container have in common.
+/// Differs: `/proc/self` shows only the values that all processes of the container share.
 enum ProcessFiles {
     /// `usersBegin` is the number that the pod's root has on the host.
     static func add(

@@ -2,7 +2,7 @@ package import Machine
 package import PodNetwork
 package import Simulation
 
-/// What a kubelet asks of its container runtime.
+/// The CRI operations that a kubelet calls on its container runtime.
 ///
 /// Upstream: kubernetes staging/src/k8s.io/cri-api pkg/apis/services.go RuntimeService and
 /// ImageManagerService. Implementation: `NodeRuntime`.

@@ -1,7 +1,7 @@
 import Simulation
 
-/// How long something that failed must rest: doubling with each failure up to a limit, forgotten
-/// when it has been well for twice the limit.
+/// Exponential back-off per key: the delay doubles with each failure up to a limit, and is reset
+/// after twice the limit without a failure.
 ///
 /// Upstream: kubernetes client-go/util/flowcontrol/backoff.go.
 struct BackoffTable<Key: Hashable & Sendable>: Sendable {
@@ -17,7 +17,7 @@ struct BackoffTable<Key: Hashable & Sendable>: Sendable {
         (self.first, self.limit) = (first, limit)
     }
 
-    /// What is left of the rest of something that failed at `failure`; nil if it may go on.
+    /// The remaining back-off after a failure at `failure`; nil if a retry is allowed.
     func remaining(
         _ key: Key, since failure: SimulatedInstant, now: SimulatedInstant
     ) -> Duration? {
@@ -26,10 +26,10 @@ struct BackoffTable<Key: Hashable & Sendable>: Sendable {
         return rest > .zero ? rest : nil
     }
 
-    /// The whole rest that a further failure would mean.
+    /// The full back-off that another failure would cause.
     func delay(_ key: Key) -> Duration { entries[key]?.delay ?? first }
 
-    /// Counts a try: the next failure rests longer.
+    /// Counts an attempt, which increases the next back-off.
     mutating func next(_ key: Key, now: SimulatedInstant) {
         guard let entry = entries[key], !hasExpired(entry, at: now) else {
             entries[key] = Entry(delay: first, updated: now)

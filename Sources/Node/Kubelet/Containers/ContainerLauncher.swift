@@ -10,7 +10,7 @@ import Simulation
 ///
 /// Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
 final class ContainerLauncher: Sendable {
-    /// What rests after failures: the same container with another image begins anew.
+    /// The back-off key: changing a container's image resets its back-off.
     private struct Key: Hashable {
         var podUID: String
         var container: String
@@ -42,7 +42,7 @@ final class ContainerLauncher: Sendable {
         var podIPs: [String] { sandbox.addresses.map(\.description) }
     }
 
-    /// **Throws** why the container has to wait; the events are told by then.
+    /// **Throws** the reason why the container has to wait, after recording the events.
     func start(_ container: Container, in place: Place) async throws(KubeletFailure) {
         let pod = place.pod
         try rest(container, of: pod)
@@ -83,7 +83,7 @@ final class ContainerLauncher: Sendable {
         }
     }
 
-    /// Lets a container that ended rest before it is started again.
+    /// Applies the restart back-off to a container that has exited.
     private func rest(_ container: Container, of pod: Pod) throws(KubeletFailure) {
         let key = Key(container, of: pod)
         guard let latest = context.state(of: pod).latest(container.name),
@@ -103,7 +103,7 @@ final class ContainerLauncher: Sendable {
         backoff.value.next(key, now: end)
     }
 
-    /// How long the container still rests; nil if it does not.
+    /// The container's remaining back-off; nil if it is not in back-off.
     func retryDelay(_ container: Container, of pod: Pod) -> Duration? {
         guard let end = context.state(of: pod).latest(container.name)?.finishedAt else {
             return nil
@@ -203,7 +203,7 @@ final class ContainerLauncher: Sendable {
             }
             let found: CRI.Mount?
             do { found = try place.volumes.mount(mount, subPath: subPath, of: place.pod) } catch {
-                // Without the cause, which could tell of the host's files.
+                // Omits the cause, which could reveal the host's files.
                 throw .config(
                     "failed to prepare subPath for volumeMount \"\(mount.name)\" of container "
                         + "\"\(container.name)\"")

@@ -2,7 +2,7 @@ import API
 import ContainerRuntime
 import Simulation
 
-/// Sees to it that an image is on the node before its container is made.
+/// Ensures that an image is on the node before its container is created.
 ///
 /// Upstream: kubernetes pkg/kubelet/images/image_manager.go EnsureImageExists.
 final class ImageManager: Sendable {
@@ -24,10 +24,10 @@ final class ImageManager: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// Tells of an event of the container: severity is a warning or not, reason, message.
+    /// Records an event for the container.
     typealias Teller = (_ isWarning: Bool, _ reason: String, _ message: String) -> Void
 
-    /// Pulls the container's image if its policy and the node's stock say so.
+    /// Pulls the container's image, depending on its pull policy and on whether the node has it.
     func ensure(
         _ container: Container, of pod: Pod, tell: Teller
     ) async throws(KubeletFailure) {
@@ -83,7 +83,7 @@ final class ImageManager: Sendable {
         }
     }
 
-    /// When a pull that rests may be tried again.
+    /// The remaining back-off of a failed pull.
     func retryDelay(_ container: Container, of pod: Pod) -> Duration? {
         let key = Key(podUID: pod.metadata.uid, image: container.image)
         guard let last = state.value.failures[key] else { return nil }

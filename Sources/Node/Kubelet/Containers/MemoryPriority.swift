@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Whom the kernel ends first when the node's memory runs out: -1000 never, 1000 first.
+/// The OOM score adjustment: the kernel kills a container with 1000 first, one with -1000 never.
 ///
 /// ```
 ///   Guaranteed, or critical for the node   -997
@@ -20,7 +20,7 @@ enum MemoryPriority {
         }
         var requested = request(container)
         if container.isSidecar {
-            // A sidecar goes no sooner than those that it serves.
+            // A sidecar must not be killed before the pod's regular containers.
             requested = max(requested, pod.spec.containers.map(request).min() ?? 0)
         }
         return min(max(1000 - requested.multipliedOrClamped(by: 1000) / max(1, memory), 3), 999)

@@ -1,6 +1,6 @@
 import API
 
-/// What a pod's containers are called on the network.
+/// The hostname and domain of a pod.
 ///
 /// Upstream: kubernetes pkg/kubelet/kubelet_pods.go GeneratePodHostNameAndDomain.
 struct PodHostname {

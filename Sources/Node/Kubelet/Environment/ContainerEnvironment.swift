@@ -55,7 +55,7 @@ struct ContainerEnvironment: Sendable {
         return []
     }
 
-    /// A variable that a file names which an init container has written (`fileKeyRef`).
+    /// The value of a `fileKeyRef`: a variable in a file that an init container wrote.
     private func value(of reference: Value) throws(KubeletFailure) -> String? {
         let (path, key) = (reference["path"].string ?? "", reference["key"].string ?? "")
         let bytes = volumes.read(path, in: reference["volumeName"].string ?? "")

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// What the downward API can tell of a pod: its fields, and its containers' resources.
+/// The values of the downward API: a pod's fields and its containers' resources.
 ///
 /// Upstream: kubernetes pkg/fieldpath/fieldpath.go, pkg/api/v1/resource/helpers.go.
 struct DownwardSource: Sendable {

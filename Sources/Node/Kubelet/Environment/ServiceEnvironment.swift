@@ -1,9 +1,9 @@
 import API
 
-/// The variables by which a container finds services: `KUBERNETES_SERVICE_HOST` and its like.
+/// The variables by which a container finds Services, such as `KUBERNETES_SERVICE_HOST`.
 ///
-/// Upstream: kubernetes pkg/kubelet/envvars/envvars.go FromServices. Differs: upstream leaves their
-/// order to chance, here they are sorted.
+/// Upstream: kubernetes pkg/kubelet/envvars/envvars.go FromServices.
+/// Differs: the environment variables for Services are sorted; upstream's order is random.
 enum ServiceEnvironment {
     /// For a pod of `namespace`: its services, if it wants links, and the API server's always.
     static func variables(

@@ -3,7 +3,7 @@ package import Client
 package import ContainerRuntime
 import PodNetwork
 
-/// Notes on a pod what its network plugin gave it, as Calico's plugin does.
+/// Annotates a pod with the address that its network plugin assigned, as Calico's plugin does.
 ///
 /// The client carries the plugin's own identity (`calico-node`), not the kubelet's.
 package struct CalicoAnnotator: Sendable {

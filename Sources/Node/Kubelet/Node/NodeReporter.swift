@@ -2,8 +2,8 @@ import API
 import Client
 import Simulation
 
-/// Registers the node and keeps saying that it is alive: a lease each 10 s, a status each 5 min or
-/// as soon as something changed.
+/// Registers the node and sends heartbeats: the lease every 10 s, the status every 5 min or as soon
+/// as it changes.
 ///
 /// Upstream: kubernetes pkg/kubelet/kubelet_node_status.go, component-helpers lease controller.
 struct NodeReporter: Sendable {
@@ -35,8 +35,8 @@ struct NodeReporter: Sendable {
             Node(name: name), .normal, reason: "Starting", message: "Starting kubelet.")
     }
 
-    /// Renews the node's lease until the task is cancelled. Since nobody else writes it, it is read
-    /// only when it turns out to be another one than last time.
+    /// Renews the node's lease until the task is cancelled. The kubelet is its only writer, so it
+    /// reads the lease only when its own copy turns out to be stale.
     func renewLease() async {
         var last: Lease?
         while !Task.isCancelled {

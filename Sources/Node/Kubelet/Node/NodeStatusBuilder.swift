@@ -4,7 +4,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// What a kubelet says of its node.
+/// Builds the Node object and the status that a kubelet reports.
 ///
 /// Upstream: kubernetes pkg/kubelet/nodestatus/setters.go, pkg/kubelet/kubelet_node_status.go.
 struct NodeStatusBuilder: Sendable {

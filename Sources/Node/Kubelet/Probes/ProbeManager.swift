@@ -5,10 +5,10 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// Asks the containers of all pods what their probes want to know, and remembers the answers.
+/// Runs the probes of all containers and caches the results.
 ///
-/// A probe is asked as long as its container runs; a container without a probe counts as started
-/// and ready as soon as it runs.
+/// A probe runs as long as its container does; a container without a probe counts as started and
+/// ready as soon as it runs.
 ///
 /// Upstream: kubernetes pkg/kubelet/prober/{prober_manager,worker}.go.
 final class ProbeManager: Sendable {
@@ -24,10 +24,10 @@ final class ProbeManager: Sendable {
     }
     private struct State {
         var tasks: [Key: Task<Void, Never>] = [:]
-        /// The settled answers: after as many equal ones as the thresholds want.
+        /// The results that have reached their success or failure threshold.
         var isWell: [Key: Bool] = [:]
         var podOf: [String: String] = [:]
-        /// Uids of pods that end: they are asked only whether they are ready.
+        /// Uids of terminating pods; only their readiness probes still run.
         var ending: Set<String> = []
         /// Readiness probes that wait for their next turn, by their container's id.
         var resting: [String: WaitQueue] = [:]
@@ -52,17 +52,17 @@ final class ProbeManager: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// Called with a pod's uid when an answer has changed.
+    /// Called with a pod's uid when a probe's result has changed.
     func onChange(_ handler: @escaping @Sendable (String) -> Void) {
         state.value.onChange = handler
     }
 
     // MARK: - Answers
 
-    /// How often each container has answered, and how.
+    /// The number of probe results, by container and outcome.
     var answers: MetricFamily { state.value.answers }
 
-    /// Which of these running containers have started, which are ready, and which are given up.
+    /// Which of these running containers have started, which are ready, and which must be killed.
     func verdicts(
         for pod: Pod, _ containers: [CRI.ContainerStatus]
     ) -> (started: Set<String>, ready: Set<String>, actions: PodActions.ProbeVerdicts) {
@@ -95,7 +95,7 @@ final class ProbeManager: Sendable {
 
     // MARK: - Asking
 
-    /// Starts asking the containers that run, and stops asking those that do not.
+    /// Starts probing the containers that run, and stops probing those that do not.
     func watch(_ pod: Pod, _ containers: [CRI.ContainerStatus], podIP: String?) {
         let isEnding = state.value.ending.contains(pod.metadata.uid)
         for status in containers {
@@ -120,7 +120,7 @@ final class ProbeManager: Sendable {
         }
     }
 
-    /// Asks only whether the containers are ready: the pod ends, and nothing starts again.
+    /// Keeps only the readiness probes: the pod is terminating, so nothing is restarted.
     func keepReadiness(podUID: String) {
         state.value.ending.insert(podUID)
         for (id, _) in state.value.podOf.filter({ $0.value == podUID }).sorted(by: {
@@ -157,14 +157,14 @@ final class ProbeManager: Sendable {
                     tell(pod, container, "\(key.kind.rawValue) probe failed: \(problem)")
                     if failures >= probe.failureThreshold {
                         settle(key, false)
-                        // The container is given up: nothing more is asked until there is another.
+                        // The container will be killed; probing resumes with its replacement.
                         if key.kind != .readiness { return }
                     }
                 } else {
                     (successes, failures) = (successes + 1, 0)
                     if successes >= probe.successThreshold { settle(key, true) }
                 }
-                // A container that has started is not asked for that again.
+                // A startup probe stops after it has succeeded.
                 if key.kind == .startup, isWell(key.containerID, .startup) == true {
                     state.value.resting[key.containerID]?.wakeAll()
                     return
@@ -183,9 +183,9 @@ final class ProbeManager: Sendable {
             ])
     }
 
-    /// Lets a probe wait for its next turn; returns false if it is not asked any more.
+    /// Waits for the probe's next run; returns false if the probe was stopped.
     ///
-    /// A container that has just started is asked at once whether it is ready, whatever the period.
+    /// The readiness probe of a container that has just started runs at once, whatever the period.
     private func rest(for period: Duration, _ key: Key) async -> Bool {
         guard key.kind == .readiness else {
             return (try? await simulation.sleep(for: period)) != nil
@@ -219,14 +219,14 @@ final class ProbeManager: Sendable {
         state.value.resting[id] = nil
     }
 
-    /// Stops asking the containers of a pod.
+    /// Stops probing the containers of a pod.
     func forget(podUID: String) {
         state.value.ending.remove(podUID)
         let ids = state.value.podOf.filter { $0.value == podUID }.map(\.key)
         for id in ids.sorted() { forget(id) }
     }
 
-    /// Stops asking at all: the kubelet has stopped.
+    /// Stops all probes when the kubelet stops.
     func stop() {
         for id in state.value.podOf.keys.sorted() { forget(id) }
     }

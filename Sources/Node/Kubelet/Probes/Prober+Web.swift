@@ -4,7 +4,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// Questions by HTTP, HTTPS and gRPC.
+/// HTTP, HTTPS and gRPC probes.
 ///
 /// Upstream: kubernetes pkg/probe/http/http.go, pkg/probe/grpc/grpc.go.
 extension Prober {
@@ -102,7 +102,7 @@ extension Prober {
     /// Why there was no answer, in Go's words.
     private struct ProbeFailure: Error { var text: String }
 
-    /// One exchange; certificates are not judged, as upstream does not.
+    /// Sends one request; like upstream, does not verify certificates.
     private func send(
         _ request: HTTPRequest, to target: SocketAddress, isSecure: Bool
     ) async throws(ProbeFailure) -> HTTPResponse {

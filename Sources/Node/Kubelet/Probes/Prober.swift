@@ -7,7 +7,7 @@ import Simulation
 /// Named apart from the API's `Endpoint` of an EndpointSlice.
 typealias SocketAddress = PodNetwork.Endpoint
 
-/// Asks a container once whether it is well.
+/// Runs one probe against a container.
 ///
 /// Upstream: kubernetes pkg/kubelet/prober/prober.go, pkg/probe.
 struct Prober: Sendable {
@@ -19,7 +19,7 @@ struct Prober: Sendable {
     struct Outcome: Sendable {
         /// Nil is success; else the text after `Liveness probe failed: `.
         var problem: String?
-        /// A success that somebody should hear of.
+        /// Set if the probe succeeded with a warning.
         var warning: String?
     }
 

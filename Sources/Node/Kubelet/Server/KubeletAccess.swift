@@ -4,18 +4,19 @@ import Machine
 import PKI
 import Simulation
 
-/// Who may use the kubelet's port: known by a certificate of the cluster's authority or by a token,
-/// and allowed by the API server.
+/// Authenticates and authorizes requests to the kubelet's port. Clients present a certificate from
+/// the cluster's CA or a token; the API server authorizes them.
 ///
 /// ```
-///   /pods by bob ──▶ TokenReview or certificate ──▶ SubjectAccessReview: get nodes/pods, nodes/proxy
+///   /pods by bob ──▶ TokenReview or certificate ──▶ SubjectAccessReview: get nodes/pods,
+///   nodes/proxy
 /// ```
-/// As kubeadm sets it up: nobody is anonymous, and both reviews are asked of the API server.
+/// As with kubeadm, anonymous access is off and both reviews go to the API server.
 /// Upstream: kubernetes pkg/kubelet/server/auth.go, cmd/kubelet/app/auth.go.
 struct KubeletAccess: Sendable {
     let context: KubeletContext
 
-    /// The answer to somebody who may not; nil for who may.
+    /// The error response for a caller without access; nil if the request is allowed.
     func refusal(of request: APIRequest) async -> APIResponse? {
         let access = DelegatedAccess(client: context.client, holder: holder)
         guard let user = await access.user(of: request) else {
@@ -37,7 +38,7 @@ struct KubeletAccess: Sendable {
         "DELETE": "delete",
     ]
 
-    /// What of the node a path is, finest first: one of them must be granted.
+    /// The node subresources for a path, most specific first; one of them must be granted.
     private static func subresources(of path: String) -> [String] {
         switch path.split(separator: "/").first {
         case "stats": ["stats"]

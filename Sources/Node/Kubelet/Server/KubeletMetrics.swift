@@ -3,10 +3,10 @@ import ContainerRuntime
 import Encoding
 import Simulation
 
-/// What the kubelet tells of its work under `/metrics`: looked up in its own state when asked.
+/// The kubelet's `/metrics`, computed from its state on each request.
 ///
-/// Differs: of upstream's some hundred metrics those that tell which pods and containers there are
-/// and how probes end.
+/// Differs: of upstream's hundred or so kubelet metrics, only those on existing pods and containers
+/// and on probe results are served.
 /// Upstream: kubernetes pkg/kubelet/metrics/metrics.go, pkg/kubelet/prober.
 struct KubeletMetrics: Sendable {
     let kubelet: KubeletProcess

@@ -90,10 +90,10 @@ extension KubeletProcess {
         }
     }
 
-    /// Joins the session to a container's main process until either ends.
+    /// Attaches the session to a container's main process until either ends.
     ///
-    /// The end of the caller's input ends that of a container with `stdinOnce`; of another it ends
-    /// the session only, and the next who attaches goes on.
+    /// With `stdinOnce`, the end of the caller's input closes the container's input. Otherwise it
+    /// ends only the session, and another client can attach.
     package func attach(
         namespace: String, pod name: String, container: String, tty: Bool, session: RemoteSession
     ) {
@@ -134,7 +134,7 @@ extension KubeletProcess {
         }
     }
 
-    /// Joins what the container writes to the session; returns what parts them again.
+    /// Connects the container's output to the session; returns a closure that disconnects it.
     private func join(
         _ session: RemoteSession, _ seat: (any Terminal)?, to console: ContainerConsole
     ) -> @Sendable () -> Void {

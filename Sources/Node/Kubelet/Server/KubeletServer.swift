@@ -8,16 +8,16 @@ import Simulation
 /// ```
 ///   /healthz[/ping|log|syncloop]   ok
 ///   /pods, /runningpods/           the pods it was given, the pods that run
-///   /configz                       what it was told
+///   /configz                       its configuration
 ///   /logs/...                      the files under /var/log
 ///   /containerLogs/NS/POD/NAME     the log of a container, as `kubectl logs` gets it
 ///   /metrics[/probes|slis]         what `KubeletMetrics` counts
 /// ```
 /// Every request passes `KubeletAccess` first.
 ///
-/// Differs: no `/stats` and none of `/metrics/cadvisor` and `/metrics/resource`, as containers use
-/// no processor or memory that could be measured; commands and forwarded ports come by
-/// `KubeletProcess+Server` from the API server only.
+/// Differs: the kubelet has no `/stats`, `/metrics/cadvisor` or `/metrics/resource`, since
+/// containers use no measurable CPU or memory; exec and port forwarding work only through the API
+/// server (`KubeletProcess+Server`).
 /// Upstream: kubernetes pkg/kubelet/server/server.go.
 struct KubeletServer: Sendable {
     let kubelet: KubeletProcess
@@ -77,7 +77,7 @@ struct KubeletServer: Sendable {
         return pod.value
     }
 
-    /// Who the pod is and which of its containers run; nil if none does.
+    /// The pod's identity and its running containers; nil if no container runs.
     private func running(_ pod: Pod) -> Value? {
         let state = kubelet.context.state(of: pod)
         let containers = pod.spec.containers.filter { state.latest($0.name)?.state == .running }

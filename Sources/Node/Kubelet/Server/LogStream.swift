@@ -41,7 +41,7 @@ package struct LogOptions: Sendable {
     }
 }
 
-/// A container's log as bytes, to the end of what there is or, following, of the container.
+/// Streams a container's log up to its current end or, with `follow`, until the container exits.
 final class LogStream: ByteSource, Sendable {
     private struct State {
         var next: Int

@@ -2,23 +2,24 @@ import API
 import Simulation
 import Userland
 
-/// A terminal at the far end of a connection: keys come as bytes, and are shown as bytes.
+/// A terminal for a remote session: receives keys as bytes and sends screen output as bytes.
 ///
 /// ```
-///   session's input ─▶ keys ─▶ readLine ─▶ the program in front
+///   session's input ─▶ keys ─▶ readLine ─▶ the foreground program
 ///                       │ Ctrl-C ─▶ interrupts
 ///   session's output ◀─ screen ◀─ show
 /// ```
 /// It does what Linux's line discipline does in its usual mode: echo, erase, Ctrl-C, Ctrl-D.
 ///
-/// Differs: what is typed ahead is shown when it is read; arrow keys do nothing.
+/// Differs: a remote terminal echoes typed-ahead input only when a program reads it; arrow keys do
+/// nothing.
 final class StreamTerminal: ShellSeat, Sendable {
     private struct State {
         /// Typed and not read yet.
         var keys: [UInt8] = []
         var isInputClosed = false
         var isInterrupted = false
-        /// The prompt of who reads a line now; empty for a program that knows none.
+        /// The prompt of the program that is reading a line; empty if it has no prompt.
         var prompt: String?
         /// Shown and not sent yet.
         var screen: [UInt8] = []
@@ -69,14 +70,14 @@ final class StreamTerminal: ShellSeat, Sendable {
         }
     }
 
-    /// Returns once everything shown is on its way, or nobody looks any more.
+    /// Returns once all output has been sent, or the terminal has hung up.
     func flush() async {
         while !state.value.isHungUp, state.value.isSending || !state.value.screen.isEmpty {
             guard (try? await writers.wait()) != nil else { return }
         }
     }
 
-    /// Nobody looks any more.
+    /// Disconnects the terminal and drops unsent output.
     func hangUp() {
         state.value.isHungUp = true
         state.value.screen = []

@@ -5,7 +5,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// What a pod's status is, from its spec, the runtime's view and the probes' results.
+/// Computes a pod's status from its spec, the runtime's state and the probe results.
 ///
 /// Upstream: kubernetes pkg/kubelet/kubelet_pods.go generateAPIPodStatus, getPhase,
 /// convertToAPIContainerStatuses.

@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Writes pods' statuses to the API server, newest first known, one at a time.
+/// Writes the latest status of each pod to the API server, one pod at a time.
 ///
 /// A pod that is being deleted and has nothing left to stop is taken out of the API here, after
 /// its last status was written.
@@ -47,8 +47,8 @@ final class StatusManager: Sendable {
         enqueue(uid)
     }
 
-    /// The API server shows `pod`: mends a readiness that somebody else has changed, as the node
-    /// controller does while a kubelet is silent.
+    /// Corrects the readiness of `pod` in the API if another component changed it, as the node
+    /// controller does while a kubelet is unreachable.
     ///
     /// Upstream: kubernetes pkg/kubelet/status/status_manager.go needsReconcile.
     func reconcile(_ pod: Pod) {

@@ -74,7 +74,7 @@ struct AtomicWriter {
         return found
     }
 
-    /// Links the first part of each path, and removes links to what is no more.
+    /// Links the first component of each path, and removes stale links.
     private func showUserVisible(_ payload: Payload) throws(FileError) {
         let wanted = Set(payload.keys.map { String($0.prefix { $0 != "/" }) })
         for name in try files.list(directory) where !name.hasPrefix("..") {

@@ -1,17 +1,18 @@
 import API
 import Client
 
-/// What lies behind a pod's claims: the node's directories that their volumes name.
+/// Resolves a pod's PersistentVolumeClaims to directories on the node.
 ///
 /// ```
 ///   pod.volumes[d].persistentVolumeClaim ──▶ claim ──volumeName──▶ volume ──▶ hostPath or local
 /// ```
-/// Differs: volumes of other kinds (nfs, csi, ...) are refused by name.
+/// Differs: only hostPath and local PersistentVolumes can be mounted; other types (nfs, csi, ...)
+/// fail with an error that names them.
 /// Upstream: kubernetes pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go.
 struct ClaimedVolumes: Sendable {
     let client: KubeClient
 
-    /// The directory behind `volume`; nil if it is no claim.
+    /// The directory behind `volume`; nil if it is not a claim.
     func path(
         of volume: Volume, _ pod: Pod
     ) async throws(VolumeFailure) -> HostPathVolumeSource? {

@@ -3,8 +3,9 @@ import Client
 
 /// ConfigMaps and Secrets as the kubelet last read them from the API server.
 ///
-/// Upstream: kubernetes pkg/kubelet/util/manager. Differs: upstream watches each object that its
-/// pods name; here an object is asked for when a pod is looked at, as upstream's strategy `Get`.
+/// Upstream: kubernetes pkg/kubelet/util/manager.
+/// Differs: the kubelet fetches ConfigMaps and Secrets when it syncs a pod (upstream's strategy
+/// `Get`); by default upstream watches them.
 struct ObjectCache: Sendable {
     let client: KubeClient
 

@@ -138,7 +138,7 @@ final class PodVolumes: Sendable {
         if !subPath.isEmpty {
             if isFromAPI { source = FileSystem(copying: files) }
             let root = try source.realPath(path)
-            // What is not there is made as open as the volume.
+            // A missing subPath is created with the volume's permissions.
             let mode = try source.stat(path).mode & 0o777
             path += "/" + subPath
             if !source.exists(path) {

@@ -10,7 +10,7 @@ struct VolumeFailure: Error, Hashable, Sendable {
         text = "MountVolume.SetUp failed for volume \"\(volume)\" : \(message)"
     }
 
-    /// A volume of which it is not even known what it is.
+    /// For a volume whose source could not be resolved.
     init(unprocessed volume: String, message: String) {
         text =
             "Unable to attach or mount volumes: unmounted volumes=[\(volume)], unattached "

@@ -1,6 +1,6 @@
 import Simulation
 
-/// One file, directory or link: a value, so that two file systems share it until one changes it.
+/// A file, directory or link. File systems share nodes and copy them on write.
 ///
 /// ```
 ///   image   root ──▶ { bin, etc, ... }            copying is one reference
@@ -60,8 +60,7 @@ struct FileNode: Sendable {
         try child.change(at: path.dropFirst(), body)
     }
 
-    /// Gives every node of the tree to `newGroup`, which may read it; what is made in its
-    /// directories will be the group's, too.
+    /// Makes the whole tree owned and readable by `newGroup`; new files in it inherit that group.
     mutating func giveAll(to newGroup: Int32) {
         group = newGroup
         guard case .directory(let entries) = kind else {

@@ -1,6 +1,6 @@
 package import Simulation
 
-/// What `stat` tells.
+/// The metadata of a file, as `stat` returns it.
 package struct FileStatus: Sendable {
     package enum Kind: Sendable { case file, directory, link, device }
     package var kind: Kind
@@ -26,7 +26,7 @@ package struct FileStatus: Sendable {
     }
 }
 
-/// Why a file call failed, as Linux tells it.
+/// The Linux error (errno) of a failed file operation.
 package enum FileError: Error, Hashable, Sendable {
     case notFound
     case exists

@@ -1,8 +1,8 @@
 import Simulation
 
-/// Walking a path: through symbolic links and into what is mounted.
+/// Path resolution: follows symbolic links and crosses mount points.
 extension FileSystem {
-    /// Where a path leads: a node, the file system that owns it, and its path there.
+    /// A resolved path: its node, the file system that owns the node, and its path there.
     struct Place {
         var owner: FileSystem
         /// In `owner`, without links.
@@ -28,7 +28,7 @@ extension FileSystem {
         "/" + components.joined(separator: "/")
     }
 
-    /// One step of a walk: what was reached, and by whose files.
+    /// One step of a walk: the node reached, and the file system that owns it.
     private struct Step {
         var owner: FileSystem
         var node: FileNode

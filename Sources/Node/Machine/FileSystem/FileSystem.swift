@@ -6,10 +6,10 @@ package import Simulation
 /// relative to `/`; the caller joins the working directory (`Process.resolve`). Symbolic links are
 /// followed up to 40 deep, as Linux does; a mount hides what is under it.
 ///
-/// An image's layers are shared: `FileSystem(copying:)` costs nothing until one side writes, and
-/// then only the directories on the way to what was written.
+/// An image's layers are shared: `FileSystem(copying:)` copies nothing until one side writes, and
+/// then only the directories on the path to the written file.
 ///
-/// Differs: permission bits are kept here, and judged by the programs that open files
+/// Differs: the file system only stores permission bits; the programs that open files check them
 /// (`Process.allows`).
 package final class FileSystem: Sendable {
     let simulation: Simulation
@@ -37,7 +37,7 @@ package final class FileSystem: Sendable {
             simulation, State(root: other.state.value.root, nextNumber: nextNumber))
     }
 
-    /// One mounted tree: where, and what it is, for `mount` and `df`.
+    /// An entry of the mount table, as `mount` and `df` show it.
     package struct MountPoint: Sendable {
         package var path: String
         package var source: FileSystem
@@ -75,7 +75,7 @@ package final class FileSystem: Sendable {
         state.value.mountIndex[place] = state.value.mounts.count - 1
     }
 
-    /// Whether everything but what is mounted elsewhere refuses to be changed.
+    /// Whether the root file system is read-only; mounts are not affected.
     package var isRootReadOnly: Bool {
         get { state.value.isRootReadOnly }
         set { state.value.isRootReadOnly = newValue }
@@ -192,7 +192,8 @@ package final class FileSystem: Sendable {
     /// A device that swallows everything and gives nothing: `/dev/null`.
     package func addNull(_ path: String) throws(FileError) { try add(path, .null, mode: 0o666) }
 
-    /// Makes a directory; with `withParents` also those above it, and none of them may be there.
+    /// Creates a directory. `withParents` also creates missing parents and accepts a directory that
+    /// already exists, like `mkdir -p`.
     package func makeDirectory(
         _ path: String, withParents: Bool = false, mode: UInt16 = 0o755
     ) throws(FileError) {
@@ -265,8 +266,8 @@ package final class FileSystem: Sendable {
 
     // MARK: - Changing the tree
 
-    /// Where a change goes: a place without its node, since whoever holds the node keeps it from
-    /// being changed without a copy.
+    /// The target of a change: a `Place` without its node, because holding the node would force a
+    /// copy on write.
     private struct Target {
         var owner: FileSystem
         var path: [String]
@@ -305,7 +306,7 @@ package final class FileSystem: Sendable {
         if parent.isReadOnly { throw .readOnly }
         let number = parent.owner.takeNumber()
         var node = FileNode(kind, mode: mode, number: number, modified: simulation.now)
-        // What is made in a directory with the bit "set group" belongs to its group.
+        // A new entry in a setgid directory inherits the directory's group.
         if parent.node.mode & 0o2000 != 0 {
             node.group = parent.node.group
             if node.entries != nil { node.mode |= 0o2000 }

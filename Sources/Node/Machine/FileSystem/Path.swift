@@ -1,4 +1,4 @@
-/// Names within paths.
+/// Helpers for the components of a path.
 package enum Path {
     /// What stands after the last slash; `/` for the root.
     package static func name(_ path: String) -> String {

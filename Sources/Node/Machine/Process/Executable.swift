@@ -1,6 +1,6 @@
 import Simulation
 
-/// What a command line names, ready to run: the program's code and its final arguments.
+/// A resolved command line, ready to run: the program and its final arguments.
 ///
 /// ```
 ///   ls -l     PATH=/bin   ▶ /bin/ls     "#!program ls"     ▶ program ls,  arguments ls -l
@@ -59,9 +59,10 @@ extension SimulatedMachine {
             interpretersLeft: Self.interpreterLimit)
     }
 
-    /// Where `command` is: itself if it has a slash, else the first directory of `path` that has it.
+    /// Where `command` is: itself if it has a slash, else the first directory of `path` that has
+    /// it.
     ///
-    /// **Throws** `.permissionDenied` if only files that nobody may run bear the name.
+    /// **Throws** `.permissionDenied` if files of that name exist but are not executable.
     package func find(
         _ command: String, path: String, workingDirectory: String
     ) throws(LaunchError) -> String {
@@ -97,13 +98,14 @@ extension SimulatedMachine {
         }
         var interpreter = words
         if !firstLine.hasPrefix("#!") || words.isEmpty {
-            // What has a zero in its first line is no text: an archive, another machine's program.
+            // A zero byte in the first line marks a binary file, such as an archive or a real
+            // program.
             guard let shell, !firstLine.utf8.prefix(Self.binaryCheckBytes).contains(0) else {
                 throw .execFormat(path)
             }
             interpreter = [shell]
         }
-        // A missing interpreter is told as if the script were missing, as the kernel does.
+        // Like the kernel, reports a missing interpreter as if the script were missing.
         return try load(
             interpreter[0], as: name, arguments: interpreter + [path] + arguments.dropFirst(),
             shell: shell, interpretersLeft: interpretersLeft - 1)

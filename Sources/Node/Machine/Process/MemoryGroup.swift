@@ -1,8 +1,8 @@
 package import Simulation
 
-/// The memory that the processes of a container hold together, as its control group counts it.
+/// Counts the memory of all processes of a container, like a memory cgroup.
 ///
-/// Nobody measures what programs of a simulation use: those that are there to use much say so, with
+/// Actual memory use is not measured. Programs that are meant to use a lot declare it with
 /// `Process.allocate`.
 package final class MemoryGroup: Sendable {
     private struct State {
@@ -20,7 +20,7 @@ package final class MemoryGroup: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// Whether the kernel had to kill because of it.
+    /// Whether the limit was exceeded, causing an OOM kill.
     package var hasRunOut: Bool { state.value.hasRunOut }
 
     /// False if the limit does not allow it.
@@ -37,9 +37,9 @@ package final class MemoryGroup: Sendable {
 }
 
 extension Process {
-    /// Takes memory, until the process ends.
+    /// Allocates memory, which is held until the process ends.
     ///
-    /// **Throws** if its container may not have so much: the kernel kills all that runs in it then.
+    /// **Throws** if this exceeds the container's limit; all its processes are then killed.
     package func allocate(_ bytes: Int) throws(CancellationError) {
         guard let memory = machine.memory, !memory.hold(bytes, for: id) else { return }
         machine.processes.killAll(of: machine)

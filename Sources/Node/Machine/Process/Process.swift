@@ -13,7 +13,7 @@ package final class Process: Sendable {
     /// Stands in the process table while the process runs.
     package let parent: Int
     package let streams: Streams
-    /// What it computes takes the cluster's time.
+    /// Accounts for the process's CPU time, which advances the cluster's clock.
     package let work: Work
     private let state: Confined<State>
     private struct State {
@@ -148,7 +148,7 @@ extension Process {
         start(try executable(for: words), environment: environment)
     }
 
-    /// What `words` name for this process; a text file without a first line is the shell's.
+    /// Resolves a command line for this process; the shell runs a text file that has no `#!` line.
     package func executable(for words: [String]) throws(LaunchError) -> Executable {
         try machine.executable(
             for: words, path: environment["PATH"] ?? "/usr/bin:/bin",
@@ -178,7 +178,7 @@ package protocol Program: Sendable {
     func run(_ process: Process) async -> Int32
 }
 
-/// The programs that an image's files can name.
+/// The built-in programs by name; an image's files refer to them with `#!program NAME`.
 package struct ProgramCatalog: Sendable {
     private var programs: [String: any Program]
 

@@ -1,6 +1,6 @@
 package import Simulation
 
-/// The processes of one machine, by number: what `ps` shows and `kill` reaches.
+/// The processes of one machine by PID, as `ps` and `kill` use them.
 package final class ProcessTable: Sendable {
     /// One line of `ps`.
     package struct Entry: Sendable {
@@ -58,8 +58,8 @@ package final class ProcessTable: Sendable {
     /// The number that the next process gets.
     package var nextID: Int { state.value.nextID }
 
-    /// Makes the numbers from `id` on free again, unless one of their processes still runs: whoever
-    /// only looks at a machine leaves no gap.
+    /// Frees the PIDs from `id` on, unless one of them is still running, so that inspecting a
+    /// machine leaves no gap in its PIDs.
     package func reuse(from id: Int) {
         guard state.value.entries.keys.allSatisfy({ $0 < id }) else { return }
         state.value.nextID = min(id, state.value.nextID)
@@ -101,7 +101,7 @@ package enum Signal: Int, Sendable {
     case terminate = 15
 }
 
-/// A process under way: how to end it, and how it ended.
+/// A handle to a started process, used to send it signals and to wait for its exit code.
 package final class RunningProcess: Sendable {
     package let process: Process
     private struct State {

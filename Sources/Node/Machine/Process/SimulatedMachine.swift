@@ -1,10 +1,10 @@
 package import PodNetwork
 package import Simulation
 
-/// What processes share: one container, or the master host itself.
+/// The place where processes run: a container, or the master host.
 ///
-/// It has a root file system, a network namespace, a process table and the programs that its files
-/// name: a file with the content `#!program NAME` runs the program NAME of `programs`.
+/// It has a root file system, a network namespace, a process table and a catalog of programs: a
+/// file with the content `#!program NAME` runs the program NAME of `programs`.
 package final class SimulatedMachine: Sendable {
     package let simulation: Simulation
     package let files: FileSystem
@@ -14,19 +14,19 @@ package final class SimulatedMachine: Sendable {
     package let processes: ProcessTable
     /// **Unit**: seconds east of UTC; containers run on UTC.
     package let secondsFromUTC: Int
-    /// Who runs here: `root`, or the image's user.
+    /// The user that processes run as: `root`, or the image's user.
     package let user: User
-    /// Figures of the machine below: kernel release, CPUs, memory.
+    /// The underlying host's kernel release, CPUs and memory.
     package let hardware: Hardware
     package let privileges: Privileges
-    /// Nil where nobody counts: on hosts.
+    /// Nil on hosts, where memory is not counted.
     package let memory: MemoryGroup?
 
-    /// What processes may do beside what their user may.
+    /// Security settings that apply to processes in addition to their user's permissions.
     package struct Privileges: Sendable, Hashable {
         /// They may change the machine as the host's root may.
         package var isPrivileged = false
-        /// Programs that belong to others run as whoever starts them: `no_new_privs` of prctl(2).
+        /// Setuid programs run as the caller, not as their owner: `no_new_privs` of prctl(2).
         package var hasNoNewPrivileges = false
         /// A filter refuses rare calls to the kernel: seccomp(2).
         package var isFiltered = false

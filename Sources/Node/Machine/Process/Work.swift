@@ -1,11 +1,11 @@
 import Simulation
 
-/// The processor time of one process, which passes for the whole cluster.
+/// Accounts for the CPU time of one process by letting simulated time pass.
 ///
-/// The clock stands still while code runs. A program that never waits, as `cat /dev/zero`, would
-/// stop the cluster and never hear of Ctrl-C. Therefore all that a process writes goes through
-/// `WorkingSink`, and long computations call `count` themselves: after each slice of work a little
-/// time passes, and a process that was killed meanwhile ends there.
+/// The clock stands still while code runs. A program that never waits, such as `cat /dev/zero`,
+/// would freeze the cluster and never receive Ctrl-C. Therefore all output of a process goes
+/// through `WorkingSink`, and long computations call `count` themselves. After each slice of work a
+/// little time passes, and a process that was killed meanwhile ends there.
 package final class Work: Sendable {
     private let simulation: Simulation
     /// Nobody waits for it: the main process of a container, a job with `&`.
@@ -41,7 +41,7 @@ package final class Work: Sendable {
     }
 }
 
-/// Where a process writes: large pieces go out in slices, and each slice is work.
+/// Wraps a process's output: splits large writes into slices and counts each slice as work.
 struct WorkingSink: ByteSink {
     private let sink: any ByteSink
     private let work: Work

@@ -1,4 +1,4 @@
-/// Why bytes are no DNS message.
+/// Why bytes could not be parsed as a DNS message.
 package enum DNSFormatError: Error, Hashable, Sendable {
     /// The message ends before what it announces.
     case truncated

@@ -120,7 +120,7 @@ package struct DNSRecord: Hashable, Sendable {
     }
 }
 
-/// Who is responsible for a zone, and how long a "no" may be remembered.
+/// An SOA record: the authority for a zone, and how long negative answers may be cached.
 package struct StartOfAuthority: Hashable, Sendable {
     package var server: DNSName
     package var mailbox: DNSName
@@ -141,7 +141,7 @@ package struct StartOfAuthority: Hashable, Sendable {
     }
 }
 
-/// A domain name: labels without the dots, the most special first; compared without case.
+/// A domain name: labels without the dots, the most specific first; compared ignoring case.
 package struct DNSName: Hashable, Sendable, CustomStringConvertible {
     package let labels: [String]
 

@@ -182,7 +182,7 @@ package enum HTTP1 {
         return BodyReader(reader: reader, framing: framing)
     }
 
-    /// How the end of a body is told.
+    /// How the end of a body is marked.
     enum Framing: Sendable {
         case length(Int)
         case chunked

@@ -38,7 +38,8 @@ package struct HTTPServer: Sendable {
             do throws(HTTPError) {
                 guard let request = try await HTTP1.readRequest(from: reader) else { return }
                 var response = await handler(request, connection)
-                // What is no status cannot be sent: the client gets nothing, as from Go's server.
+                // An invalid status code cannot be sent: the client gets nothing, as with Go's
+                // server.
                 guard (200..<1000).contains(response.status) else { return }
                 let closes =
                     !request.keepsAlive || response.headers["Connection"] == "close"

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// A program of the BusyBox kind: parses its options, works, says what went wrong.
+/// A BusyBox-style program, with shared handling of usage texts and errors.
 ///
 /// `main` may throw: a broken pipe ends it as SIGPIPE would, a cancelled task ends it silently,
 /// and an `AppletFailure` is shown with the program's name in front.
@@ -170,7 +170,7 @@ final class Call: Sendable {
         try await simulation.sleep(for: duration)
     }
 
-    /// What a failed file call on `path` says.
+    /// Runs a file operation and turns its error into the applet's message about `path`.
     func attempt<Result>(
         _ path: String, _ body: () throws(FileError) -> Result
     ) throws -> Result {

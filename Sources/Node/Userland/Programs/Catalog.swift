@@ -37,7 +37,7 @@ extension StandardPrograms {
             ("httpd", FileServerProgram()),
         ] + NetworkPrograms.all
 
-    /// Programs that are why their images were made; no host has them.
+    /// The main programs of particular images; hosts do not have them.
     static let ofImages: [(String, any Program)] =
         [
             ("pause", PauseProgram()), ("nginx", SiteProgram.nginx), ("apache", SiteProgram.apache),

@@ -1,9 +1,9 @@
 import Simulation
 
-/// The options of a command line, read the way of getopt(3).
+/// The options of a command line, parsed like getopt(3).
 ///
 /// A letter followed by `:` takes a value, attached or as the next word. Long options map onto
-/// letters. Words that are no options are `operands`; options may follow them.
+/// letters. All other words are `operands`; options may follow them.
 struct Options {
     private(set) var operands: [String] = []
     private var values: [Character: [String]] = [:]

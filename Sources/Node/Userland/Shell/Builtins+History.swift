@@ -2,8 +2,8 @@ import Simulation
 
 /// `history`: what was typed at this shell's prompt, as in bash and in busybox's ash.
 ///
-/// Differs: it begins with the shell; the prompt's own memory of earlier runs (arrow up, Ctrl-R) is
-/// not shown, so that a session shows the same when it is replayed.
+/// Differs: `history` starts empty in each shell and omits the commands of earlier runs (arrow up,
+/// Ctrl-R), so that a replayed session has the same output.
 extension Builtins {
     static let past: [String: Builtin] = ["history": history]
 

@@ -143,7 +143,7 @@ package enum SignalName {
     }
 }
 
-/// What a `kill` command asks for, carried out: shared by the builtin and the program.
+/// The implementation of `kill`, shared by the builtin and the program.
 enum KillRequest {
     enum Failure {
         case noSuchProcess(Int)

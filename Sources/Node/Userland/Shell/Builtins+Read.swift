@@ -37,7 +37,7 @@ extension Builtins {
         return line.isComplete ? 0 : 1
     }
 
-    /// Characters of a line, with which of them were behind a backslash.
+    /// The characters of a line, each marked if a backslash escaped it.
     struct InputLine {
         var characters: [(byte: UInt8, isQuoted: Bool)] = []
         var isComplete = false

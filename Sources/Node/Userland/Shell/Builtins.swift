@@ -54,8 +54,8 @@ enum Builtins {
         "type": type,
         "command": command,
         "umask": umask,
-        // The prompt completes words by itself, those of an alias too: what courses have people type
-        // for it is done already.
+        // Does nothing: the prompt already completes words, also after an alias, so the setup that
+        // courses describe is not needed.
         "complete": { _, _, _ in 0 },
         "shopt": shellOptions,
     ]

@@ -90,7 +90,7 @@ struct ClosedFile: ByteSource, ByteSink {
     func write(_ bytes: [UInt8]) async throws(WriteError) { throw .broken }
 }
 
-/// An open file that is written to its end.
+/// An open file; writes append to it.
 struct FileSink: ByteSink {
     let files: FileSystem
     let path: String
@@ -170,11 +170,11 @@ extension Process {
         return status.mode & wanted == wanted
     }
 
-    /// A new file belongs to who made it.
+    /// Makes the process's user the owner of a new file.
     func own(_ path: String) throws(FileError) {
         let user = machine.user
         guard user.id != 0 else { return }
-        // A directory with the bit "set group" has given its own already.
+        // In a setgid directory the file keeps the directory's group.
         let parent = try? files.stat(Path.parent(resolve(path)))
         let group = parent.flatMap { $0.mode & 0o2000 != 0 ? $0.group : nil }
         try files.setOwner(path, user: user.id, group: group ?? user.groupID)

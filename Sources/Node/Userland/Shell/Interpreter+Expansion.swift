@@ -89,7 +89,7 @@ extension Interpreter {
             + "read it line by line with: COMMAND | while read line",
         status: 1)
 
-    /// `"$@"` without parameters is no field at all.
+    /// `"$@"` without parameters expands to zero fields.
     private func isOnlyAllParameters(_ parts: [WordPart]) -> Bool {
         guard parts.count == 1, case .parameter(let parameter) = parts[0],
             case .none = parameter.modifier
@@ -144,9 +144,10 @@ extension Interpreter {
         return sink.bytes
     }
 
-    /// Puts what `<(...)` gave into a file that is there for one command.
+    /// Stores the output of `<(...)` in a file that exists for one command.
     ///
-    /// Differs: bash hands over a pipe, so that both commands run side by side.
+    /// Differs: `<(...)` writes to a file first; bash uses a pipe, so that both commands run
+    /// concurrently.
     private func hold(_ bytes: [UInt8]) throws -> String {
         let names = (10...63).reversed().map { "/dev/fd/\($0)" }
         guard let path = names.first(where: { !process.files.exists($0) }) else {
@@ -410,7 +411,7 @@ enum Trimming {
     }
 }
 
-/// Collects what a command substitution prints. What goes beyond the length of a word breaks the
+/// Collects the output of a command substitution. Output beyond the size limit of a word breaks the
 /// pipe, so that the command ends.
 private final class SubstitutionSink: ByteSink, Sendable {
     private struct State {

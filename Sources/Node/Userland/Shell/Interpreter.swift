@@ -20,7 +20,7 @@ final class Interpreter: Sendable {
     let shellID: Int
     let started: SimulatedInstant
     private let confined: Confined<ShellState>
-    /// The processes that this shell waits for: they are told of Ctrl-C.
+    /// The processes that this shell waits for; they receive Ctrl-C.
     let foreground: Confined<[RunningProcess]>
     /// Signals that came and whose traps have not run.
     let pendingSignals: Confined<[Signal]>
@@ -323,8 +323,8 @@ final class Interpreter: Sendable {
         await io.complain("\(state.dialect.name): \(failure.message)\n")
     }
 
-    /// Shows an error of a builtin that BusyBox shares with its programs: in ash these say who
-    /// they are by the program's name, which is the shell's, and never a line.
+    /// Prints an error of a builtin that is also a BusyBox program. In ash such errors begin with
+    /// the shell's program name and have no line number.
     func complainAsProgram(_ message: String, _ io: Descriptors) async {
         if state.dialect.isBash { return await complain(message, io) }
         await io.complain("sh: \(message)\n")

@@ -55,7 +55,7 @@ struct Parser {
     mutating func expectOperator(_ text: String) throws(SyntaxError) {
         guard try peekOperator() == text else { throw try unexpected(expecting: text) }
         advance()
-        // What follows belongs to whoever called: it must not be looked at here.
+        // The input that follows belongs to the caller: do not peek at it here.
     }
 
     mutating func expectWord(_ text: String) throws(SyntaxError) {

@@ -1,4 +1,4 @@
-/// How words are shown so that a shell would read them back.
+/// Quotes words so that a shell reads them back unchanged.
 enum Quoting {
     static func ifNeeded(_ word: String) -> String {
         let isPlain =

@@ -1,6 +1,6 @@
 import Machine
 
-/// How a shell words what it says: BusyBox's ash in containers, bash on the master.
+/// Selects the wording of a shell's messages: BusyBox's ash in containers, bash on the master.
 package struct ShellDialect: Sendable, Hashable {
     package enum Kind: Sendable { case ash, bash }
     package var kind: Kind

@@ -1,4 +1,4 @@
-/// What a learner's script may use up, and what it costs.
+/// Resource limits for a learner's script, and the simulated time that its commands take.
 ///
 /// The simulation's clock stands still while code runs, so a loop that never sleeps would freeze
 /// the cluster: every command therefore takes a little of the cluster's time.

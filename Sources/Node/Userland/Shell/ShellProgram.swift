@@ -61,7 +61,7 @@ package struct ShellProgram: Program {
         let isPrompt =
             invocation.text == nil && invocation.script == nil
             && (process.streams.terminal != nil || invocation.isInteractive)
-        // At its prompt bash leaves out where it lies.
+        // An interactive bash shows its name without the directory.
         let shown =
             isPrompt && kind == .bash ? Path.name(invocation.name) : invocation.name
         let dialect = ShellDialect(
@@ -159,17 +159,18 @@ extension Interpreter {
 }
 
 extension Interpreter {
-    /// Runs what standard input says as it comes: each command as soon as it is whole.
+    /// Runs commands from standard input, each as soon as it is complete.
     ///
-    /// Takes what is there, as ash does. Differs: bash leaves what follows a command's line to that
-    /// command, should it read; and what never ends is given up as too much for the memory.
+    /// Reads all available input, as ash does.
+    /// Differs: a shell reads ahead on standard input, while bash leaves the following lines for
+    /// the command to read; endless input fails at a memory limit.
     func runInput(_ io: Descriptors) async throws -> Int32 {
         var pending: [UInt8] = []
         var line = 1
         var status: Int32 = 0
         var isAtEnd = false
         var taken = 0
-        // What is long and unfinished is not read anew at each of its lines.
+        // Avoids parsing a long, unfinished command again after each line.
         var enough = 0
         while !isAtEnd {
             if let bytes = try await io.input.read(upTo: 4096) {

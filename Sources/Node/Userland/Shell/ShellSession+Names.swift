@@ -9,7 +9,8 @@ package protocol ShellSeat: Terminal, AnyObject {
 }
 
 extension ShellSession {
-    /// Takes the seat at a terminal. Returns what gives it back.
+    /// Makes this the terminal's foreground shell. Returns a closure that restores the previous
+    /// one.
     package func sit(at terminal: any Terminal) -> @Sendable () -> Void {
         guard let seat = terminal as? any ShellSeat else { return {} }
         let outer = seat.shell

@@ -129,10 +129,11 @@ package final class ShellSession: Sendable {
 
     // MARK: - With Ctrl-C
 
-    /// Runs a line that Ctrl-C can interrupt: the programs in front are told, the line is given up.
+    /// Runs a line that Ctrl-C can interrupt: foreground programs get the signal and the line is
+    /// abandoned.
     ///
-    /// Differs: after `command &` the next prompt waits a moment, so that what the command says at
-    /// its start stands above it and not behind.
+    /// Differs: after `command &` the next prompt waits a moment, so that the command's first
+    /// output appears before the prompt.
     package func runInterruptibly(line: String, terminal: any Terminal) async -> Int32 {
         let simulation = process.simulation
         let wasInterrupted = Confined(simulation, false)

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// All that a shell knows; a subshell starts with a copy.
+/// The state of a shell, such as variables, functions and jobs; a subshell starts with a copy.
 struct ShellState: Sendable {
     struct Variable: Sendable {
         var value: String?
@@ -89,7 +89,7 @@ struct ShellState: Sendable {
     var separators: [UInt8] { variables["IFS"]?.value?.bytes ?? [.space, .tab, .newline] }
 }
 
-/// How a command was left before its end.
+/// Thrown to leave a command early, as `exit` and `break` do.
 enum Unwind: Error {
     case exit(Int32)
     case leaveLoop(levels: Int)

@@ -3,7 +3,7 @@ package import Etcd
 package import PKI
 import PodNetwork
 
-/// An etcd as its clients meet it: what it can do, and the certificate it shows.
+/// An etcd as its clients see it: its service and its server certificate.
 package struct EtcdServer: Sendable {
     package var service: any EtcdService
     package var identity: Identity

@@ -12,8 +12,8 @@ import Simulation
 /// kubeadm calls this an external etcd: the master has no static pod for it, and the manifest of
 /// kube-apiserver names the members' addresses.
 ///
-/// Differs: the members' machines have no files and nobody can log in there; their disks are in
-/// memory, or folders of `--data-dir`.
+/// Differs: the machines of etcd members have no files and no login; their disks are in memory, or
+/// folders in `--data-dir`.
 package final class EtcdGroup: Sendable {
     /// A member and its machine.
     struct Seat: Sendable {
@@ -22,7 +22,7 @@ package final class EtcdGroup: Sendable {
         var network: NetworkNamespace
     }
 
-    /// What there is to tell of a member: news of the group, or that its process has died.
+    /// An event of a member: news about the group, or the death of its process.
     package enum Event: Sendable {
         case news(MemberNews)
         case death
@@ -158,7 +158,7 @@ package final class EtcdGroup: Sendable {
 }
 
 extension Topology {
-    /// Who the members are: the master's, or each machine's. Never empty.
+    /// The configuration of each member, on the master or on separate machines. Never empty.
     var etcdConfigurations: [EtcdConfiguration] {
         let stacked = EtcdHost(name: controlPlane.name, address: controlPlane.address)
         return (etcdHosts.isEmpty ? [stacked] : etcdHosts).map { host in

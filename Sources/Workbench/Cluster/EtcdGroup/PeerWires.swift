@@ -2,13 +2,13 @@ import Etcd
 import PodNetwork
 import Simulation
 
-/// The wires between the members of an etcd: whole messages over the simulated network.
+/// The peer transport between etcd members: whole messages over the simulated network.
 ///
 /// A message is lost where packets do not pass or nobody listens, when it leaves and when it
 /// arrives; Raft sends again what matters.
 ///
-/// Differs: etcd's members hold TCP connections, so that a way that is cut in one direction is
-/// noticed in the other, too.
+/// Differs: a one-way cut between etcd members affects only that direction; real members use TCP
+/// connections, so they notice it in both.
 final class PeerWires: PeerTransport {
     private struct Peer {
         weak var member: EtcdMember?

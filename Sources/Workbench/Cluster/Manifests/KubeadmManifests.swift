@@ -1,8 +1,8 @@
 import Encoding
 
-/// What `kubeadm init` leaves in the cluster for those who join it.
+/// The objects that `kubeadm init` creates for nodes that join the cluster.
 ///
-/// Differs: without `kubelet-config`, since the nodes are all there from the start.
+/// Differs: kubeadm's `kubelet-config` is not created, since all nodes exist from the start.
 enum KubeadmManifests {
     /// YAML of all objects, in the order in which they are created.
     static func yaml(_ topology: Topology, authorityPEM: String) -> String {

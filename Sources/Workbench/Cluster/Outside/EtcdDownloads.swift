@@ -1,7 +1,7 @@
 import Encoding
 import PodNetwork
 
-/// Where etcd's releases are downloaded from: GitHub, which sends everybody on to its object store.
+/// The download sites for etcd releases: GitHub, and the object store that it redirects to.
 enum EtcdDownloads {
     private static let page = "github.com"
     private static let store = "objects.githubusercontent.com"

@@ -1,10 +1,10 @@
 import Encoding
 import Simulation
 
-/// One archive of an etcd release: its directory, its programs, a word to read.
+/// The archive of an etcd release: a directory with programs and a short text.
 ///
-/// Differs: a program is a line that names it, as everywhere on these machines (`Executable`), so that
-/// the archive is a few hundred bytes; the real one is 19 MB. The texts are our own.
+/// Differs: the etcd release archive has a few hundred bytes instead of 19 MB, because each program
+/// is one line that names it (`Executable`). Its texts are our own.
 package struct EtcdRelease: Sendable {
     /// `3.5.2`.
     let version: String

@@ -13,7 +13,7 @@ import Userland
 /// Connections to it are like any others of the simulated network: they take time, they can be cut
 /// (`Cluster/network`), and TLS shows certificates of the public authority.
 ///
-/// Differs: the Internet has two hosts, and on them nothing but etcd's releases.
+/// Differs: the simulated Internet has two hosts, which serve only etcd releases.
 final class OutsideWorld: Sendable {
     /// One host of the Internet.
     struct Site: Sendable {

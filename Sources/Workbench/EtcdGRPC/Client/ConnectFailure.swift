@@ -50,7 +50,7 @@ enum ConnectFailure: Error, Sendable {
         }
     }
 
-    /// A sentence for whoever started the program.
+    /// The error message for the user.
     func sentence(_ address: EtcdAddress) -> String {
         switch self {
         case .refused: "nothing listens at \(address): connection refused"

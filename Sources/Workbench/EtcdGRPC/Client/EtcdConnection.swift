@@ -153,8 +153,8 @@ final class EtcdConnection: Sendable {
     }
 }
 
-/// Whether a request was handed to the connection: one that was not can be sent again, be it a
-/// write or a read.
+/// Records whether a request was handed to the connection. If not, it is safe to retry, even if it
+/// is a write.
 final class SendingNote: Sendable {
     private let state = Atomic(false)
 
@@ -170,7 +170,7 @@ final class SendingNote: Sendable {
     }
 }
 
-/// How far TLS of one connection is.
+/// The state of one connection's TLS handshake.
 final class Handshake: Sendable {
     fileprivate struct State {
         var isDone = false
@@ -217,7 +217,7 @@ extension Handshake.State {
     }
 }
 
-/// Tells a `Handshake` what TLS says.
+/// Reports TLS events to a `Handshake`.
 private final class HandshakeNoter: ChannelInboundHandler {
     typealias InboundIn = Any
     private let handshake: Handshake
@@ -233,8 +233,8 @@ private final class HandshakeNoter: ChannelInboundHandler {
         context.fireUserInboundEventTriggered(event)
     }
 
-    /// A server judges the client's certificate when TLS is done for this side already: only its
-    /// first word says that it took it.
+    /// The server verifies the client certificate after the client has finished its handshake. Only
+    /// the server's first bytes show that it accepted the certificate.
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         awaitsFirstWord = false
         handshake.succeed()

@@ -1,7 +1,7 @@
 import Foundation
 import NIOSSL
 
-/// What a client of etcd shows, and whom it believes.
+/// An etcd client's certificate and key, and the CAs that it trusts.
 package struct EtcdCredentials: Sendable {
     /// The authorities that may vouch for etcd; nil for those of the machine.
     var authorityPEM: [UInt8]?

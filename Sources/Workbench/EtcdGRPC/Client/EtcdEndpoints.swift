@@ -4,7 +4,7 @@ import NIOCore
 import NIOPosix
 import NIOSSL
 
-/// The members of one etcd cluster as a client knows them: one connection, to whoever answers.
+/// A client's endpoints for one etcd cluster, with one connection to a member that responds.
 ///
 /// ```
 ///   etcd1 ✕ refused        etcd2 ● in use        etcd3   tried when etcd2 fails
@@ -91,7 +91,7 @@ actor EtcdEndpoints {
 
     // MARK: - Calls
 
-    /// Asks whoever answers.
+    /// Sends the request to a member that responds.
     func call<Request, Response>(
         _ method: EtcdMethod<Request, Response>, _ request: Request, _ metadata: Metadata = [:]
     ) async -> Result<Response, EtcdError> {

@@ -3,7 +3,7 @@ import Foundation
 package import Simulation
 import Synchronization
 
-/// Keeps every other process off an etcd that only one may use.
+/// A lock that gives one process exclusive use of an etcd.
 ///
 /// ```
 /// /kubarium/lock    host lab-3, process 4711, since 2026-12-24T07:41:10Z       under a lease
@@ -173,7 +173,7 @@ package final class EtcdLock: Sendable {
 
     /// Returns once the lock is known to be held.
     ///
-    /// **Throws** who has it now, or that nobody can say.
+    /// **Throws** if another process holds it, or if that cannot be determined.
     func confirm() async throws(EtcdError) {
         let end = ContinuousClock.now + endpoints.patience.request
         while true {

@@ -1,4 +1,4 @@
-/// How long a client of etcd waits, and for what.
+/// The timeouts of an etcd client.
 ///
 /// ```
 ///   request ├─ no member reachable ─┼─ asked, no answer yet ─┤      at most `request` in all

@@ -1,7 +1,7 @@
 import Etcd
 import Simulation
 
-/// Lets the cluster's time wait until its own watches have shown what it has written.
+/// Pauses the cluster's clock until the cluster's watches have delivered its own writes.
 ///
 /// ```
 ///   put /a, revision 7 ──answered──▶ time held ──── event of revision 7 ────▶ time goes on

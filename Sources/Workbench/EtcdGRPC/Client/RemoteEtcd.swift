@@ -4,7 +4,7 @@ import NIOPosix
 import NIOSSL
 package import Simulation
 
-/// A real etcd cluster, asked by gRPC from inside the simulation.
+/// A gRPC client for a real etcd cluster, used from inside the simulation.
 ///
 /// ```
 ///   API server ──▶ RemoteEtcd ──▶ Simulation.outside ──▶ EtcdEndpoints ──TLS──▶ etcd
@@ -14,7 +14,7 @@ package import Simulation
 /// The cluster's time stands still while an answer is under way, and after a write until the own
 /// watches show it (`OwnWrites`), so that the cluster sees a store without latency at any pace.
 ///
-/// Differs: leases end by the real clock, whatever the cluster's says.
+/// Differs: leases in a real etcd expire by the wall clock, not by the cluster's clock.
 package final class RemoteEtcd: EtcdService {
     let simulation: Simulation
     let endpoints: EtcdEndpoints

@@ -38,7 +38,7 @@ final class RemoteWatch: KeyValueWatch {
 
     /// Opens the watch, and returns when etcd has confirmed it.
     ///
-    /// **Throws** why there is none: no permission, nobody to ask.
+    /// **Throws** if permission is denied or no member can be reached.
     func open() async throws(EtcdError) {
         let (confirmations, confirmation) = AsyncStream.makeStream(of: EtcdError?.self)
         let pump = Task.detached(executorPreference: etcd.endpoints.executor) { [self] in
@@ -102,7 +102,7 @@ final class RemoteWatch: KeyValueWatch {
         while !Task.isCancelled {
             attempts += 1
             let failure = await readOnce(entrance, position, confirmation)
-            // Whoever asked to hear that nobody leads decides where to go on.
+            // A caller that required a leader gets the error and decides where to continue.
             let isConfirmed = await position.isConfirmed
             let isOrphan = failure == .unavailable && request.requiresLeader && isConfirmed
             guard failure.isOfTheConnection, !isOrphan else {
@@ -174,7 +174,7 @@ final class RemoteWatch: KeyValueWatch {
     }
 }
 
-/// How far a watch has come, and so where it has to go on.
+/// The position of a watch, from which it resumes after a reconnect.
 private actor WatchPosition {
     private(set) var request: WatchRequest
     private(set) var isConfirmed = false

@@ -1,7 +1,7 @@
 import Foundation
 import NIOCore
 
-/// Why etcd cannot be served or reached; a sentence for whoever wanted it.
+/// An error in serving or reaching etcd, with a message for the user.
 package struct EtcdGRPCError: Error, Sendable, CustomStringConvertible {
     package var description: String
     /// The same in the words of Go's gRPC, for those who print what etcdctl prints.

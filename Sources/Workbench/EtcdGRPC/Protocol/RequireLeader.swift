@@ -1,4 +1,4 @@
-/// The word of a client that rather hears that nobody leads than wait for it.
+/// The gRPC metadata by which a client asks to fail, not wait, when there is no leader.
 ///
 /// Upstream: etcd api/v3rpc/rpctypes/metadatafields.go.
 enum RequireLeader {

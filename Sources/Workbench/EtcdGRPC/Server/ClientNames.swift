@@ -4,7 +4,7 @@ import NIOTLS
 import PKI
 import Synchronization
 
-/// Whose certificate came over which connection.
+/// The common name of the client certificate on each connection.
 ///
 /// gRPC tells a service the address of the other end and not its certificate; so the name is noted
 /// when TLS is done, and looked up by the address.

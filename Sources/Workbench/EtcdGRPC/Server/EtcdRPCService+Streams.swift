@@ -2,7 +2,7 @@ import Etcd
 import GRPCCore
 import Simulation
 
-/// The methods whose answers, or requests, come one after another.
+/// The streaming RPCs.
 extension EtcdRPCService {
     func registerStreams(_ router: inout RPCRouter<some ServerTransport>) {
         registerSnapshot(&router)

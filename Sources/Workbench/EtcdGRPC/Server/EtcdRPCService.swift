@@ -1,9 +1,9 @@
 import Etcd
 import GRPCCore
 
-/// etcd's services, each method a request to the etcd in the simulation.
+/// etcd's gRPC services; each method forwards to the etcd in the simulation.
 ///
-/// What a method means is decided there; here is only the way of its messages.
+/// That etcd implements the methods. This type only carries the messages.
 struct EtcdRPCService: RegistrableRPCService {
     let entrance: SimulationEntrance
     let names: ClientNames
@@ -19,7 +19,7 @@ struct EtcdRPCService: RegistrableRPCService {
         registerStreams(&router)
     }
 
-    /// The etcd to ask, in the name of who asks.
+    /// The etcd service, acting with the caller's identity.
     ///
     /// **Order** Called in the simulation.
     func acting(as caller: EtcdCaller) -> any EtcdService { service().acting(as: caller) }
@@ -33,7 +33,7 @@ struct EtcdRPCService: RegistrableRPCService {
             commonName: names.name(of: context.remotePeer))
     }
 
-    /// Whether the client would rather hear that nobody leads than wait.
+    /// Whether the client wants an error instead of waiting when there is no leader.
     ///
     /// Upstream: etcd api/v3rpc/rpctypes/metadatafields.go `MetadataRequireLeaderKey`.
     func requiresLeader(_ metadata: Metadata) -> Bool {

@@ -3,7 +3,7 @@ import NIOCore
 import NIOPosix
 import NIOSSL
 
-/// Listens on 127.0.0.1 and speaks mutual TLS with whoever comes.
+/// Accepts connections on 127.0.0.1 with mutual TLS.
 struct LoopbackListener: HTTP2ServerTransport.ListenerFactory {
     /// Every connection is on this one.
     let loop: any EventLoop

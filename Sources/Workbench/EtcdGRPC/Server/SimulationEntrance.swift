@@ -1,7 +1,7 @@
 import Etcd
 import Simulation
 
-/// The way of a request from a thread of the outside world into the cluster, and back.
+/// Carries a request from an outside thread into the simulation, and its result back.
 struct SimulationEntrance: Sendable {
     let simulation: Simulation
 

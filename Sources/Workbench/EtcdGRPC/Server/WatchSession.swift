@@ -134,7 +134,8 @@ final class WatchSession: Sendable {
             return
         }
         if error == .unavailable {
-            // Not this watch is at its end but the member's time with its group, or its life.
+            // The whole stream ends, not just this watch: the member has lost its group or has
+            // stopped.
             state.value.failure = error
             queue.finish()
             return

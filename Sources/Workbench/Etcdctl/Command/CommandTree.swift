@@ -21,7 +21,7 @@ private let clusterFlag = Flag(
 
 /// Every command of etcdctl 3.6.
 ///
-/// Differs: the commands without a verb are listed and refused by name when called.
+/// Differs: unimplemented etcdctl commands are listed in the help and refused by name when called.
 let commandTree: [CommandDescription] =
     keyCommands + leaseCommands + clusterCommands + maintenanceCommands + authCommands
     + listedCommands.map { CommandDescription(path: $0.path, usage: $0.path, summary: $0.summary) }

@@ -101,7 +101,7 @@ private struct Invocation: Sendable {
         }
     }
 
-    /// Who asks, by `--user name[:password]`; a password that is missing is asked for.
+    /// The user from `--user name[:password]`; prompts for a missing password.
     private func user(_ session: Session) async throws(Exit) -> (name: String, password: String)? {
         let (name, password) = (session.flags.string("user"), session.flags.string("password"))
         if name.isEmpty { return nil }
@@ -123,7 +123,8 @@ private struct Invocation: Sendable {
     ///
     /// Upstream: etcd pkg/flags/flag.go `SetPflagsFromEnv`.
     ///
-    /// Differs: the fatal line comes without Go's stack trace.
+    /// Differs: etcdctl's fatal error for a flag that is also set in the environment has no Go
+    /// stack trace.
     private func readEnvironment(into flags: inout ParsedFlags) throws(Exit) {
         for flag in globalFlags {
             let upper = flag.name.uppercased().map { $0 == "-" ? "_" : $0 }

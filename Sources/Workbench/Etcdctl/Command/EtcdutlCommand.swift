@@ -9,7 +9,7 @@ package import Simulation
 ///
 /// Upstream: etcd etcdutl/etcdutl/snapshot_command.go, defrag_command.go.
 ///
-/// Differs: `backup`, `hashkv`, `migrate` and `version` have no use here and are not there.
+/// Differs: etcdutl has no `backup`, `hashkv`, `migrate` or `version`, which have no use here.
 package enum EtcdutlCommand {
     /// Directories with the data of an etcd, where they are real.
     package protocol Directories: Sendable {

@@ -1,4 +1,4 @@
-/// Why a command ends before its time, and with which code.
+/// The error that ends a command early, with its exit code.
 struct Exit: Error, Sendable {
     /// Upstream: etcd pkg/cobrautl/error.go.
     enum Code: Int32, Sendable {

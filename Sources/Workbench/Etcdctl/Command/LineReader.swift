@@ -10,7 +10,7 @@ struct LineReader: Sendable {
 
     /// The next line without its newline; nil at the end.
     ///
-    /// What follows the last newline is no line: Go's reader reads up to newlines.
+    /// Text after the last newline does not count as a line: Go's reader reads up to newlines.
     ///
     /// **Throws** when the reading task is cancelled.
     mutating func next() async throws(Exit) -> String? {

@@ -4,9 +4,9 @@ struct ListedCommand: Sendable {
     var summary: String
 }
 
-/// What etcdctl can do beyond what this one does.
+/// The commands of upstream etcdctl that are not implemented here.
 ///
-/// Differs: measuring memory and downgrades are refused by name.
+/// Differs: etcdctl's commands for measuring memory and for downgrades are refused by name.
 let listedCommands: [ListedCommand] = [
     ListedCommand(
         path: "check datascale",

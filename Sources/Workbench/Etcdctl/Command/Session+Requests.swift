@@ -116,7 +116,7 @@ extension Session {
             }
             return store.acting(as: EtcdCaller(token: token))
         } catch .authNotEnabled {
-            // Nobody is asked who they are.
+            // Authentication is not enabled.
             return store
         } catch {
             let line = warning(

@@ -5,9 +5,9 @@ import Simulation
 /// How results are printed.
 enum OutputFormat: String, Sendable { case simple, json, fields, table, protobuf }
 
-/// One run of etcdctl: what was asked, and the ways out.
+/// One run of etcdctl: its flags, arguments and output streams.
 ///
-/// Printing is here, asking etcd in `Session+Requests`.
+/// Printing is here; requests to etcd are in `Session+Requests`.
 struct Session: Sendable {
     let simulation: Simulation
     var flags: ParsedFlags
@@ -20,7 +20,7 @@ struct Session: Sendable {
     let format: OutputFormat
     /// The program's own version, whatever the server's is.
     let version: String
-    /// Who `--user` says is asking; nil for nobody.
+    /// The credentials from `--user`; nil without the flag.
     var user: (name: String, password: String)?
 
     var arguments: [String] { flags.arguments }
@@ -143,8 +143,8 @@ struct Session: Sendable {
 
     /// Begins to measure requests; the result says how long they have taken, as Go writes it.
     ///
-    /// Differs: in the simulation requests take no time; there the number is drawn so that output
-    /// looks real.
+    /// Differs: the request durations that etcdctl prints in the simulation are random, because
+    /// requests take no time there.
     func startStopwatch() -> @Sendable () -> String {
         guard let machine, let start = machine.stopwatch else {
             let nanoseconds = simulation.random("etcdctl").int(in: 1_100_000..<3_900_000)

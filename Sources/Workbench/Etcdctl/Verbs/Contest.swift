@@ -1,7 +1,7 @@
 import Etcd
 import Simulation
 
-/// A place in the queue for a name: whoever's key below the name is the oldest has the turn.
+/// A place in the queue for a lock or an election: the oldest key under the name wins.
 ///
 /// ```
 /// lock/7d7ba204e18fda54   created at 12   has the lock

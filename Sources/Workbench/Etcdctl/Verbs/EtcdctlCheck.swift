@@ -2,7 +2,7 @@ import Encoding
 import Etcd
 import Simulation
 
-/// How much `etcdctl check perf` asks of etcd.
+/// The load that `etcdctl check perf` puts on etcd.
 ///
 /// Upstream: etcd etcdctl/ctlv3/command/check.go `checkPerfCfgMap`.
 private struct Workload: Sendable {
@@ -19,7 +19,7 @@ private struct Workload: Sendable {
     ]
     private static let longNames = ["small": "s", "medium": "m", "large": "l", "xLarge": "xl"]
 
-    /// Nil for what is no name of a workload.
+    /// Nil for an unknown workload name.
     init?(_ name: String) {
         guard let found = Self.all[Self.longNames[name] ?? name] else { return nil }
         self = found

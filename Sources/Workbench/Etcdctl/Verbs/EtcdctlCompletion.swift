@@ -10,7 +10,7 @@ import Encoding
 /// ```
 /// Upstream: etcd etcdctl/ctlv3/command/completion_command.go.
 ///
-/// Differs: no script for PowerShell, and the scripts are our own.
+/// Differs: `etcdctl completion` prints our own scripts and does not support PowerShell.
 @Sendable
 func printCompletion(_ session: Session) async throws(Exit) {
     guard session.arguments.count == 1 else {
@@ -19,7 +19,7 @@ func printCompletion(_ session: Session) async throws(Exit) {
     switch session.arguments[0] {
     case "bash": try await session.print(Array(bashScript.utf8))
     case "zsh":
-        // zsh can take bash's word for it.
+        // zsh can use the bash script.
         try await session.print(
             Array("autoload -U +X bashcompinit && bashcompinit\n\(bashScript)".utf8))
     case "fish": try await session.print(Array(fishScript.utf8))

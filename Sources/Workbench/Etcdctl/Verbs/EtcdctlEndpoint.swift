@@ -91,7 +91,7 @@ private func health(
         store throws(EtcdError) -> [Alarm] in
         do throws(EtcdError) { _ = try await store.range(RangeRequest(.key(Key("health")))) } catch
         {
-            // Who is turned away has been answered.
+            // "Permission denied" still proves that the endpoint responds.
             guard error == .permissionDenied else { throw error }
         }
         return try await store.alarm(AlarmRequest(.get)).alarms

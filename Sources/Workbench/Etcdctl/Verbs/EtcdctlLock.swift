@@ -90,7 +90,7 @@ private func hold(
     if let failure { throw failure }
 }
 
-/// What has come to its end while a turn was waited for or held.
+/// What ended while a lock or leadership was awaited or held.
 private enum HoldEnd: Sendable {
     /// The lease, without which the place in the queue is lost.
     case lease

@@ -132,7 +132,7 @@ extension NameList {
 extension Session {
     /// Asks for a password twice, or reads one line with `--interactive=false`.
     ///
-    /// Differs: what is typed is echoed.
+    /// Differs: etcdctl echoes passwords as they are typed.
     fileprivate func newPassword(of name: String) async throws(Exit) -> String {
         var lines = LineReader(input)
         guard flags.bool("interactive") else { return try await lines.next() ?? lines.rest }

@@ -50,7 +50,7 @@ struct ChannelForm: Sendable {
         return [UInt8(ascii: "0") + stream] + Array(Base64.encode(bytes).utf8)
     }
 
-    /// The stream and the bytes of a message; nil if it is none.
+    /// The stream number and payload of a message; nil if it is malformed.
     func parse(_ message: [UInt8]) -> (stream: UInt8, bytes: [UInt8])? {
         guard let first = message.first else { return nil }
         let rest = Array(message.dropFirst())

@@ -6,7 +6,8 @@ import Simulation
 /// ```
 ///   stream 0 ─▶ stdin      1, 2 ◀─ stdout, stderr      3 ◀─ how it ended      4 ─▶ terminal's size
 /// ```
-/// Differs: a command whose client has vanished is killed; upstream only closes its streams.
+/// Differs: a command in a container is killed when its client disconnects; upstream only closes
+/// its streams.
 /// Upstream: kubernetes apiserver/pkg/util/proxy/streamtranslator.go, websocket.go;
 /// pkg/kubelet `cri/streaming/remotecommand`.
 struct CommandStreams: Sendable {
@@ -60,7 +61,7 @@ struct CommandStreams: Sendable {
             guard let (stream, bytes) = form.parse(message) else { continue }
             switch stream {
             case Stream.input where command.stdin && !bytes.isEmpty:
-                // A command that reads no more does not keep the rest from coming.
+                // A command that has stopped reading must not block later messages.
                 try? await session.standardInput.write(bytes)
             case Stream.size: if let size = Self.size(bytes) { session.resize(size) }
             case ChannelForm.endOfStream where form.tellsEnds && bytes.first == Stream.input:

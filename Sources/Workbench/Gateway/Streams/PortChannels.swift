@@ -18,7 +18,7 @@ struct PortChannels: Sendable {
     let numbers: [Int]
     let ports: any PodPorts
 
-    /// The ports that a request names. **Throws** 400 for what is no port.
+    /// The ports that a request names. **Throws** 400 for an invalid port.
     static func numbers(_ request: APIRequest) throws(Status) -> [Int] {
         let words = request.parameters("ports").flatMap { $0.split(separator: ",") }
         guard !words.isEmpty else {

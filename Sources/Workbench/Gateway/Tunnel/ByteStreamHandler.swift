@@ -16,7 +16,7 @@ final class ByteStreamHandler: ChannelDuplexHandler {
         port.deliver(Array(unwrapInboundIn(data).readableBytesView))
     }
 
-    /// No more is read than the cluster takes.
+    /// Backpressure: reads only as fast as the cluster consumes.
     func read(context: ChannelHandlerContext) {
         if port.hasRoom { context.read() }
     }

@@ -58,7 +58,7 @@ struct SPDYHeaderReader: Sendable {
     private var window: [UInt8] = []
     private var hasBegun = false
 
-    /// **Throws** `.malformed` if the block is none; nothing behind it can be read then.
+    /// **Throws** `.malformed` for an invalid block; later blocks cannot be read after that.
     mutating func read(_ block: [UInt8]) throws(SPDYFrame.Failure) -> [SPDYHeader] {
         var offset = 0
         if !hasBegun {

@@ -22,7 +22,7 @@ final class WebSocketHandler: ChannelDuplexHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let frame = unwrapInboundIn(data)
-        // After a goodbye only the other one counts.
+        // After our close frame, only the peer's close frame matters.
         if isClosing, frame.opcode != .connectionClose { return }
         guard frame.maskKey != nil, !frame.rsv1, !frame.rsv2, !frame.rsv3 else {
             return close(context, .protocolError)
@@ -30,7 +30,7 @@ final class WebSocketHandler: ChannelDuplexHandler {
         switch frame.opcode {
         case .text, .binary, .continuation: collect(frame, context)
         case .ping:
-            // Who does not read its pongs gets no more of them.
+            // Drop the pong if the client is not reading.
             guard context.channel.isWritable else { return }
             let pong = WebSocketFrame(fin: true, opcode: .pong, data: frame.unmaskedData)
             context.writeAndFlush(wrapOutboundOut(pong), promise: nil)
@@ -60,7 +60,7 @@ final class WebSocketHandler: ChannelDuplexHandler {
         context.close(promise: nil)
     }
 
-    /// No more is read than the cluster takes.
+    /// Backpressure: reads only as fast as the cluster consumes.
     func read(context: ChannelHandlerContext) {
         if port.hasRoom || isClosing { context.read() }
     }

@@ -1,11 +1,11 @@
 import API
 import Encoding
 
-/// The opening of a WebSocket: what is asked for, judged, and what is answered.
+/// The WebSocket opening handshake: validates the request and builds the response.
 ///
 /// Source: RFC 6455, section 4. The refusals are those of Go's golang.org/x/net/websocket.
 struct WebSocketHandshake: Sendable {
-    /// Why it is no WebSocket; a sentence for whoever wrote the client.
+    /// Why the handshake is rejected, with a message for the client's developer.
     struct Refusal: Error, Hashable, Sendable {
         var status: Int
         var text: String

@@ -3,7 +3,7 @@ import NIOHTTP1
 import NIOWebSocket
 import Synchronization
 
-/// The two ways of a WebSocket's messages, between its connection's thread and the simulation's.
+/// Passes WebSocket messages both ways between the connection's thread and the simulation's.
 ///
 /// ```
 ///   socket ─ deliver ─▶ inbox ─ receive ─▶ simulation      a full inbox stops the reading
@@ -118,7 +118,7 @@ final class WebSocketPort: Sendable {
         wakeReader()
     }
 
-    /// The client will send no more.
+    /// Marks the end of the client's input.
     func endInput() {
         state.withLock { $0.hasEnded = true }
         wakeReader()
@@ -160,7 +160,7 @@ final class WebSocketPort: Sendable {
     }
 }
 
-/// To the handler of requests: answer with this, then carry the port's messages.
+/// Tells the request handler to send this response and then carry the port's messages.
 struct UpgradeOrder: Sendable {
     var head: HTTPResponseHead
     var port: WebSocketPort
@@ -168,7 +168,7 @@ struct UpgradeOrder: Sendable {
     var isWebSocket: Bool
 }
 
-/// To the handler of a WebSocket: say goodbye.
+/// Tells the WebSocket handler to send a close frame.
 struct CloseOrder: Sendable {
     var code: WebSocketErrorCode
 }

@@ -1,6 +1,6 @@
 import API
 
-/// `kubectl apply --prune`: deletes what was applied once and has left the files.
+/// `kubectl apply --prune`: deletes applied objects that are no longer in the files.
 ///
 /// Upstream: kubectl pkg/cmd/apply/prune.go.
 struct ApplyPruning {
@@ -87,7 +87,7 @@ struct ApplyPruning {
             let info = ResourceInfo(
                 mapping: mapping, namespace: namespace,
                 name: object["metadata"]["name"].string ?? "", object: object)
-            // What was made in another way is nobody's to prune.
+            // Objects that were not created by `apply` are never pruned.
             guard annotations[LastApplied.annotation] != nil, !spared.contains(info.path) else {
                 continue
             }

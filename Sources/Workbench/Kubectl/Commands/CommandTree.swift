@@ -20,7 +20,7 @@ enum CommandTree {
             KubectlConfigCommand.spec, KubectlExplain.spec, KubectlCompletion.spec,
         ] + KubectlNodes.specs + KubectlEvents.specs
 
-    /// Commands that are only there to say that they are not.
+    /// Commands that only report that they are not supported.
     static let refused: [CommandSpec] = [
         .refused(
             "kustomize", summary: "Build a kustomization target", why: "write plain manifests"),

@@ -196,7 +196,7 @@ private struct DataEntries {
         }
     }
 
-    /// Names the first line that is no UTF-8.
+    /// Names the first line that is not valid UTF-8.
     private static func badText(_ bytes: [UInt8], _ path: String) -> KubectlError {
         let lines = bytes.split(
             separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)

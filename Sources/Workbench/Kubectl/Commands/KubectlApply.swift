@@ -1,6 +1,6 @@
 import API
 
-/// `kubectl apply`: makes the server's objects what the files say, and remembers what they said.
+/// `kubectl apply`: updates objects to match the files and records the applied configuration.
 enum KubectlApply {
     private static let flags: [Flag] =
         Invocation.fileFlags + Invocation.changeFlags + [
@@ -182,7 +182,7 @@ private struct ClientSideApply {
         return status.reason == .conflict || status.reason == .invalid
     }
 
-    /// `--force`: deletes the object, waits until it is gone and makes it anew.
+    /// `--force`: deletes the object, waits until it is gone and creates it again.
     private func replaceByForce(
         _ info: ResourceInfo, _ current: Value
     ) async throws(KubectlError) -> Value {
@@ -196,7 +196,7 @@ private struct ClientSideApply {
     }
 }
 
-/// The patch from what was applied last and what is there to what is wanted.
+/// The patch computed from the last applied, the live and the desired configuration.
 enum ThreeWayPatch {
     /// The patch and its media type. `modified` is what is wanted, `last` the annotation's text.
     static func make(

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl debug`: a container of one's own beside others, in a copy of their pod, or on a node.
+/// `kubectl debug`: runs a debugging container in a pod, in a copy of a pod, or on a node.
 ///
 /// ```
 ///   debug web -it --image=busybox               ─▶ an ephemeral container in web

@@ -94,7 +94,7 @@ enum KubectlDelete {
     }
 }
 
-/// How objects are to be deleted, and one deletion.
+/// Deletes objects with the options from the command line.
 struct Deletion {
     let invocation: Invocation
     let dryRun: DryRun
@@ -110,7 +110,7 @@ struct Deletion {
         self.invocation = invocation
         let flags = invocation.flags
         dryRun = try invocation.dryRun()
-        // To apply or replace by force is to delete in the usual way, and to make anew.
+        // With apply and replace, `--force` means a normal deletion followed by a create.
         isForced =
             flags.bool("force")
             && !["kubectl apply", "kubectl replace", "kubectl drain"].contains(

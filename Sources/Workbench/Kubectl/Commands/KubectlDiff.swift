@@ -6,7 +6,7 @@ import Simulation
 ///
 /// Exit code 1 means that there is a difference.
 ///
-/// Differs: the difference is made here; KUBECTL_EXTERNAL_DIFF is not looked at.
+/// Differs: `kubectl diff` computes the diff itself and ignores KUBECTL_EXTERNAL_DIFF.
 ///
 /// Upstream: kubectl pkg/cmd/diff/diff.go.
 enum KubectlDiff {

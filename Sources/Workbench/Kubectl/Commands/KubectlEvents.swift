@@ -22,7 +22,7 @@ enum KubectlEvents {
             }),
     ]
 
-    /// Differs: there are no metrics, so that `top` reads none of its flags.
+    /// Differs: `kubectl top` ignores its flags, because the cluster has no metrics.
     private static var topFlags: [Flag] {
         let flags: [Flag] = [
             .bool("all-namespaces", "A"), .string("selector", "l"), .string("field-selector"),

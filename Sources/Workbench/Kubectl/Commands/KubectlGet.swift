@@ -213,7 +213,7 @@ extension KubectlGet {
     }
 }
 
-/// A table made of objects, for want of one made by the server: names and ages only.
+/// Fallback for servers that do not print tables: names and ages only.
 enum TableFallback {
     static func table(_ value: Value, now: SimulatedInstant) -> Value {
         guard value["kind"].string != "Table" else { return value }

@@ -40,7 +40,7 @@ enum KubectlReplace {
         }
     }
 
-    /// Deletes, waits, and makes anew.
+    /// Deletes the objects, waits, and creates them again.
     private static func force(
         _ selection: ResourceSelection, _ invocation: Invocation
     ) async throws(KubectlError) {

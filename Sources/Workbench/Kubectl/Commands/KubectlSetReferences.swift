@@ -1,6 +1,6 @@
 import API
 
-/// `kubectl set selector` and `set subject`: whom a Service or a binding of roles means.
+/// `kubectl set selector` and `set subject`: change a Service's selector or a binding's subjects.
 enum KubectlSetReferences {
     static let specs: [CommandSpec] = [
         CommandSpec(

@@ -1,9 +1,9 @@
 import API
 
-/// `kubectl debug --copy-to`: a pod like another, to break and to look into.
+/// `kubectl debug --copy-to`: a copy of a pod for debugging.
 ///
-/// The copy has none of the labels, so that no service and no controller takes it for one of theirs,
-/// and none of the probes, so that nothing ends it while somebody looks.
+/// The copy has no labels, so that no Service or controller selects it, and no probes, so that it
+/// is not killed during debugging.
 struct PodCopy {
     private let options: DebugOptions
     private var flags: FlagValues { options.invocation.flags }

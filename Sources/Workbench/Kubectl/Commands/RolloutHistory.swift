@@ -16,7 +16,7 @@ struct WorkloadRevision: Sendable {
     }
 }
 
-/// What a workload has been.
+/// The revision history of a workload.
 ///
 /// ```
 ///   Deployment               ─▶ its ReplicaSets, numbered by an annotation

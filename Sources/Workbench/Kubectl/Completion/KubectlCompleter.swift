@@ -1,6 +1,6 @@
 import API
 
-/// Says what may stand at the cursor of a kubectl command line: commands, flags, kinds, names.
+/// Completes a kubectl command line at the cursor: commands, flags, kinds, names.
 ///
 /// ```
 /// kubectl ge│            get

@@ -1,6 +1,6 @@
-/// `kubectl completion`: a script for a shell, which courses have people source.
+/// `kubectl completion`: the shell script that courses tell learners to source.
 ///
-/// Differs: the prompt completes kubectl's words by itself, so that the script only says so.
+/// Differs: the script from `kubectl completion` only says that the prompt has completion built in.
 enum KubectlCompletion {
     static let spec = CommandSpec(
         "completion", summary: "Output shell completion code for the specified shell", body: run)

@@ -1,7 +1,7 @@
 package import API
 import Encoding
 
-/// What completion asks of the cluster. Answers must be at hand: nothing is sent anywhere.
+/// The cluster data that completion needs. It must be available without sending a request.
 package protocol KubectlCompletionSource {
     /// The namespace of commands that name none.
     var namespace: String { get }
@@ -19,9 +19,9 @@ package protocol KubectlCompletionSource {
     func configured(_ list: String) -> [String]
 }
 
-/// What may stand where the cursor is in a command line of kubectl.
+/// The completions for the cursor position in a kubectl command line.
 package enum KubectlOffer: Hashable, Sendable {
-    /// These words; whoever asked picks those that go on from what is typed.
+    /// Candidate words; the caller keeps those that start with the typed text.
     case words([String])
     case files
     /// A command of the container, behind `--`.

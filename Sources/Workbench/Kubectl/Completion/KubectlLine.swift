@@ -1,4 +1,4 @@
-/// A command line of kubectl cut open at the cursor, however unfinished it is.
+/// A kubectl command line, possibly incomplete, split at the cursor.
 struct KubectlLine {
     let command: CommandSpec
     /// `rollout status`; empty for kubectl alone.

@@ -1,17 +1,18 @@
 import API
 
-/// The kubeconfig files that count, and what they say together.
+/// The kubeconfig files in use, merged.
 ///
 /// ```
 ///   --kubeconfig FILE              this file alone
 ///   $KUBECONFIG=a:b                those of a and b that are there
 ///   ~/.kube/config                 without either, or else /etc/kubernetes/admin.conf
 /// ```
-/// Of several entries with one name the first counts, and so does the first current context. An entry
+/// Of several entries with one name the first counts, and so does the first current context. An
+/// entry
 /// is changed in the file that has it; a new one goes to the first file.
 ///
-/// Differs: stock kubectl does not look at `/etc/kubernetes/admin.conf` by itself; kubeadm tells
-/// people to copy it, which the master of this cluster has done.
+/// Differs: kubectl falls back to `/etc/kubernetes/admin.conf`; stock kubectl does not, so kubeadm
+/// tells users to copy that file, as was done on this cluster's master.
 ///
 /// Upstream: client-go tools/clientcmd/loader.go, config.go.
 struct Kubeconfig {

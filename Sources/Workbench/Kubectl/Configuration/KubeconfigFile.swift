@@ -20,8 +20,7 @@ struct KubeconfigFile {
 
     /// Reads the contents of a file.
     ///
-    /// **Throws** what client-go says of a file that is no kubeconfig, or has damaged base64 in any
-    /// of its entries.
+    /// **Throws** client-go's error if the file is not a kubeconfig or an entry has invalid base64.
     init(path: String, bytes: [UInt8]) throws(KubectlError) {
         self.path = path
         do throws(KubectlError) { value = try Self.parse(bytes) } catch {

@@ -1,10 +1,10 @@
 import API
 import Encoding
 
-/// The server and the credentials that kubeconfig, flags and pod give together.
+/// Resolves the server and credentials from the kubeconfig, the flags and the in-cluster config.
 ///
-/// Differs: a missing context or cluster has the same words in every command; upstream's depend on
-/// what the command asks for first. Credentials are never asked for at the prompt.
+/// Differs: kubectl reports a missing context or cluster with the same text in every command;
+/// upstream's text depends on what the command reads first. kubectl never prompts for credentials.
 ///
 /// Upstream: client-go tools/clientcmd/client_config.go, validation.go.
 struct KubeconfigResolution {

@@ -1,4 +1,4 @@
-/// Whom requests are made as, other than whoever the credentials belong to.
+/// The identity that requests impersonate.
 package struct Impersonation: Hashable, Sendable {
     package var user: String?
     package var uid: String?
@@ -7,7 +7,7 @@ package struct Impersonation: Hashable, Sendable {
     package var extra: [String] = []
 }
 
-/// Which server kubectl talks to and as whom: what is left of a kubeconfig once it is read.
+/// The resolved kubeconfig: which server kubectl talks to, and with which credentials.
 package struct KubectlConfig: Hashable, Sendable {
     /// `https://192.168.2.204:6443`.
     package var server: String

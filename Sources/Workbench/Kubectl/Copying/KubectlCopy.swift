@@ -10,8 +10,8 @@ import Simulation
 /// ```
 /// Upstream: kubectl pkg/cmd/cp/cp.go.
 ///
-/// Differs: what tar complains of while it reads is always told, and decides the exit code; upstream
-/// may be done before it hears of it.
+/// Differs: `kubectl cp` always reports tar's read errors, and they decide the exit code; upstream
+/// may finish before it receives them.
 enum KubectlCopy {
     static let spec = CommandSpec(
         "cp", summary: "Copy files and directories to and from containers",

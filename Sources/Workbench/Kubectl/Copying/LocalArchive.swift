@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// This machine's side of `kubectl cp`: its files as an archive, and an archive's files as its own.
+/// The local side of `kubectl cp`: packs files into an archive, and unpacks archives.
 struct LocalArchive {
     private let environment: KubectlEnvironment
     /// Source: what Go gives to new files and directories under a umask of 022.
@@ -13,7 +13,7 @@ struct LocalArchive {
 
     /// What is at `path`, whose own name in the archive is `name`.
     ///
-    /// A directory is only told of if it is empty: tar makes those that files lie in.
+    /// Only empty directories get an entry: tar creates the directories that contain files.
     func read(_ path: String, as name: String) throws(KubectlError) -> TarArchive {
         var archive = TarArchive()
         do { try add(path, as: name, to: &archive) } catch {

@@ -1,7 +1,6 @@
 import API
 
-/// `describe` of what the cluster offers or limits by name: storage and priority classes, and
-/// disruption budgets.
+/// `describe` of storage classes, priority classes and disruption budgets.
 enum DescribeClasses {
     private static func truth(_ value: Value?) -> String {
         value.bool.map { $0 ? "True" : "False" } ?? "<unset>"

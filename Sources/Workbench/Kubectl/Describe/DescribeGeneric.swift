@@ -4,8 +4,8 @@ import Simulation
 
 /// `describe` of a kind that has no description of its own: every field, its name in words.
 ///
-/// Differs: certificate requests and others of the rarer kinds with a layout of their own upstream
-/// are printed this way too.
+/// Differs: `kubectl describe` uses the generic layout for certificate requests and other rare
+/// kinds that have their own layout upstream.
 enum DescribeGeneric {
     private static let shownAbove = ["name", "namespace", "labels", "annotations", "managedFields"]
 

@@ -25,7 +25,7 @@ enum DescribeNetworkPolicy {
         rfc3339.replacing("T", with: " ").replacing("Z", with: " +0000 UTC")
     }
 
-    /// One way of the traffic, with its words.
+    /// Ingress or egress, with the words that describe it.
     private struct Direction {
         /// The field of the spec, and of its type in small letters.
         var name: String

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Why an edited file was not taken, as comments at the top of the file when it is opened again.
+/// Why an edited file was rejected; shown as comments at the top when the file is reopened.
 struct EditComplaint {
     var head: String
     /// The fields that are wrong, a line each.
@@ -36,7 +36,7 @@ struct EditComplaint {
     }
 }
 
-/// What an editor left, seen without comments.
+/// The text saved by the editor, without comments.
 struct EditedText {
     /// Without the lines that begin with `#`.
     let text: String

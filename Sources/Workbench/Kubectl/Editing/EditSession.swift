@@ -11,7 +11,7 @@ struct EditOutcome {
     var missing = 0
 }
 
-/// One file in one editor, opened again until what is in it has been taken or is given up.
+/// Opens a file in an editor repeatedly, until its contents are accepted or the user gives up.
 ///
 /// ```
 ///   objects ──▶ file ──▶ editor ──▶ nothing changed ──▶ "Edit cancelled, no changes made."

@@ -2,10 +2,10 @@ import API
 import Encoding
 import Simulation
 
-/// Listens at ports of this machine and joins whoever comes to the pod.
+/// Listens on local ports and forwards each connection to the pod.
 ///
-/// Upstream: client-go tools/portforward/portforward.go. A connection that cannot be made ends it
-/// all: whoever uses it must see that the pod is gone.
+/// Upstream: client-go tools/portforward/portforward.go. One failed connection ends all forwarding,
+/// so that the user sees that the pod is gone.
 struct PortForwarder {
     private let invocation: Invocation
     private let host: any KubectlHost

@@ -1,4 +1,4 @@
-/// What each flag is for and what it is without being set, as `--help` shows it.
+/// The description and default value of each flag, as `--help` shows them.
 ///
 /// A flag has one text for all commands. Where it means something else in one command, a line of its
 /// own begins with that command: `patch/type`. A default stands behind `=`; without one it is what the

@@ -2,7 +2,7 @@ import GoCommandLine
 
 /// What a command prints about itself: examples, subcommands, and each flag with its default.
 ///
-/// Differs: the layout is upstream's; the sentences are our own and shorter.
+/// Differs: kubectl's help has upstream's layout, but our own, shorter texts.
 enum HelpText {
     static func of(_ command: CommandSpec, path: String) -> String {
         let isRoot = command.name == "kubectl"

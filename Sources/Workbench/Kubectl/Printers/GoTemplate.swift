@@ -5,7 +5,8 @@ import Encoding
 ///
 /// `{{.a.b}}`, `{{range .items}}...{{else}}...{{end}}`, `{{if .x}}...{{else}}...{{end}}`,
 /// `{{index .m "key" 0}}`, `{{"text"}}`, `{{.}}`, `{{len .items}}`, `{{- ... -}}`.
-/// Differs: variables, pipelines and other functions are refused by name.
+/// Differs: `-o go-template` refuses variables, pipelines and functions other than `index` and
+/// `len` by name.
 struct GoTemplate: Sendable {
     private indirect enum Node: Sendable {
         case text(String)

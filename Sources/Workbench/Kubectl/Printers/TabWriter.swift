@@ -37,7 +37,7 @@ struct TabWriter {
         write(cells.joined(separator: "\t") + "\n")
     }
 
-    /// The text written so far, aligned; the next begins anew.
+    /// Returns the text written so far, aligned, and empties the buffer.
     mutating func flush() -> String {
         guard !pending.isEmpty else { return "" }
         let endsInNewline = pending.hasSuffix("\n")

@@ -3,10 +3,11 @@ import Encoding
 
 /// Checks objects against their types before anything is sent.
 ///
-/// The server checks single objects itself. It never sees a `List`, whose items are sent one by one:
+/// The server checks single objects itself. It never sees a `List`, whose items are sent one by
+/// one:
 /// without this check the first would be there already when the second is refused.
 ///
-/// Differs: custom resources in a `List` are checked by the server only.
+/// Differs: kubectl does not validate custom resources in a `List`; only the server does.
 ///
 /// Upstream: kubectl pkg/validation/schema.go; kube-openapi pkg/util/proto/validation/types.go.
 struct ObjectValidation {

@@ -129,7 +129,7 @@ struct RESTClient: Sendable {
         return .server(Self.plainStatus(response.status, text))
     }
 
-    /// What Go's client makes of an answer that is no `Status`.
+    /// The `Status` that Go's client builds for a response that is not a `Status`.
     static func plainStatus(_ code: Int, _ text: String) -> Status {
         switch code {
         case 401:
@@ -191,7 +191,7 @@ struct RESTClient: Sendable {
     }
 }
 
-/// What this kubectl says it is.
+/// The versions that this kubectl reports.
 enum Version {
     static let client = "v1.36.4"
     static let kustomize = "v5.8.1"

@@ -5,7 +5,7 @@ import Simulation
 /// `-v=6` and above: a line on standard error for each answer.
 ///
 /// Upstream: client-go transport/round_trippers.go.
-/// Differs: levels above 6 print no more than 6 does.
+/// Differs: kubectl's `-v` levels above 6 print the same as level 6.
 struct RequestLog {
     private let invocation: Invocation
 

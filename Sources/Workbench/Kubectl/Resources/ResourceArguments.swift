@@ -13,7 +13,8 @@ struct ResourceArguments {
     /// Several types were asked for, so that each result must say its type.
     var namesSeveralTypes = false
 
-    /// Differs: a selector beside a name, or `--all`, is refused with one text each.
+    /// Differs: kubectl has only one error text for a selector together with a name, and one for
+    /// `--all`.
     static func parse(
         _ words: [String], _ mapper: ResourceMapper, hasSelector: Bool = false
     ) throws(KubectlError) -> ResourceArguments {

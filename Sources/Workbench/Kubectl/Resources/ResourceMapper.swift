@@ -1,6 +1,6 @@
 import API
 
-/// Finds the resource that somebody means, among those that the server serves.
+/// Resolves a resource name or kind to a resource that the server serves.
 ///
 /// The order is discovery's: of two groups with a resource of one name (`events`), the first wins.
 struct ResourceMapper: Sendable {

@@ -1,6 +1,6 @@
 import API
 
-/// One resource that the server serves, as discovery tells of it.
+/// One resource that the server serves, as reported by discovery.
 struct ResourceMapping: Hashable, Sendable {
     var resource: GroupVersionResource
     var kind: String

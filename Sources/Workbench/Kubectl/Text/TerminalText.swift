@@ -1,14 +1,14 @@
 import API
 import Encoding
 
-/// What objects say about themselves, made fit for a terminal.
+/// Escapes text from objects so that it is safe to print on a terminal.
 ///
 /// Names of roles, annotations and messages may hold control characters. Printed as they are, these
 /// would recolour the terminal, move its cursor or overwrite what stands there.
 ///
 /// Upstream: cli-runtime pkg/printers/terminal.go.
-/// Differs: upstream replaces only escapes and carriage returns; here other control characters are
-/// replaced too.
+/// Differs: upstream kubectl replaces only escapes and carriage returns in its output; this one
+/// replaces other control characters too.
 enum TerminalText {
     /// `text` with `^[` for an escape, `\r` for a carriage return and `\x07` for a bell.
     ///

@@ -9,7 +9,7 @@ struct JSONRepair {
 
     init(_ expected: [String]) { self.expected = expected }
 
-    /// Nil if one of the two is no JSON.
+    /// Nil if either text is not JSON.
     func repaired(to output: [String]) -> [String]? {
         guard let wanted = try? JSONParser.parse(expected.joined(separator: "\n")),
             let found = try? JSONParser.parse(output.joined(separator: "\n"))

@@ -68,9 +68,9 @@ package struct Intent: Hashable, Sendable {
         return zip(words, other.words).allSatisfy(Self.areSame)
     }
 
-    /// Whether this is a try at what `expected` is for, rather than a look at something near it.
+    /// Whether this command is an attempt at `expected`, and not just a related command.
     ///
-    /// Who types `env | grep POD_` where `env` is expected, or `-o yaml` where a table is, explores.
+    /// `env | grep POD_` instead of `env`, or `-o yaml` instead of a table, counts as exploring.
     package func isTry(of expected: Intent) -> Bool {
         expected.accepts(self) && details == expected.details
             && filters.allSatisfy(expected.filters.contains)

@@ -3,10 +3,10 @@ package import Transcript
 
 /// Follows a learner through a lab's steps: which are done, which command comes next.
 ///
-/// A console step is done when each of its commands that shows something has been matched, in
-/// order, by a command of the same intent with the expected output. Commands that show nothing
-/// (`export`, an editor) or only prepare (`crash etcd3`) are means: how a learner does them is
-/// theirs. What a command shows on another of the lab's routes is expected as well.
+/// A console step is done when each of its commands with output has been matched, in order, by a
+/// command with the same intent and the expected output. Commands without output (`export`, an
+/// editor) and preparations (`crash etcd3`) are not matched: the learner may do them in any way.
+/// Output from another of the lab's routes is accepted too.
 package struct StepMatcher {
     package let lab: Lab
     /// The step that is to be done now; the number of steps once all are.

@@ -1,7 +1,7 @@
 import Simulation
 import Transcript
 
-/// Plays a lab for a class: keys and ticks of a clock go in, what is to be done comes out.
+/// Plays a lab for a class: takes key presses and clock ticks, and returns operations to perform.
 ///
 /// ```
 ///              tick                       tick ... last letter
@@ -26,7 +26,7 @@ package struct DemoPlayer: Sendable {
         case quit
     }
 
-    /// What the shell around this has to do.
+    /// An action for the caller to perform.
     package enum Operation: Sendable, Hashable {
         /// Show words of the lab.
         case say(String)

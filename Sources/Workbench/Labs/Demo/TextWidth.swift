@@ -8,13 +8,12 @@ package enum TextWidth {
 
     package static func columns(_ character: Character) -> Int { character.columns }
 
-    /// Paragraphs of prose, their lines filled anew at blanks up to `width`; lines that are indented
-    /// or begin a list stay.
+    /// Rewraps paragraphs of prose to `width`; indented lines and list items stay unchanged.
     package static func fill(_ text: String, to width: Int) -> [String] {
         paragraphs(text).flatMap { isNoProse($0) ? [$0] : wrapWords($0, to: width) }
     }
 
-    /// Whether a line is no prose: indented, a heading, an item of a list.
+    /// Whether a line is indented, a heading or a list item, and so not prose.
     private static func isNoProse(_ line: some StringProtocol) -> Bool {
         let number = line.prefix { $0.isNumber }
         return line.isEmpty || !number.isEmpty && line.dropFirst(number.count).hasPrefix(". ")

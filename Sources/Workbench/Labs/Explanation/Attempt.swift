@@ -1,6 +1,6 @@
 package import Transcript
 
-/// A try at a step's command, with all that explaining it needs.
+/// A learner's attempt at a step's command, with the data needed to explain a failure.
 package struct Attempt {
     /// The lab's own command and what it shows.
     package var expected: Transcript.Command

@@ -1,7 +1,7 @@
 import Session
 import Transcript
 
-/// Finds out why a try at a step's command is not what the step wants.
+/// Finds out why a learner's attempt at a step's command failed.
 ///
 /// ```
 /// NAME       READY   STATUS         the lab's

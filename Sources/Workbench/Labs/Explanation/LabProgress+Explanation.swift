@@ -1,6 +1,6 @@
 import Transcript
 
-/// What is said of a try that failed.
+/// Explanations of failed attempts.
 extension LabProgress {
     /// The reasons; where none can be told, the two lines that differ.
     func explanation(of attempt: Attempt, _ texts: Texts) -> String {

@@ -1,7 +1,7 @@
 import Encoding
 import Session
 
-/// The fields of a manifest with the lines they stand on; more than a parser keeps, and no parser.
+/// The fields of a manifest with their line numbers, which a parser drops. Not a full YAML parser.
 ///
 /// Block style is understood; a value in braces is taken as the text it is.
 struct ManifestLines {

@@ -35,10 +35,10 @@ package enum Reason: Hashable, Sendable {
     case manifestLacks(file: String, path: String, expected: String)
     /// A value that the server does not take.
     case manifestInvalid(file: String, line: Int?, path: String, why: String)
-    /// A line that is no YAML.
+    /// A line that is not valid YAML.
     case manifestSyntax(file: String, line: Int, hasTab: Bool)
 
-    /// What stands behind a value of READY or STATUS.
+    /// The cause of a value in the READY or STATUS column.
     package enum Cause: Hashable, Sendable {
         case notReady, creating, pending, imageMissing, crashing, ended, terminating, configuration
         case podsNotReady, nodeNotReady

@@ -1,6 +1,6 @@
 import Transcript
 
-/// What there is to see in a step of a lab with goals.
+/// The facts that a learner must see in a step of a lab with goals.
 extension Lab {
     /// The facts that the step names; else those of its section in the transcript.
     ///

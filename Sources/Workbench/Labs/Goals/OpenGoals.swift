@@ -1,6 +1,6 @@
 import Session
 
-/// What is missing from a step, in words: never the command that would bring it.
+/// Describes the unmet goals of a step without revealing the commands that meet them.
 struct OpenGoals {
     /// How many goals the step has in all.
     let count: Int

@@ -1,7 +1,7 @@
 import Session
 import Transcript
 
-/// What a learner has typed and written so far: what it says is no proof of what the cluster has.
+/// The text that a learner has typed so far. Output that only repeats it proves nothing.
 ///
 /// ```
 /// echo $POD_IP                       shows what the container has

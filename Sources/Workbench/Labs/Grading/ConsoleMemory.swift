@@ -4,12 +4,12 @@ import Session
 import Simulation
 import Transcript
 
-/// What a lab's fresh console has answered to calls, by all calls up to then.
+/// A cache of a lab console's responses, keyed by the whole sequence of calls so far.
 ///
-/// The cluster is a function of its seed and of what is typed, so that the same calls have the same
-/// answers: most of a class types what the lab says, and only the first of them needs a cluster.
+/// The cluster depends only on its seed and its input, so the same calls get the same responses.
+/// Most learners type what the lab says, and only the first of them needs a cluster.
 struct ConsoleMemory {
-    /// What is asked of a console.
+    /// A call to a console.
     enum Call: Hashable {
         case run(ConsoleCommand)
         case runAgain(ConsoleCommand, after: Duration)
@@ -20,7 +20,7 @@ struct ConsoleMemory {
         case wait(StateCondition, within: Duration)
     }
 
-    /// What a console says to it.
+    /// A console's response to a call.
     enum Answer: Hashable {
         case result(ConsoleResult)
         case prompt(String)
@@ -29,7 +29,7 @@ struct ConsoleMemory {
         case nothing
     }
 
-    /// The place of a call behind all those before it: a digest chained over them.
+    /// The cache key of a call: a digest chained over the calls up to it.
     struct Place: Hashable {
         fileprivate var digest = ""
 
@@ -62,7 +62,7 @@ struct ConsoleMemory {
 
     init() {}
 
-    /// Nil for anything else: what a broken process left is no memory.
+    /// Nil for invalid data, such as the output of a crashed process.
     init?(_ json: Value) {
         guard let members = json.object else { return nil }
         for member in members {

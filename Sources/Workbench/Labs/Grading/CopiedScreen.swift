@@ -2,7 +2,7 @@ import Encoding
 import Session
 import Transcript
 
-/// What people copy from a screen, as the console text that it shows.
+/// Cleans up text copied from a terminal window, so that it can be judged as console text.
 ///
 /// ```
 /// Homework, Ana                                  above the first prompt: passed over

@@ -13,7 +13,7 @@ package struct CopyFinder {
     /// **Unit**: percent.
     package static let leastShare = 80
 
-    /// Two submissions that are one.
+    /// Two submissions that are copies of each other.
     package struct Pair: Sendable, Hashable {
         /// Positions in the list of submissions, the smaller first.
         package var first: Int

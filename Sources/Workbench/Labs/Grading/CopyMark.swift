@@ -2,10 +2,10 @@ import Encoding
 import Session
 import Transcript
 
-/// Something in a learner's file that the lab does not ask for, as a digest: two who share many have
-/// one file.
+/// A digest of something in a learner's file that the lab does not ask for. Two files that share
+/// many marks are copies.
 package struct CopyMark: Sendable, Hashable {
-    /// What makes it telling.
+    /// The kind of evidence.
     package enum Kind: String, Sendable, Hashable {
         /// A line that differs from the replay's: an age, a point in time, or an invention.
         case timing = "t"

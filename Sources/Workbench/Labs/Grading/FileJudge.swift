@@ -1,8 +1,8 @@
 package import Cluster
 import Session
 
-/// Judges one file as a whole, with the bounds that `Grader` has: in a copy of this process, so that
-/// a text without end costs no more than its own verdict.
+/// Judges one file in a forked process with the limits of `Grader`, so that a file whose replay
+/// never ends affects only its own verdict.
 package struct FileJudge {
     private let lab: Lab
     private let workbench: LabWorkbench

@@ -1,12 +1,11 @@
 import Foundation
 
-/// Carries out jobs in copies of this process, so that none can harm another or the caller.
+/// Runs jobs in forked processes, so that a job cannot harm other jobs or the caller.
 ///
-/// A copy starts with everything that has been made here, a booted cluster above all, at the price
-/// of a page table. It is bounded in time, memory and what it may answer; when it crashes, only its
-/// own answer is lost.
+/// A child inherits everything built so far, especially a booted cluster, for the cost of a page
+/// table. Its time, memory and output are limited. If it crashes, only its own result is lost.
 ///
-/// **Order**: only from a process with one thread; a copy has no other.
+/// **Order**: only from a single-threaded process; a child inherits no other threads.
 package struct ForkPool {
     /// What one job may use.
     package struct Limits {
@@ -52,7 +51,7 @@ package struct ForkPool {
         (self.limits, self.width) = (limits, max(1, width))
     }
 
-    /// Carries out jobs `0..<count`; `finished` is told of each as it ends, in any order.
+    /// Runs jobs `0..<count`; calls `finished` for each as it ends, in any order.
     package func run(
         _ count: Int, work: (Int) -> [UInt8], finished: (Int, Answer) -> Void
     ) {

@@ -1,4 +1,4 @@
-/// What is made of all submissions.
+/// The grading results of all submissions.
 package struct GradeReport: Sendable {
     /// **Order**: by learner, then by file.
     package var rows: [Row]

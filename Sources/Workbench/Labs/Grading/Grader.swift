@@ -26,7 +26,7 @@ package struct Grader {
         /// The lab's own.
         case lab
         case learner(LearnerSeed)
-        /// As a list says: seeds by learner. Who is not in it has the lab's own.
+        /// Seeds by learner, from a list. Learners not on the list get the lab's seed.
         case roster(Roster)
     }
 
@@ -144,7 +144,7 @@ package struct Grader {
         }
     }
 
-    /// What every copy of this process starts with.
+    /// The state that every forked process inherits.
     private struct Start {
         /// A booted cluster; nil where each learner has their own.
         var console: SessionConsole?

@@ -1,6 +1,6 @@
 import API
 
-/// What a copied process tells of one file: its answer, and what it has learned of the cluster.
+/// A forked process's report on one file: its result, and new console responses for the cache.
 ///
 /// **Shape**: two lines of JSON. A long memory may be cut off by `ForkPool`; the answer is first.
 struct GradingMessage {

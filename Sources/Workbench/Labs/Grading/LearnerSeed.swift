@@ -1,8 +1,8 @@
 import Encoding
 
-/// The seed of one learner: from the name and a word that the class shares.
+/// Derives a learner's seed from the learner's name and a word that the class shares.
 ///
-/// Names and addresses of the cluster follow from the seed, so a copied screen shows another's.
+/// Names and addresses in the cluster depend on the seed, so copied output shows the wrong ones.
 package struct LearnerSeed: Sendable {
     private let secret: String
 

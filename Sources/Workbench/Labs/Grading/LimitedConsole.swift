@@ -2,8 +2,8 @@ import Session
 import Simulation
 import Transcript
 
-/// A console that a submission cannot use up: so many commands, so much output, so much of the
-/// cluster's time. What goes beyond is not typed.
+/// A console that limits a submission's commands, output and cluster time. Commands beyond a limit
+/// are not run.
 final class LimitedConsole: Console {
     /// As many as a recorded session may have entries; a lesson has some twenty commands.
     static let mostCommands = Session.Defaults.recordingEntries

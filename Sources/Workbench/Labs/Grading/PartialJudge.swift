@@ -1,8 +1,8 @@
 import Session
 import Transcript
 
-/// Judges a text that has not passed, step by step: what is wrong in one place costs that step, and
-/// the judging goes on behind it.
+/// Gives partial credit for a text that did not pass: a mistake costs one step, and judging
+/// continues after it.
 ///
 /// **Invariants**
 /// 1. A command whose output is not the replay's counts for no step.

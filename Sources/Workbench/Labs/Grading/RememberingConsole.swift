@@ -1,9 +1,9 @@
 import Session
 import Transcript
 
-/// A console that answers from memory as long as it is asked what another was asked before it.
+/// A console that answers from a cache as long as its calls match those of an earlier console.
 ///
-/// At the first call that is new everything is asked once more, of the console itself.
+/// At the first cache miss, it repeats all calls so far on the real console.
 final class RememberingConsole: Console {
     private let console: any Console
     private let memory: ConsoleMemory

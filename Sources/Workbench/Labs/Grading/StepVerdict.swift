@@ -15,7 +15,7 @@ package struct StepVerdict: Sendable, Hashable {
     package var isDone: Bool { reason == nil }
 }
 
-/// What is made of a whole submission.
+/// The grading result of a whole submission.
 package struct Verdict: Sendable, Hashable {
     package enum Outcome: String, Sendable, CaseIterable {
         case passed

@@ -1,8 +1,8 @@
 import Session
 import Transcript
 
-/// Looks for every step of a lab by itself, for partial credit: one that is missing does not hide
-/// those behind it.
+/// Matches each step of a lab separately, for partial credit: a missing step does not hide later
+/// ones.
 ///
 /// A command counts for one step, the first that takes it. Within a step the order is the lab's.
 struct StepsInAnyOrder {
@@ -16,7 +16,7 @@ struct StepsInAnyOrder {
         }
     }
 
-    /// The step whose last command this was; nil if it was none's.
+    /// The step that this command completes, if any.
     mutating func take(
         _ command: Transcript.Command, output: [String], exitCode: Int?, written: [String],
         in view: any ClusterView

@@ -1,7 +1,7 @@
 import API
 import Transcript
 
-/// What a copied process answers: a verdict, or what a strict judge has found.
+/// The result from a forked process: a verdict, or the strict judge's finding.
 enum StrictAnswer {
     case decided(Verdict)
     case failed(Finding, step: Int)
@@ -30,7 +30,7 @@ enum StrictAnswer {
         }
     }
 
-    /// Nil for what is no answer.
+    /// Nil if the bytes are not a valid result.
     init?(_ bytes: [UInt8]) {
         guard let json = try? JSONParser.parse(bytes) else { return nil }
         if let verdict = Verdict(json) {

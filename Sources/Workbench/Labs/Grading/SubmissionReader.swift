@@ -14,7 +14,7 @@ package struct SubmissionReader {
 
     /// The files below a folder, at most one folder deep, without hidden ones. **Order**: by name.
     ///
-    /// Nil if it is no folder.
+    /// Nil if `folder` is not a folder.
     package static func paths(below folder: String) -> [String]? {
         let manager = FileManager.default
         guard let names = try? manager.contentsOfDirectory(atPath: folder) else { return nil }

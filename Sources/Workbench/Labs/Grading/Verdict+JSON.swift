@@ -1,6 +1,6 @@
 package import API
 
-/// How a verdict comes out of the process that found it.
+/// The JSON form in which a forked process returns a verdict.
 extension Verdict {
     package var json: Value {
         .object(
@@ -13,7 +13,7 @@ extension Verdict {
             ]))
     }
 
-    /// Nil for anything else: what a broken process left is no verdict.
+    /// Nil for invalid data, such as the output of a crashed process.
     package init?(_ json: Value) {
         guard let outcome = json["outcome"].string.flatMap(Outcome.init),
             let steps = json["steps"].array

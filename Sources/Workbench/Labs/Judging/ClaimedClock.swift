@@ -1,7 +1,7 @@
 import Simulation
 
-/// Asks whether there is a time at which each command can have been typed, so that all ages and
-/// points in time that a learner's file shows are true.
+/// Checks whether the commands in a learner's file can be given times that agree with all the ages
+/// and timestamps in the file.
 ///
 /// Each shown time bounds the distance between two commands. Take `create web`, `get po`, `get po`,
 /// the second with age 5m, the third with 9s: from the first to the second 5 minutes have passed,

@@ -2,7 +2,7 @@ package import Session
 import Simulation
 import Transcript
 
-/// Judges what a learner says their console showed: by its text and by replay.
+/// Checks the console text that a learner submits by replaying its commands.
 ///
 /// ```
 /// the learner's text ─▶ commands ─▶ typed again, from the lab's seed
@@ -42,8 +42,7 @@ package struct Judge {
             .union(["kubectl", "etcdctl", "curl"])
     }
 
-    /// Whether a command is one of Kubarium's own: they show where the learner stands, which is no
-    /// proof of anything.
+    /// Whether a command is one of Kubarium's own, which only show progress and prove nothing.
     static func isOwn(_ command: Transcript.Command) -> Bool {
         // An earlier release let the container's shell look for such a program.
         let isOwnInShell =

@@ -19,7 +19,7 @@ package struct ProofJudge {
         (self.lab, self.workbench) = (lab, workbench)
     }
 
-    /// What has been made of a proof.
+    /// The result of checking a proof.
     package struct Judgement: Sendable {
         /// What is wrong; nil if the proof passes.
         package var finding: Finding?

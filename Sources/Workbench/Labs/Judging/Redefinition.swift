@@ -1,4 +1,4 @@
-/// Finds where a learner gives a program's name another meaning.
+/// Detects commands that redefine a program's name.
 enum Redefinition {
     /// The name, if one of `programs` becomes an alias or a function, or PATH is changed.
     static func find(in input: [String], protecting programs: Set<String>) -> String? {

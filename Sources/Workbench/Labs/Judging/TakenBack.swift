@@ -1,12 +1,12 @@
 import Session
 import Transcript
 
-/// Leaves out of a console's text what `undo` and `reset` took back.
+/// Removes from a console text the commands that `undo` and `reset` reverted.
 ///
-/// After `undo` the screen still shows the command, but the cluster has never seen it. How many
-/// commands were taken back is the number in brackets that the word has shown:
-/// `## taken back (1): kubectl delete po web`. Who changes the number changes only which of their
-/// commands are typed again, and what is left must be the whole lab as before.
+/// After `undo` the screen still shows the command, but the cluster has never seen it. The number
+/// in brackets says how many commands were reverted: `## taken back (1): kubectl delete po web`.
+/// Editing that number only changes which commands are replayed; the remaining ones must still
+/// complete the lab.
 enum TakenBack {
     static func removed(from commands: [Transcript.Command]) -> [Transcript.Command] {
         var kept: [Transcript.Command] = []

@@ -1,7 +1,7 @@
 import Session
 import Simulation
 
-/// Keeps account of all that may vary with time in a learner's file, and finds what cannot be true.
+/// Records the time-dependent values in a learner's file and finds contradictions among them.
 ///
 /// A session that was itself typed by a machine (`demo`, a pipe) has every value of the replay. One
 /// that a person typed has others nearly everywhere, from the first command on.
@@ -199,7 +199,7 @@ struct ShownAge: Hashable, Sendable {
     /// **Unit**: seconds.
     var most: Int
 
-    /// Nil for what is no age in whole units.
+    /// Nil if the text is not an age in whole units.
     init?(_ text: String) {
         var total = 0
         var unit = 0

@@ -2,8 +2,7 @@ import Session
 import Simulation
 import Transcript
 
-/// Tells whether the lines that a learner claims are those that a replay gave, where only what the
-/// time of day changes may differ.
+/// Compares a learner's output with the replay's, allowing only time-dependent values to differ.
 ///
 /// ```
 /// claimed   pod/web   1/1   Running   0     5m10s

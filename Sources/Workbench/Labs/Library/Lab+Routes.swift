@@ -1,6 +1,6 @@
 import Transcript
 
-/// Other ways through a lab that show something else on the way.
+/// Routes: alternative solutions of a lab that produce different output.
 ///
 /// ```
 /// === list                 after `kubectl create`: annotations have 337 bytes

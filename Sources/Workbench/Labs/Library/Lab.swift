@@ -8,7 +8,7 @@ package struct Lab: Sendable {
     /// `03-downward-env`.
     package var name: String
     package var title: String
-    /// The section of the document that the lab is about.
+    /// The title of the section that this lab covers, in the text that the labs are based on.
     package var section: String
     package var seed: UInt64
     package var points: Int
@@ -61,7 +61,7 @@ package struct Lab: Sendable {
         package init(name: String, line: Int) { (self.name, self.line) = (name, line) }
     }
 
-    /// A rung of a step's ladder of hints.
+    /// One of a step's hints, which go from vague to specific.
     package struct Hint: Sendable, Hashable {
         package var text: String
         /// When the hint is of use; nil for always. Asked when the learner asks for a hint.
@@ -79,7 +79,7 @@ package struct Lab: Sendable {
         case holds(StateCondition)
         case fails(StateCondition)
 
-        /// Whether the hint is to be shown, where `holds` tells of a state whether it is so.
+        /// Whether to show the hint; `holds` checks a state of the cluster.
         package func fits(_ holds: (StateCondition) -> ConditionOutcome) -> Bool {
             switch self {
             case .holds(let condition): holds(condition) == .holds
@@ -132,7 +132,7 @@ package struct Lab: Sendable {
     }
 }
 
-/// What is wrong with a lab's files; a sentence with file and line.
+/// An error in a lab's files; the message names the file and line.
 package struct LabError: Error, Sendable, CustomStringConvertible {
     package var description: String
 

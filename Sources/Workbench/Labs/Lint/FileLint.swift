@@ -2,7 +2,7 @@ import Encoding
 import Session
 import Transcript
 
-/// The files of a lab are used, are valid, and are what the transcript types.
+/// Checks that a lab's files are used, are valid, and match what the transcript types.
 struct FileLint {
     private let lab: Lab
     private let texts: Texts

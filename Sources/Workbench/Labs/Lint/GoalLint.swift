@@ -1,6 +1,6 @@
 import Transcript
 
-/// Goals of a lab of format 2 can be reached, must be reached, and are the same on every way.
+/// Checks that a format 2 lab's goals are reachable, not already met, and the same on every route.
 struct GoalLint {
     private let lab: Lab
     private let texts: Texts

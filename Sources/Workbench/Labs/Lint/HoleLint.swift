@@ -1,10 +1,10 @@
 import API
 import Transcript
 
-/// No hole is wider than what stands in it.
+/// Checks that no hole (placeholder) in a transcript accepts more than it needs to.
 ///
-/// A hole that is the same at all seeds and paces is no hole; one whose type accepts more than a
-/// narrower type that fits, too, lets mistakes pass; `...` may hide only what varies.
+/// A value that is the same at all seeds and paces needs no hole. A type that is wider than
+/// necessary lets mistakes pass. `...` may hide only lines that vary.
 struct HoleLint {
     private let lab: Lab
     private let rehearsals: [Rehearsal]
@@ -40,7 +40,7 @@ struct HoleLint {
     private func message(_ hole: Hole?, _ found: [[String]]) -> String? {
         let isConstant = found.allSatisfy { $0 == found[0] }
         guard let hole else {
-            // A long list is cut short for whoever reads it, as books do.
+            // A long list may be shortened for the reader.
             guard isConstant, found[0].count < Self.abridgedLines else { return nil }
             return found[0].first.map { texts.constantDots($0, found[0].count) }
                 ?? texts.emptyDots
@@ -57,7 +57,7 @@ struct HoleLint {
     }
 }
 
-/// What stood in a hole, or was hidden by `...`, when a command was typed once.
+/// The text that a hole or `...` matched in one run of a command.
 struct HoleUse: Equatable {
     /// Of the transcript, counted from 1.
     var line: Int

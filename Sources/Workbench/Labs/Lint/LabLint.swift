@@ -1,7 +1,7 @@
 package import Cluster
 import Session
 
-/// Proves that a lab can be done, must be done, and is the same at every seed.
+/// Checks that a lab is solvable, not already solved, and the same at every seed.
 ///
 /// It plays the lab's own solution at several seeds and at several paces, and looks at what was
 /// seen (`Rehearsal`). What it looks for is in `LintFinding.Rule`; each rule has its file.

@@ -1,7 +1,7 @@
 import Session
 import Transcript
 
-/// Each step has a ladder of hints, and each rung is of use to somebody.
+/// Checks that each step has enough hints, and that each hint can be shown in some state.
 struct LadderLint {
     private let lab: Lab
     private let texts: Texts

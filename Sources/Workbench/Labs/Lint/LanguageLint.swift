@@ -1,4 +1,4 @@
-/// Both languages are the same lab: only what is read differs.
+/// Checks that the two language versions of a lab differ only in their prose.
 struct LanguageLint {
     private let english: Lab
     private let chinese: Lab

@@ -1,16 +1,16 @@
 import Session
 import Transcript
 
-/// What a learner must call by a certain name is named before he has to.
+/// Checks that a lab states each required name before the learner needs it.
 ///
-/// Who reads "create a pod" calls it anything, and is then told that the lab expects something else.
-/// A name is told by the lab's prose, its files, or the screen. A pair that lint finds fault with:
+/// A learner who reads "create a pod" picks any name, and then finds that the lab expects another.
+/// The name must appear in the lab's prose, its files, or on the screen. Lint rejects this example:
 ///
 /// ```
 /// Create a ConfigMap `shop`.
 /// [root@server4-master ~]$ kubectl create configmap shop --from-literal=price=10
 /// ```
-/// Nobody has told of `price` and `10`. Hints do not count: a lab can be done without them.
+/// The prose does not mention `price` or `10`. Hints do not count: they are optional.
 struct NameLint {
     private let lab: Lab
     private let texts: Texts

@@ -18,7 +18,7 @@ struct Rehearsal {
         var difference: OutputPattern.Difference?
     }
 
-    /// What was so in a step, where the rehearsal was asked to look.
+    /// The states observed during a step, if the rehearsal records them.
     struct Step {
         /// Which checks held before the first step.
         var heldAtStart: [Bool] = []

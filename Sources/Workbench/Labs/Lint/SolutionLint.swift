@@ -1,6 +1,6 @@
 import Transcript
 
-/// The solution passes, at every seed and pace.
+/// Checks that the solution passes at every seed and pace.
 struct SolutionLint {
     private let lab: Lab
     private let rehearsal: Rehearsal

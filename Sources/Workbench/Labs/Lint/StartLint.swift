@@ -1,7 +1,7 @@
 import Session
 import Transcript
 
-/// Who has done nothing has not passed: neither the lab nor any step of it.
+/// Checks that neither the lab nor any step passes before the learner has done anything.
 struct StartLint {
     private let lab: Lab
     private let rehearsal: Rehearsal

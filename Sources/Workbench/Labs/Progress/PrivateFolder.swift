@@ -1,7 +1,7 @@
 import Foundation
 
-/// A folder for what is kept of a learner. Only its owner can enter it and read its files: what was
-/// typed may hold secrets.
+/// A folder for a learner's saved state. Only its owner has access, because typed input may contain
+/// secrets.
 ///
 /// Source: XDG Base Directory Specification, which wants 0700 for folders that are missing.
 struct PrivateFolder {

@@ -64,12 +64,12 @@ package struct ProgressBook: Sendable, Hashable {
         return String(decoding: JSONWriter.pretty(.object(book)), as: UTF8.self)
     }
 
-    /// What is wrong with a progress file; a sentence.
+    /// An error in a progress file, with a message for the user.
     package struct Damage: Error, Sendable, CustomStringConvertible {
         package var description: String
     }
 
-    /// **Throws** if this is no progress file, or one of a version that is not known.
+    /// **Throws** if the text is not a progress file, or has an unknown version.
     package init(parsing text: String) throws(Damage) {
         guard let value = try? JSONParser.parse(text), value["kubarium"].int == 1,
             case .object(let all) = value["labs"]

@@ -2,13 +2,13 @@ import Encoding
 import Foundation
 package import Session
 
-/// What is kept of a learner between runs: `progress.json`, and the sessions that are unfinished.
+/// A learner's state between runs: `progress.json` and the unfinished sessions.
 ///
 /// Only their owner can read them (`PrivateFolder`): the sessions hold all that was typed.
 package struct ProgressStore: Sendable {
     private let folder: String
 
-    /// What went wrong with the learner's files; a sentence.
+    /// An error in reading or writing the learner's files, with a message for the user.
     package struct Failure: Error, Sendable, CustomStringConvertible {
         package var description: String
     }

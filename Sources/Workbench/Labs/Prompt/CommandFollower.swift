@@ -1,8 +1,7 @@
 import Session
 import Transcript
 
-/// Puts what is typed behind prompts together to commands: what is told to the open lab, and what
-/// `undo` takes back.
+/// Groups typed lines into commands, which are reported to the open lab and reverted by `undo`.
 struct CommandFollower {
     /// A command in the recording.
     struct Mark {
@@ -19,9 +18,9 @@ struct CommandFollower {
         var isAtHost: Bool
     }
 
-    /// A command that has not been told yet.
+    /// A command that has not been reported to the lab yet.
     private struct Pending {
-        /// Nil for what is no command line: Ctrl-D.
+        /// Nil for Ctrl-D, which is not a command line.
         var command: Transcript.Command?
         /// What was shown before the command was typed.
         var shownBefore: [UInt8]
@@ -36,7 +35,7 @@ struct CommandFollower {
         switch input {
         case .line(let line): typed(line, behind: prompt, at: terminal, index)
         case .endOfFile:
-            // A program that reads lines without a prompt is not left, only told that it was all.
+            // For a program that reads without a prompt, Ctrl-D only marks the end of input.
             if prompt.isEmpty { return }
             begin(nil, behind: prompt, text: "Ctrl-D", isOwn: false, at: terminal, index)
         default: return
@@ -50,7 +49,7 @@ struct CommandFollower {
             pending[terminal.name]?.command?.input.append(line)
             return
         }
-        // Something that runs reads this line; it is no command.
+        // A running program reads this line, so it is not a command.
         if prompt.isEmpty { return }
         let blanks = line.trimmingBlanks.isEmpty
         let parts = Prompt.split(prompt)

@@ -1,6 +1,6 @@
 import ContainerRuntime
 
-/// The images that the cluster's registries have, for who wonders what to run.
+/// Lists the images in the cluster's registries, so that learners know what they can run.
 struct ImageList {
     private let offers: [(repository: String, tags: [String])]
     private let part: String?

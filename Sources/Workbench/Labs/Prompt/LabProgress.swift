@@ -213,8 +213,7 @@ package final class LabProgress: Sendable {
         return text
     }
 
-    /// The next hint of the open step that fits what is so now; the last one again when there are
-    /// no more.
+    /// The open step's next hint that fits the current state; repeats the last hint at the end.
     package func nextHint(_ texts: Texts, in view: any ClusterView) -> String {
         guard lab != nil else { return "## \(texts.noLab)\n" }
         guard let hints = step?.hints, !hints.isEmpty else { return "## \(texts.noHint)\n" }

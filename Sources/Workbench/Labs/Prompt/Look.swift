@@ -1,4 +1,4 @@
-/// Commands that only look: they change nothing in the cluster, in files or in the shell.
+/// Read-only commands: they change nothing in the cluster, in files or in the shell.
 enum Look {
     private static let programs: Set<String> = [
         "cat", "clear", "date", "env", "grep", "head", "history", "less", "ls", "man", "more",

@@ -1,4 +1,4 @@
-/// Kubarium's own lines, which begin with `## `, on a screen of some width.
+/// Wraps Kubarium's own lines, which begin with `## `, to the width of the screen.
 enum OwnLines {
     private static let mark = "## "
 

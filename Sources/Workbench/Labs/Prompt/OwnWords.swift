@@ -2,11 +2,10 @@ import Machine
 import Simulation
 import Transcript
 
-/// The words of the prompt that are Kubarium's own: they speak about the session, and do nothing to
-/// the cluster.
+/// Kubarium's own prompt commands. They concern the session and do not change the cluster.
 ///
-/// A word only leaves a wish; `Workplace` grants it when the command is over. So none of them shows
-/// anything that a program could have shown.
+/// Such a command only queues a request, which `Workplace` carries out after the command has ended.
+/// Its output therefore cannot be confused with a program's.
 package enum OwnWords {
     /// **Order**: sorted.
     package static let names = [
@@ -52,7 +51,7 @@ package enum OwnWords {
     }
 }
 
-/// A word with what was said after it.
+/// A request to the prompt: one of Kubarium's own commands with its arguments.
 package struct Wish: Sendable, Hashable {
     package var word: String
     package var arguments: [String]

@@ -2,7 +2,7 @@ import Cluster
 import Session
 import Simulation
 
-/// Going from lab to lab. Each has a fresh cluster of its own, so that nothing is in its way.
+/// Switching between labs. Each lab gets a fresh cluster, so that earlier work cannot interfere.
 ///
 /// ```
 /// free session ──lab 3──▶ lab 3 ──lab 4──▶ lab 4

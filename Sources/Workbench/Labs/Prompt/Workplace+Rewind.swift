@@ -3,7 +3,7 @@ import Session
 import Simulation
 import Transcript
 
-/// Taking back: a shorter recording is replayed into a new session.
+/// Undo and reset: a shortened recording is replayed into a new session.
 extension Workplace {
     /// Takes back the last command that changed something.
     ///

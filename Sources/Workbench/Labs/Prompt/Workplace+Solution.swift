@@ -109,7 +109,7 @@ struct Solution {
     ) -> [Transcript.Command] {
         let commands = commands(of: step)
         var first = index
-        // What shows nothing is passed over by who follows, yet what comes next may need it.
+        // Step matching skips commands without output, but the next command may depend on them.
         while first > 0, commands[first - 1].output.isEmpty || commands[first - 1].isEditor {
             first -= 1
         }

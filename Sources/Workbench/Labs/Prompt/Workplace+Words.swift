@@ -1,11 +1,12 @@
 import Cluster
 import Session
 
-/// What Kubarium's own words do.
+/// The implementation of Kubarium's own prompt commands.
 extension Workplace {
-    /// Grants a wish; `news` is what was just told of the lab.
+    /// Carries out a request; `news` is the lab message that was just shown.
     ///
-    /// In a replay those that change the session do nothing: what came of them is recorded.
+    /// In a replay, requests that change the session do nothing: their effects are in the
+    /// recording.
     func grant(_ wish: Wish, after news: String) {
         let console = SessionConsole(session)
         let argument = wish.arguments.first

@@ -5,8 +5,7 @@ package import Session
 import Simulation
 import Transcript
 
-/// A session, the lab that is open in it, and who follows the learner through it: everything that a
-/// replay makes again.
+/// A session, its open lab and the learner's progress: everything that a replay rebuilds.
 ///
 /// ```
 ///   prompt, pipe ── type ──▶ LearnerSession ──▶ screens ──▶ onShown
@@ -17,8 +16,8 @@ import Transcript
 ///            replayed into a new session
 /// ```
 /// **Invariants**
-/// 1. Session and progress are a function of the recording: whoever follows the lab takes part in
-///    the replay, at the recorded instants (`SessionInput.told`).
+/// 1. Session and progress are a function of the recording: the lab's checks run in the replay too,
+///    at the recorded instants (`SessionInput.told`).
 /// 2. What the learner did outside (files of the workspace folder) is never taken back.
 package final class Workplace {
     package internal(set) var session: LearnerSession
@@ -53,7 +52,7 @@ package final class Workplace {
     private var playing: Confined<Bool>
     private var editor: SessionEditor.Edit?
 
-    /// What whoever looks at the session sees.
+    /// A piece of output for the session's screen.
     package enum Shown: Sendable {
         /// Bytes of a program, at one of the terminals.
         case output([UInt8])
@@ -94,7 +93,7 @@ package final class Workplace {
         replay(recording.entries, until: nil)
     }
 
-    /// Sits down at a session of its own, in memory; gives what was there before.
+    /// Switches to a new session in memory; returns the previous one.
     ///
     /// **Throws** a sentence if the cluster cannot be made; then nothing has changed.
     func sitDown(at recording: SessionRecording) throws(ClusterError) -> Stay {
@@ -156,7 +155,7 @@ package final class Workplace {
 
     // MARK: - Making it again
 
-    /// Makes session and progress anew from what they were made from and `entries`.
+    /// Rebuilds the session and the progress from their initial settings and `entries`.
     func rebuild(
         entries: [InputLogEntry], until end: SimulatedInstant
     ) throws(ClusterError) {

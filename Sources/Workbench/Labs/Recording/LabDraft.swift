@@ -1,7 +1,7 @@
 import Session
 import Transcript
 
-/// A session on its way to being a lab: its commands in steps, with what each step waits for.
+/// A draft lab made from a session: its commands in steps, with what each step waits for.
 struct LabDraft: Equatable {
     struct Step: Equatable {
         var name: String

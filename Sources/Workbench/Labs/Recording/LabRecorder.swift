@@ -3,8 +3,8 @@ import Session
 import Simulation
 import Transcript
 
-/// Makes a lab of a session: types it again from several seeds, puts holes where the outputs must
-/// differ, and proves the lab from seeds that it has not seen.
+/// Turns a session into a lab: replays it with several seeds, puts holes where the outputs differ,
+/// and verifies the lab with new seeds.
 ///
 /// ```
 /// what was typed ─▶ commands, steps, waits (one replay, at the session's own times)
@@ -44,7 +44,7 @@ package struct LabRecorder {
             guard let (seed, finding) = try disproof(recording, name, round) else { break }
             recording.finding = finding
             if round == Self.mostRounds { break }
-            // What a proof has not borne out, the next holes know.
+            // The seed that failed verification is used to find holes in the next round.
             takes.append(Take(seed: seed, pause: .zero))
             recording = try self.recording(draft, takes, name)
         }

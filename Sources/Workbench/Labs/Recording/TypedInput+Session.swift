@@ -23,7 +23,7 @@ extension TypedInput {
             case .open, .editor(nil), .file, .lab, .labFile, .told, .word: continue
             }
         }
-        // What ends the recording is no part of the lab.
+        // The input that ends the recording is not part of the lab.
         if let last = inputs.last, last.terminal.isEmpty,
             last.key == .endOfFile || last.key == .line("exit")
         {

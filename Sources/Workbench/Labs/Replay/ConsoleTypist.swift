@@ -37,7 +37,7 @@ struct ConsoleTypist {
     }
 }
 
-/// Leaves nested shells with Ctrl-D where a text goes on at the host's prompt without saying how.
+/// Exits nested shells with Ctrl-D when a transcript returns to the host's prompt without `exit`.
 struct ConsoleAligner {
     private let console: any Console
 

@@ -1,7 +1,7 @@
 package import Session
 package import Transcript
 
-/// Types a lab's own transcript into a console: to prove the lab, or to show it.
+/// Types a lab's own transcript into a console, to verify or demonstrate the lab.
 package struct LabRunner {
     private let lab: Lab
     private let console: any Console
@@ -95,7 +95,7 @@ package struct LabRunner {
     }
 }
 
-/// What is not as it should be, where, and what to do about it.
+/// A problem found in a transcript or a learner's file: what, where, and what to do next.
 package struct Finding: Hashable, Sendable {
     /// In the transcript or in the learner's file, counted from 1.
     package var line: Int

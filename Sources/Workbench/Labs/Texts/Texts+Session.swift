@@ -1,4 +1,4 @@
-/// What the words of the prompt say.
+/// The messages of Kubarium's own prompt commands.
 extension Texts {
     package var noHint: String {
         pick("there is no hint for the current step", "当前没有可用的提示")
@@ -14,7 +14,7 @@ extension Texts {
             "this cluster is kept on disk (--data-dir), so what was done cannot be taken back",
             "此集群保存在磁盘上 (--data-dir), 已执行的操作无法撤销")
     }
-    /// The number in brackets is read again by who judges a console's text (`TakenBack`).
+    /// `TakenBack` parses the number in brackets when a console text is judged.
     package func tookBack(_ count: Int, _ what: String) -> String {
         pick("taken back (\(count)): \(what)", "已撤销 (\(count)): \(what)")
     }

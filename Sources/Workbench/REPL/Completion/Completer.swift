@@ -4,8 +4,8 @@ import Kubectl
 ///
 /// It is pure: what it knows of files, programs and the cluster comes from a `CompletionContext`.
 ///
-/// Differs: what stands behind `-l`, in a JSONPath and in URLs is not completed; names are those that
-/// the cluster has, whatever the current user may see.
+/// Differs: Tab does not complete `-l` selectors, JSONPaths or URLs, and offers object names
+/// regardless of the current user's permissions.
 package struct Completer {
     private let context: any CompletionContext
 

@@ -1,4 +1,4 @@
-/// What can go on from the word at the cursor.
+/// The possible completions of the word at the cursor.
 package struct Completion: Hashable, Sendable {
     /// Where the word begins that a candidate would replace. **Unit**: bytes of the line.
     package var start: Int

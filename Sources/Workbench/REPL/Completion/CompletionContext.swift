@@ -1,8 +1,8 @@
 package import Kubectl
 
-/// What the completer knows of the place where a line is typed: the shell in front and the cluster.
+/// What the completer knows about the foreground shell and the cluster.
 ///
-/// Whoever answers must not change anything: completion is no part of a session.
+/// Implementations must not change anything: completion is not part of a session.
 package protocol CompletionContext {
     /// Every word that can begin a command, sorted.
     var commands: [String] { get }

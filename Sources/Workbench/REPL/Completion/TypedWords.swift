@@ -22,7 +22,7 @@ struct TypedWords: Equatable {
     private static let blanks: Set<Character> = [" ", "\t"]
     private static let operators: Set<Character> = [";", "|", "&", "\n", "`"]
 
-    /// What a command can begin with that is no command itself.
+    /// Words that can come before a command's name.
     private static let openers: Set<String> = [
         "!", "command", "do", "elif", "else", "env", "exec", "if", "nohup", "sudo", "then", "time",
         "until", "while", "xargs", "{",
@@ -57,7 +57,7 @@ struct TypedWords: Equatable {
     private static func following(_ rest: String) -> [String] {
         var reader = Reader()
         let ends = operators.union([")", "<", ">"])
-        // The end of the word that the cursor stands in is no word of its own.
+        // Skip the rest of the word at the cursor.
         for character in rest.drop(while: { !blanks.contains($0) && !ends.contains($0) }) {
             if reader.frame.quote == nil, ends.contains(character) { break }
             reader.take(character)

@@ -24,7 +24,7 @@ final class FullScreen {
         }
     }
 
-    /// What a program wants to be seen.
+    /// The screen contents that a program wants drawn.
     struct Picture {
         /// From the top; each at most as wide as the screen.
         var rows: [String]

@@ -1,4 +1,4 @@
-/// A key as a program on a whole screen knows it.
+/// A key press in a full-screen program.
 enum Key: Hashable, Sendable {
     case character(Character)
     /// Ctrl and a letter: `.control("x")`.

@@ -29,7 +29,7 @@ struct TextBuffer {
         return Array((text + (lines.last == [] ? "" : lineEnd)).utf8)
     }
 
-    /// How many lines the file has; the empty one behind the last newline is none.
+    /// The number of lines in the file, not counting the empty one after the last newline.
     var lineCount: Int { lines.count - (lines.last == [] ? 1 : 0) }
 
     mutating func saved() { isModified = false }

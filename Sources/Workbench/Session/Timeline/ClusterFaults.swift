@@ -2,8 +2,7 @@ import Cluster
 import Etcd
 import Simulation
 
-/// The faults of a cluster's own etcd, and what has become of its members since the cluster was
-/// made.
+/// Injects faults into a cluster's own etcd and records the history of its members.
 final class ClusterFaults: EtcdFaults {
     private let simulation: Simulation
     private let group: EtcdGroup?

@@ -1,6 +1,6 @@
-/// What can be done to the members of an etcd cluster, and what has become of them.
+/// Fault injection for the members of an etcd cluster, and their history.
 ///
-/// The session words `partition`, `heal`, `crash`, `restart` and `timeline` speak to it.
+/// The session commands `partition`, `heal`, `crash`, `restart` and `timeline` use it.
 protocol EtcdFaults: Sendable {
     /// **Order**: as the cluster lists them.
     var members: [String] { get }

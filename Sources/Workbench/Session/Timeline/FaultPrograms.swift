@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// The session words about an etcd cluster's misfortunes.
+/// The session commands for injecting faults into an etcd cluster.
 enum FaultPrograms {
     /// By name; each says what it did, which a lab may expect like any output.
     static func programs(_ faults: any EtcdFaults, secondsFromUTC: Int) -> [String: any Program] {
@@ -15,7 +15,7 @@ enum FaultPrograms {
     }
 }
 
-/// What one word does.
+/// One fault command.
 private protocol FaultWord: Sendable {
     var name: String { get }
     var usage: String { get }
@@ -33,12 +33,12 @@ extension FaultWord {
     }
 }
 
-/// Why a word does nothing; a sentence.
+/// Why a fault command is refused, with a message for the user.
 private struct FaultRefusal: Error {
     var text: String
 }
 
-/// A word as a program of the master.
+/// A fault command as a program on the master.
 private struct FaultProgram: Program {
     let word: any FaultWord
     let faults: any EtcdFaults
@@ -95,7 +95,7 @@ extension EtcdFaults {
     }
 }
 
-/// `partition etcd1,etcd2 etcd3,etcd4`: whoever is not named is a group together.
+/// `partition etcd1,etcd2 etcd3,etcd4`: the members that are not named form one more group.
 ///
 /// A `|` between the groups would be the shell's own.
 private struct PartitionWord: FaultWord {

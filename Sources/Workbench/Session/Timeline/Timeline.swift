@@ -10,7 +10,7 @@ package import Simulation
 /// ```
 /// A cell is the role, the term, and how far the log reaches, of which how much is committed.
 package struct Timeline: Sendable, Hashable {
-    /// What a member is at one moment.
+    /// A member's Raft state at one moment.
     package struct Standing: Sendable, Hashable {
         package enum Role: String, Sendable {
             case follower, candidate, leader, down
@@ -33,7 +33,7 @@ package struct Timeline: Sendable, Hashable {
         case fault(String)
     }
 
-    /// A turn: what happened at one instant, and where everybody stood until the next one.
+    /// The events of one instant, and each member's state until the next such instant.
     package struct Moment: Sendable, Hashable {
         package var instant: SimulatedInstant
         package var faults: [String]

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What no ordinary pod needs: ways to the node past the walls of a container.
+/// The checks of the `baseline` level, which forbid known ways from a container to its node.
 ///
 /// Upstream: kubernetes pod-security-admission/policy/check_*.go.
 enum BaselineRules {

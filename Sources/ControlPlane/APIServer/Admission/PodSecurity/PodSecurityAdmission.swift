@@ -12,7 +12,8 @@ import Simulation
 /// ```
 /// Upstream: kubernetes pod-security-admission/admission/admission.go.
 ///
-/// Differs: the newest rules are used whatever `-version` says; there are no exemptions.
+/// Differs: Pod Security admission always uses the newest rules, ignoring the `-version` labels,
+/// and has no exemptions.
 struct PodSecurityAdmission: AdmissionPlugin {
     let registry: Registry
     let name = "PodSecurity"
@@ -110,8 +111,8 @@ struct PodSecurityAdmission: AdmissionPlugin {
         warnOfPods(in: request.name, policy, &request)
     }
 
-    /// Pods that are there already stay; whoever tightens a namespace is told of those that could
-    /// not be made again. Pods of one controller with the same faults count once.
+    /// Warns about existing pods that violate a namespace's stricter level; they keep running. Pods
+    /// of one controller with the same violations count once.
     private func warnOfPods(
         in namespace: String, _ policy: PodSecurityPolicy, _ request: inout AdmissionRequest
     ) {

@@ -3,7 +3,8 @@ import Encoding
 
 /// The rules of the Pod Security Standards.
 ///
-/// `restricted` contains `baseline`; where both speak of the same field only the stricter is said.
+/// `restricted` contains `baseline`; where both check the same field, only the stricter rule is
+/// reported.
 ///
 /// Upstream: kubernetes pod-security-admission/policy. The order is that of the checks' names.
 enum PodSecurityChecks {
@@ -54,7 +55,7 @@ enum PodSecurityChecks {
     ]
 }
 
-/// A pod as the rules look at it, and their grammar.
+/// The parts of a pod that the checks read, and helpers to word their messages.
 struct PodSecuritySubject: Sendable {
     let pod: Value
     let spec: Value?

@@ -1,6 +1,6 @@
 import API
 
-/// How strict a namespace is with its pods, and by which release's rules.
+/// The Pod Security level and version that a namespace's labels select.
 ///
 /// Upstream: kubernetes pod-security-admission/api/helpers.go.
 struct PodSecurityPolicy: Hashable, Sendable {
@@ -17,8 +17,8 @@ struct PodSecurityPolicy: Hashable, Sendable {
 
     static let prefix = "pod-security.kubernetes.io/"
 
-    /// What the labels of a namespace say for `mode`: `enforce`, `warn` or `audit`. A label that
-    /// says nothing sensible counts as the strictest, so that a slip opens no door.
+    /// Reads a namespace's labels for `mode`: `enforce`, `warn` or `audit`. An invalid label counts
+    /// as the strictest level, so that a typo cannot weaken the policy.
     init(_ labels: [String: String], mode: String) {
         if let label = labels[Self.prefix + mode] {
             level = Level(rawValue: label) ?? .restricted

@@ -1,6 +1,6 @@
 import API
 
-/// What a hardened pod says of itself: no root, no new privileges, no capabilities.
+/// The checks of the `restricted` level: no root, no privilege escalation, no capabilities.
 ///
 /// Upstream: kubernetes pod-security-admission/policy/check_*_restricted.go.
 enum RestrictedRules {
@@ -74,7 +74,7 @@ enum RestrictedRules {
     }
 
     @Sendable static func runAsNonRoot(_ subject: PodSecuritySubject) -> PodSecurityViolation? {
-        // In a user namespace of its own, root is nobody outside.
+        // Root in the pod's own user namespace is unprivileged on the host.
         if subject.spec["hostUsers"].bool == false { return nil }
         func flag(_ context: Value?) -> Bool? { context["runAsNonRoot"].bool }
         let ofPod = flag(subject.context)

@@ -1,7 +1,7 @@
 import API
 import CEL
 
-/// Kubernetes' own kinds as types of the expression language.
+/// The CEL types of built-in kinds.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/openapi.
 enum BuiltInTypes {

@@ -2,7 +2,7 @@ import API
 import CEL
 import Kinds
 
-/// What both kinds of policies have, with its expressions compiled.
+/// The parts common to validating and mutating policies, with their expressions compiled.
 struct CompiledPolicy: Sendable {
     let name: String
     let value: Value
@@ -37,7 +37,7 @@ struct CompiledPolicy: Sendable {
     }
 }
 
-/// What the expressions of one policy see of one request.
+/// The CEL variables of one policy for one request.
 final class PolicyVariables {
     private let bindings: [String: CELValue]
     private let programs: [String: Program]

@@ -2,7 +2,7 @@ import API
 import CEL
 import Kinds
 
-/// What is to be changed, by one MutatingAdmissionPolicy.
+/// The compiled mutations of one MutatingAdmissionPolicy.
 struct MutationRules: PolicyRules {
     struct Mutation: Sendable {
         let expression: String
@@ -30,7 +30,7 @@ struct MutationRules: PolicyRules {
     }
 }
 
-/// Changes objects by expressions that stand in the cluster itself.
+/// Mutates objects with the CEL expressions of MutatingAdmissionPolicy objects.
 ///
 /// ```
 ///   Object{spec: Object.spec{replicas: 3}}                   merged as server-side apply merges

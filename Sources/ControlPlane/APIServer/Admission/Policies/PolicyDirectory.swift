@@ -8,14 +8,14 @@ protocol PolicyRules: Sendable {
     init(_ value: Value)
 }
 
-/// A policy where a binding wants it, and as what it wants to see the request.
+/// A policy and binding that match a request, and the resource under which they see it.
 struct PolicyHook<Rules: PolicyRules>: Sendable {
     let rules: Rules
     let binding: Value
     let resource: GroupVersionResource
 }
 
-/// The policies of one kind and their bindings: which of them a request concerns.
+/// Finds the policies of one kind, and their bindings, that match a request.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/generic.
 final class PolicyDirectory<Rules: PolicyRules>: Sendable {
@@ -39,7 +39,7 @@ final class PolicyDirectory<Rules: PolicyRules>: Sendable {
     /// Each policy that is about such requests, with each binding that wants it here; in the order
     /// of their names.
     func matching(_ request: AdmissionRequest) -> [PolicyHook<Rules>] {
-        // Nobody may lock himself out from what would unlock.
+        // Never applied to its own configuration: a broken one could not be removed.
         guard request.resource.group != policies.group else { return [] }
         let bindings = registry.cachedList(bindings)
         guard !bindings.isEmpty else { return [] }

@@ -13,8 +13,8 @@ struct PolicyParameters {
         reference = binding["spec"]["paramRef"]
     }
 
-    /// One round of the policy for each: nil where it takes no parameters, none where their absence
-    /// is allowed. **Throws** if they must be there and are not.
+    /// The parameters to evaluate the policy with, once each: `[nil]` if it takes none, empty if
+    /// they are missing and may be. **Throws** if required parameters are missing.
     func find(
         in registry: Registry, for request: AdmissionRequest
     ) throws(CELError) -> [Value?] {

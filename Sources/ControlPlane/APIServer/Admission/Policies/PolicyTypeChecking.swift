@@ -2,12 +2,12 @@ import API
 import CEL
 import Kinds
 
-/// Tells in a policy's status which of its expressions do not fit the kinds that it is about.
+/// Type-checks a policy's expressions against the kinds it matches; warnings go to its status.
 ///
 /// A policy is stored whatever its expressions assume of an object; this looks a second time, with
 /// the types of the objects that its rules name.
 ///
-/// Differs: upstream's controller manager does it.
+/// Differs: the API server type-checks admission policies; upstream's controller manager does.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/validating/typechecking.go.
 final class PolicyTypeChecking: ServerController {

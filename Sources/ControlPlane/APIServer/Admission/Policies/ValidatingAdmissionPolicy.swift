@@ -3,7 +3,7 @@ import CEL
 import Encoding
 import Kinds
 
-/// What must hold, by one ValidatingAdmissionPolicy.
+/// The compiled validations of one ValidatingAdmissionPolicy.
 struct ValidationRules: PolicyRules {
     struct Validation: Sendable {
         let expression: String
@@ -30,12 +30,12 @@ struct ValidationRules: PolicyRules {
     }
 }
 
-/// Refuses objects by expressions that stand in the cluster itself.
+/// Validates objects with the CEL expressions of ValidatingAdmissionPolicy objects.
 ///
-/// A policy says what must hold; a binding says where, with which parameters, and whether a breach
-/// denies, warns or is only noted.
+/// A policy says what must hold; a binding says where, with which parameters, and whether a
+/// violation is denied, warned about or only audited.
 ///
-/// Differs: `auditAnnotations` and the action `Audit` have no log to write to.
+/// Differs: a policy's `auditAnnotations` and the action `Audit` have no audit log to write to.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/validating.
 final class ValidatingAdmissionPolicy: AdmissionPlugin {
@@ -60,7 +60,7 @@ final class ValidatingAdmissionPolicy: AdmissionPlugin {
 
     // MARK: - One policy where one binding wants it
 
-    /// A breach, and the reason that the refusal gives.
+    /// A failed validation, with the message and reason for the rejection.
     private struct Breach {
         var message: String
         var reason: String
@@ -84,7 +84,7 @@ final class ValidatingAdmissionPolicy: AdmissionPlugin {
             }
         } catch {
             if policy.ignoresFailures { return }
-            // Whatever the binding does about a breach: this one cannot even be looked for.
+            // The policy cannot be evaluated: deny, whatever the binding's actions are.
             throw refusal(request, denial + error.description, reason: "")
         }
         guard let first = breaches.first else { return }

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The question to a webhook and its answer, as `admission.k8s.io/v1` writes them.
+/// Builds the `admission.k8s.io/v1` request to a webhook and parses its response.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/request/admissionreview.go.
 enum AdmissionReview {
@@ -73,7 +73,7 @@ enum AdmissionReview {
         var warnings: [String]
     }
 
-    /// A webhook that only judges may not send a patch.
+    /// Parses a webhook's response. A validating webhook may not send a patch.
     ///
     /// **Throws** what is wrong with the answer, in upstream's words.
     static func answer(

@@ -6,7 +6,7 @@ import Simulation
 struct Webhook: Sendable {
     let value: Value
     let name: String
-    /// As what it wants to see the request.
+    /// The resource and version under which the webhook sees the request.
     let resource: GroupVersionResource
 
     init(_ value: Value, seeing resource: GroupVersionResource) {

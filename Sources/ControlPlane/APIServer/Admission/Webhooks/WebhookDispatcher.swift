@@ -4,7 +4,7 @@ import Encoding
 import Kinds
 import Simulation
 
-/// Finds the webhooks that a request concerns and asks them.
+/// Finds the webhooks that match a request and calls them.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/generic/webhook.go.
 struct WebhookDispatcher: Sendable {
@@ -18,7 +18,7 @@ struct WebhookDispatcher: Sendable {
 
     /// The webhooks of the configurations of `resource` that want to see `request`, in order.
     func webhooks(of resource: String, for request: AdmissionRequest) -> [Webhook] {
-        // Nobody may lock himself out from what would unlock.
+        // Never applied to its own configuration: a broken one could not be removed.
         guard request.resource.group != "admissionregistration.k8s.io" else { return [] }
         let configurations = registry.cachedList(
             GroupVersionResource(
@@ -50,12 +50,12 @@ struct WebhookDispatcher: Sendable {
         }
     }
 
-    /// What the webhook answers; nil if its conditions do not hold, or if it does not and that is
-    /// to be ignored.
+    /// The webhook's response; nil if its match conditions are false, or if the call fails and its
+    /// failure policy is `Ignore`.
     ///
     /// `shown` is the request in the webhook's version.
     ///
-    /// **Throws** its refusal, or 500 if it does not answer and must.
+    /// **Throws** its refusal, or 500 if the call fails and the policy is `Fail`.
     func ask(
         _ webhook: Webhook, _ request: AdmissionRequest, shown: AdmissionRequest
     ) async throws(Status) -> AdmissionReview.Answer? {
@@ -104,7 +104,7 @@ struct WebhookDispatcher: Sendable {
     }
 }
 
-/// Lets servers of the cluster's owner change objects before they are stored.
+/// Calls mutating webhooks, which may change objects before they are stored.
 ///
 /// Webhooks are asked one after another, by configuration name. One that wants it
 /// (`reinvocationPolicy: IfNeeded`) is asked a second time if others changed the object after it,
@@ -159,10 +159,10 @@ struct MutatingAdmissionWebhook: AdmissionPlugin {
     }
 }
 
-/// Lets servers of the cluster's owner refuse objects as they will be stored.
+/// Calls validating webhooks, which see the final object and may reject it.
 ///
-/// All are asked at once. Of several refusals the one counts that comes first in the order of the
-/// configurations, whoever answers first.
+/// All are called in parallel. If several reject, the first in configuration order is reported, not
+/// the fastest.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/validating/dispatcher.go.
 struct ValidatingAdmissionWebhook: AdmissionPlugin {

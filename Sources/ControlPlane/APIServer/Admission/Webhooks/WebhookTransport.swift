@@ -5,11 +5,11 @@
 package protocol WebhookTransport: Sendable {
     /// Posts `body`, a JSON AdmissionReview, and gives the answer's body.
     ///
-    /// **Throws** why there is none, in Go's words.
+    /// **Throws** if the call fails, with Go's error text.
     func post(_ body: [UInt8], to target: WebhookTarget) async throws(WebhookFailure) -> [UInt8]
 }
 
-/// Where a webhook listens and how it is known.
+/// A webhook's address and the CAs that verify its certificate.
 package struct WebhookTarget: Sendable {
     /// `https://hook.default.svc:443/validate?timeout=10s`.
     package var url: String
@@ -42,7 +42,7 @@ package struct WebhookFailure: Error, Sendable, CustomStringConvertible {
 
     package init(_ description: String) { self.description = description }
 
-    /// An answer that is no success, in client-go's words.
+    /// An unsuccessful HTTP status, with client-go's message.
     ///
     /// Upstream: kubernetes apimachinery/pkg/api/errors NewGenericServerResponse.
     package init(status: Int) {

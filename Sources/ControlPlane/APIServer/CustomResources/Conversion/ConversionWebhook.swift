@@ -2,15 +2,15 @@ import API
 import Kinds
 import Simulation
 
-/// Has a server of the cluster's owner turn custom resources from one version into another.
+/// Calls a webhook to convert custom resources between versions.
 ///
 /// ```
 ///   definition: strategy Webhook            ConversionReview
 ///   stored v1 ───────────────▶ request: desiredAPIVersion v2, objects ───▶ webhook
 ///   served v2 ◀─────────────── response: convertedObjects ◀───────────────┘
 /// ```
-/// It may change everything but who the object is: of its metadata only labels and annotations are
-/// taken over.
+/// The webhook may change everything but the object's identity: of its metadata only labels and
+/// annotations are taken over.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go.
 struct ConversionWebhook: Sendable {

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The changes of a watch on their way through a conversion webhook.
+/// Passes the events of a watch through a conversion webhook.
 ///
 /// ```
 /// WatchCache ─▶ Watcher ─▶ waiting ─▶ webhook ─▶ selector ─▶ the client's stream

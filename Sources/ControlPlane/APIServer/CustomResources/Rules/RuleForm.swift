@@ -2,7 +2,7 @@ import API
 import Encoding
 import Kinds
 
-/// Whether the rules of a schema say all that they must, before anybody compiles them.
+/// Validates the fields of a schema's CEL rules before they are compiled.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
 enum RuleForm {

@@ -2,7 +2,7 @@ import API
 import CEL
 import Kinds
 
-/// Whether the rules of a definition's schema can be run, and are not too dear.
+/// Checks that a schema's CEL rules compile and stay within the cost limits.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
 struct RuleRules {
@@ -18,7 +18,7 @@ struct RuleRules {
     /// What the type of `self` is called in messages. Upstream has the clock's nanoseconds behind it.
     private static let selfType = "selfType0"
 
-    /// Where a schema stands, for its rules.
+    /// A schema's position in the object, as needed to check its rules.
     private struct Place {
         var path: FieldPath
         /// How many values of this schema an object can have; nil if nothing limits them.
@@ -112,7 +112,7 @@ struct RuleRules {
     private mutating func checkSum(_ path: FieldPath) {
         let excess = costs.reduce(0) { $0 + $1.cost } / Self.costMaxOfAll
         guard excess > 1 else { return }
-        // Only the dearest are named.
+        // Only the most expensive rules are reported.
         for rule in costs.sorted(by: { $0.cost > $1.cost }).prefix(4) {
             errors.append(
                 .forbidden(

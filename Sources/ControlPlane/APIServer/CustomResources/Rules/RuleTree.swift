@@ -1,7 +1,7 @@
 import API
 import CEL
 
-/// The rules of a schema, compiled, where they stand in it; places without any are left out.
+/// The compiled CEL rules of a schema, in a tree of its shape; branches without rules are left out.
 struct RuleTree: Sendable {
     let schema: StructuralSchema
     /// What `self` is here; nil where no rule can stand.

@@ -3,7 +3,7 @@ import CEL
 import Encoding
 import Kinds
 
-/// Judges an object by the rules of its schema, once everything else about it is right.
+/// Validates an object against its schema's CEL rules, after the other validation has passed.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go.
 struct RuleValidator {
@@ -17,8 +17,8 @@ struct RuleValidator {
     private static let budget = 10_000_000
     private static let perRule = 1_000_000
 
-    /// What breaks a rule; `old` is what an update replaces. Of what that leaves as it was the client
-    /// is only warned.
+    /// The rule violations; `old` is the object that an update replaces. Violations in unchanged
+    /// values are only warnings.
     static func problems(
         _ value: Value, _ tree: RuleTree, old: Value?, warning warnings: WarningRecorder?
     ) -> [FieldError] {

@@ -1,7 +1,7 @@
 import API
 import CEL
 
-/// How large values of a schema can be: as it says, or as fits into one request.
+/// The maximum sizes of a schema's values: as declared, or else what fits into one request.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/common/schemas.go, the estimates of maximal lengths.
 struct SchemaSizes: SizedType {

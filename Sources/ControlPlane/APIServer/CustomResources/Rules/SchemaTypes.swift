@@ -1,7 +1,7 @@
 import API
 import CEL
 
-/// A structural schema as a type of the expression language.
+/// Converts a structural schema to a CEL type.
 ///
 /// Fields whose type is not known are left out, so an expression that asks for them is refused.
 ///

@@ -38,7 +38,8 @@ struct ValidationRule: Sendable {
     /// The message, or what the rule says if it has none.
     var shownRule: String { (message.isEmpty ? rule : message).trimmed }
 
-    /// What `value` at `path` did to the rule. Lists and objects are too large to be shown.
+    /// The error for a `value` at `path` that fails the rule. Lists and objects are too large to
+    /// show.
     func failure(_ detail: String, at path: FieldPath, _ value: Value) -> FieldError {
         let place = FieldPath(
             path.description + (path.description.isEmpty ? fieldPath.dropFirst() : fieldPath[...]))

@@ -34,6 +34,6 @@ final class OpenAPIBuiltIn: Sendable {
             names.map { ($0, Slot()) }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// The document; nil if it is none of a built-in group.
+    /// The named OpenAPI document; nil unless it belongs to a built-in group.
     func document(_ name: String) -> OpenAPIDocuments.Document? { slots[name]?.document(name) }
 }

@@ -2,15 +2,16 @@ import API
 import Encoding
 import Simulation
 
-/// The OpenAPI documents of a server, each made when it is first asked for and kept until a
-/// definition of a custom resource changes what it tells.
+/// The OpenAPI documents of a server, each built on first use and cached until a
+/// CustomResourceDefinition changes its content.
 ///
 /// The index names each document with a hash of its content. At that address it may be kept for
 /// ever; kubectl does so, and asks for a document only once.
 ///
 /// Upstream: k8s.io/kube-openapi/pkg/handler3/handler.go, .../pkg/handler/handler.go.
 ///
-/// Differs: groups of extension API servers are in v3 only; v3 is served in JSON only.
+/// Differs: groups of extension API servers appear only in OpenAPI v3, and v3 is served only as
+/// JSON.
 final class OpenAPIDocuments: Sendable {
     /// A document as it is sent.
     struct Document: Sendable {
@@ -24,7 +25,7 @@ final class OpenAPIDocuments: Sendable {
         }
     }
     private struct State {
-        /// Which of the registry's catalogs the documents tell of.
+        /// The generation of the registry's catalog that the cached documents describe.
         var generation = 0
         /// Those of custom resources, by what follows `/openapi/v3/`.
         var third: [String: Document] = [:]
@@ -102,7 +103,7 @@ final class OpenAPIDocuments: Sendable {
 
     // MARK: - Making them
 
-    /// Forgets what tells of custom resources when those have changed.
+    /// Drops cached documents that describe custom resources when the catalog has changed.
     private func forgetOld() {
         let generation = registry.catalogGeneration
         guard generation != state.value.generation else { return }

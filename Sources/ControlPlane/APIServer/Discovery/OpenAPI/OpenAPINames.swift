@@ -1,6 +1,6 @@
 import API
 
-/// How types are called in the documents, and what comes before a name in a reference.
+/// The names of types in OpenAPI documents, and the prefixes of references to them.
 ///
 /// ```
 /// core/v1.Pod            io.k8s.api.core.v1.Pod

@@ -42,7 +42,8 @@ struct OpenAPIOperation: Sendable {
 
     /// The media types of the body.
     ///
-    /// Differs: they are named; upstream says `*/*`, which some client generators do not take.
+    /// Differs: OpenAPI operations list the media types of their request body; upstream says `*/*`,
+    /// which some client generators reject.
     var consumes: [String] {
         guard body == OpenAPIPlainType.patch.rawValue else {
             let types = [MediaType.json, MediaType.yaml]

@@ -43,7 +43,7 @@ struct OpenAPIPaths {
         return OpenAPIPath(path: base + "/", parameters: [], operations: [operation])
     }
 
-    /// The paths that tell of groups: `/api/`, `/apis/`, `/apis/apps/`, `/version/`.
+    /// The discovery paths: `/api/`, `/apis/`, `/apis/apps/`, `/version/`.
     static func root(_ name: String) -> OpenAPIPath? {
         func path(_ id: String, _ tag: String, _ what: String, _ type: String) -> OpenAPIPath {
             var operation = OpenAPIOperation(method: "get", id: id, tag: tag, description: what)

@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// What is wrong with a question about access: who asks for whom, and for what.
+/// Validates SubjectAccessReviews and their variants.
 ///
 /// Upstream: kubernetes pkg/apis/authorization/validation/validation.go.
 enum AccessReviewRules {
@@ -88,7 +88,7 @@ enum AccessReviewRules {
         return [.invalid("metadata", .object(metadata), "must be empty\(exception)")]
     }
 
-    /// Who may ask about one namespace asks about that one only.
+    /// A LocalSubjectAccessReview may ask only about its own namespace.
     private static func only(in namespace: String, _ spec: Value?) -> FieldErrorList {
         var problems: FieldErrorList = []
         if let resource = spec["resourceAttributes"] {

@@ -2,11 +2,12 @@ import API
 import Kinds
 import Simulation
 
-/// `componentstatuses`: the old question how the control plane is; nothing of it is stored.
+/// Serves `componentstatuses`, the deprecated API for control plane health; nothing is stored.
 ///
 /// Upstream: kubernetes pkg/registry/core/componentstatus/rest.go.
 ///
-/// Differs: nobody is asked; what answers has its etcd, and the others are taken to be well.
+/// Differs: `componentstatuses` probes nothing and always reports etcd, the scheduler and the
+/// controller manager as healthy.
 enum ComponentStatuses {
     static let warning = "v1 ComponentStatus is deprecated in v1.19+"
     private static let names = ["etcd-0", "scheduler", "controller-manager"]

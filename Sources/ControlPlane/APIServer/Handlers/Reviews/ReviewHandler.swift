@@ -3,9 +3,9 @@ import Encoding
 import PKI
 import Simulation
 
-/// Objects that are only questions: they are answered, not stored.
+/// Handles reviews: objects that are answered but not stored.
 ///
-/// `SubjectAccessReview` and its two kin, `SelfSubjectRulesReview`, `SelfSubjectReview`,
+/// `SubjectAccessReview` and its two variants, `SelfSubjectRulesReview`, `SelfSubjectReview`,
 /// `TokenReview`.
 struct ReviewHandler: Sendable {
     let registry: Registry
@@ -16,7 +16,7 @@ struct ReviewHandler: Sendable {
     let issuer: String
     let rules: RBACIndex
 
-    /// Nil if `resource` is no review.
+    /// Nil if `resource` is not a review.
     func handle(
         _ context: RequestContext, resource: ServedResource
     ) async throws(Status) -> APIResponse? {
@@ -88,7 +88,7 @@ struct ReviewHandler: Sendable {
 
     // MARK: - May he?
 
-    /// Who is asked about.
+    /// The user whose access is reviewed.
     private static func subject(_ spec: Value?) -> UserInfo {
         var extra: [String: [String]] = [:]
         for (key, values) in spec["extra"].object ?? Object() {

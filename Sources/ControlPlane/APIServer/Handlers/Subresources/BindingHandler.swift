@@ -49,7 +49,7 @@ struct BindingHandler: Sendable {
             ? nil : node["kind"].notSupported(["Node", "<empty>"])
     }
 
-    /// Who names a uid means that very pod, not another one of the same name.
+    /// A binding with a uid applies only to that pod, not to another one of the same name.
     private static func checkIdentity(
         of pod: Value, uid: String, in target: ResourceHandler.Target
     ) throws(Status) {

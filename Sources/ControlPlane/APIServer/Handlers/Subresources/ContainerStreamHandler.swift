@@ -40,7 +40,7 @@ struct ContainerStreamHandler: Sendable {
         return node
     }
 
-    /// A WebSocket is opened by GET, but what it does is no mere reading: it takes `create` too.
+    /// A WebSocket is opened by GET but can change things, so it also needs `create` permission.
     ///
     /// Upstream: kubernetes pkg/registry/core/pod/rest/subresources.go, the feature
     /// AuthorizePodWebsocketUpgradeCreatePermission.
@@ -73,7 +73,7 @@ struct ContainerStreamHandler: Sendable {
         var request = try Self.logRequest(context.request, target)
         let pod = try await target.store.get(namespace: target.namespace, name: target.name)
         request.container = try Self.container(request.container, of: pod)
-        // A pod that is nowhere yet has written nothing.
+        // An unscheduled pod has no log.
         if (pod["spec"]["nodeName"].string ?? "").isEmpty { return writer.nothing() }
         let source = try await kubelets.logs(node: node(of: pod), request)
         var response = writer.text("")
@@ -144,7 +144,7 @@ struct ContainerStreamHandler: Sendable {
         guard request.stdin || request.stdout || request.stderr else {
             throw .badRequest("you must specify at least 1 of stdin, stdout, stderr")
         }
-        // A terminal has one screen.
+        // With a TTY, stderr is merged into stdout.
         if request.tty { request.stderr = false }
         guard name == "attach" || !request.command.isEmpty else {
             throw .badRequest("you must specify at least 1 command for the container")

@@ -48,7 +48,7 @@ struct EvictionHandler: Sendable {
             createdStatus(), status: 201, negotiation: target.negotiation)
     }
 
-    /// A pod that has ended, not begun or is going already disturbs nobody.
+    /// Pods that have finished, are pending or are terminating do not count against a budget.
     private static func countsForBudgets(_ pod: Value) -> Bool {
         Pod(pod).isActive && Pod(pod).status.phase != "Pending"
     }

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Makes links of a server behind the proxy lead through the proxy.
+/// Rewrites the links in a proxied response so that they lead through the proxy.
 ///
 /// ```
 ///   <a href="/next">   ──▶   <a href="/api/v1/namespaces/default/pods/web/proxy/next">

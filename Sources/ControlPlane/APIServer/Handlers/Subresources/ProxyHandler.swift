@@ -9,7 +9,7 @@ import Simulation
 ///                                       scheme name port      path and query, as they are
 /// ```
 /// Links in the answers are made to lead through the proxy, too (`ProxiedLinks`).
-/// Differs: a WebSocket is not passed on.
+/// Differs: the `proxy` subresource does not forward WebSockets.
 /// Upstream: kubernetes apimachinery/pkg/util/proxy, pkg/registry/core/{pod,service,node}/rest.
 struct ProxyHandler: Sendable {
     let registry: Registry
@@ -71,7 +71,8 @@ struct ProxyHandler: Sendable {
 
     /// One of the addresses behind a service, by the number or the name of the service's port.
     ///
-    /// Differs: always the first that is ready; upstream draws one.
+    /// Differs: the Service proxy always uses the first ready endpoint; upstream picks one at
+    /// random.
     private func service(
         _ name: ProxyName, _ target: ResourceHandler.Target
     ) async throws(Status) -> ProxyBackend {
@@ -165,7 +166,7 @@ struct ProxyName: Sendable {
 
     /// The port if it is a number; nil if there is none.
     ///
-    /// **Throws** 400 if it is no port's number.
+    /// **Throws** 400 if it is not a valid port number.
     var number: Int? {
         get throws(Status) {
             if port.isEmpty { return nil }

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// `scale`: how many copies there are and should be, the same for every kind that has replicas.
+/// The `scale` subresource: current and desired replicas, in the same form for every scalable kind.
 ///
 /// Upstream: kubernetes pkg/registry/apps/deployment/storage ScaleREST.
 struct ScaleHandler: Sendable {
@@ -88,7 +88,7 @@ struct ScaleHandler: Sendable {
 
     /// The object with as many replicas as `scale` wants.
     ///
-    /// **Throws** 400 if that is the scale of another one, 422 for less than none.
+    /// **Throws** 400 if `scale` names another object, 422 for negative replicas.
     static func apply(
         _ scale: Value, to object: Value, name: String, _ resource: ServedResource
     ) throws(Status) -> Value {

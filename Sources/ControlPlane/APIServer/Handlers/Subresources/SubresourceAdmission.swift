@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Shows admission what is done to a part of an object.
+/// Runs admission for requests to subresources.
 enum SubresourceAdmission {
     /// `body` is what was posted, of `kind`; `old` what it is to replace. Returns the body as webhooks
     /// want it. **Throws** as `admitPart` does.

@@ -2,7 +2,7 @@ import API
 import Kinds
 import Simulation
 
-/// Requests for a part of an object other than its status: each kind of part has a file.
+/// Dispatches requests for subresources other than `status`; each handler has its own file.
 struct SubresourceHandler: Sendable {
     let registry: Registry
     let writer: ResponseWriter

@@ -40,7 +40,7 @@ struct TokenRequestHandler: Sendable {
             answer, status: 201, negotiation: target.negotiation)
     }
 
-    /// As what a TokenRequest is tracked; it is stored nowhere.
+    /// The resource under which a TokenRequest's fields are tracked; it is never stored.
     private static let resource = ServedResource(
         resource: GroupVersionResource(
             group: "authentication.k8s.io", version: "v1", resource: "tokenrequests"),
@@ -103,7 +103,8 @@ struct TokenRequestHandler: Sendable {
             [.invalid("spec.expirationSeconds", .int(Int64(seconds)), problem)])
     }
 
-    /// Ties the token to a pod that uses the account, to a secret or to a node: it dies with it.
+    /// Binds the token to a pod that uses the account, to a secret or to a node. The token is valid
+    /// only while that object exists.
     private func bind(
         _ subject: inout TokenIssuer.Subject, to reference: Value?, account: String
     ) async throws(Status) {

@@ -1,9 +1,9 @@
 import Encoding
 
-/// Reads the buckets of a bbolt file (`BoltPage`), of which nothing is trusted.
+/// Reads the buckets of an untrusted bbolt file (`BoltPage`).
 struct BoltReader {
     private let file: [UInt8]
-    /// Pages that may still be looked at: a tree with a loop has more than the file.
+    /// How many more pages may be read; stops a damaged tree with a cycle.
     private var pagesLeft: Int
 
     private init(_ file: [UInt8]) {
@@ -11,9 +11,9 @@ struct BoltReader {
         pagesLeft = file.count / BoltPage.size
     }
 
-    /// All buckets; buckets within buckets are not for etcd, and left out.
+    /// All top-level buckets; nested ones, which etcd does not use, are skipped.
     ///
-    /// **Throws** `.disk` if this is no such file, or a damaged one.
+    /// **Throws** `.disk` if this is not a bbolt file, or is damaged.
     static func buckets(in file: [UInt8]) throws(EtcdError) -> [BoltBucket] {
         var reader = BoltReader(file)
         let root = try reader.root()

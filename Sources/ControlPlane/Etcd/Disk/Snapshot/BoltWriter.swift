@@ -2,7 +2,7 @@ import Encoding
 
 /// Writes buckets as a bbolt file (`BoltPage`).
 struct BoltWriter {
-    /// What stands on a page: for a leaf a key with its value, for a branch a page with its first
+    /// An entry of a page: in a leaf a key and its value, in a branch a child page and its first
     /// key.
     private struct Element {
         var flags: UInt32 = 0

@@ -1,6 +1,6 @@
 import Encoding
 
-/// The buckets of etcd's backend, and what stands in them.
+/// The buckets of etcd's backend, and their contents.
 ///
 /// | bucket                | key                | value                                   |
 /// | --------------------- | ------------------ | --------------------------------------- |
@@ -17,8 +17,8 @@ import Encoding
 ///
 /// Upstream: etcd server/storage/schema/.
 ///
-/// Differs: a password's hash is ours (`PasswordHash`): whoever restores a snapshot under the other
-/// etcd has to set the passwords anew.
+/// Differs: etcd snapshots hold our own password hashes (`PasswordHash`), so passwords must be set
+/// again after moving a snapshot to or from a real etcd.
 enum EtcdBuckets {
     static let key = "key"
     static let meta = "meta"
@@ -153,7 +153,7 @@ extension Revision {
     /// Seventeen bytes: both numbers with `_` between them.
     var backendKey: [UInt8] { main.bigEndianBytes + [UInt8(ascii: "_")] + sub.bigEndianBytes }
 
-    /// Nil for what is no revision; what follows it is not looked at.
+    /// Nil unless the key begins with a revision; any further bytes are ignored.
     init?(backendKey: [UInt8]) {
         guard backendKey.count >= 17, backendKey[8] == UInt8(ascii: "_") else { return nil }
         self.init(

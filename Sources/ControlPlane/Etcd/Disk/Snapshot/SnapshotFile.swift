@@ -25,7 +25,7 @@ struct SnapshotFile: Sendable {
         return file + Digest.sha256.bytes(of: file)
     }
 
-    /// **Throws** `.disk` with a sentence if this is no snapshot, or not a whole one.
+    /// **Throws** `.disk` with a sentence if this is not a complete snapshot.
     init(_ file: [UInt8]) throws(EtcdError) {
         guard file.count % Self.blockBytes == Self.hashBytes else {
             throw .disk("snapshot missing hash but --skip-hash-check=false")

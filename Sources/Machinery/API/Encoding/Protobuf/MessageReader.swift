@@ -1,6 +1,6 @@
 import Encoding
 
-/// Reads the fields of a message with this folder's own error.
+/// Reads the fields of a message; wraps `WireReader` so that it throws `ProtobufError`.
 struct MessageReader {
     private var wire: WireReader
 

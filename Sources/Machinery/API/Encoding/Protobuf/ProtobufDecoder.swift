@@ -158,7 +158,7 @@ struct ProtobufDecoder {
         }
     }
 
-    /// No time at all is the zero of Go's type, and null in JSON.
+    /// An empty message is Go's zero time, which is null in JSON.
     private func time(
         _ bytes: ArraySlice<UInt8>, fractionDigits: Int
     ) throws(ProtobufError) -> Value {

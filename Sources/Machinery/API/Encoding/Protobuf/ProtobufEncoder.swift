@@ -89,7 +89,7 @@ struct ProtobufEncoder {
         }
     }
 
-    /// The fields of what is a value in JSON, or an object, and a message here.
+    /// Writes the fields of a JSON scalar or object that protobuf represents as a message.
     private func writeContent(
         _ value: Value, _ type: FieldType, _ name: String, into message: inout WireWriter
     ) throws(ProtobufError) {

@@ -1,16 +1,16 @@
 package import Encoding
 
-/// Why bytes are no Kubernetes protobuf, or an object cannot become some.
+/// An error in decoding or encoding Kubernetes protobuf.
 package enum ProtobufError: Error, Hashable, CustomStringConvertible {
     /// The four bytes `k8s\0` are missing.
     case noMagic
-    /// The bytes are no protobuf message at all.
+    /// The bytes are not a valid protobuf message.
     case wire(WireError)
     /// Messages nest deeper than any object does.
     case tooDeep
     /// The kind has no protobuf form: a custom resource, a Table.
     case noType(GroupVersionKind)
-    /// A field holds what its type cannot: the field's name.
+    /// The named field holds a value that its type does not allow.
     case illegalValue(String)
 
     package var description: String {

@@ -1,7 +1,7 @@
 import Encoding
 
-/// The JSON schemas of custom resources hold at some places a schema or something else. In protobuf
-/// each of the two has a field of its own.
+/// Fields of a custom resource's JSON schema that hold either a schema or another value. Protobuf
+/// has a separate field for each alternative.
 ///
 /// ```
 /// items: {type: string}          JSONSchemaPropsOrArray{schema=1}

@@ -1,4 +1,4 @@
-/// Why a text is no YAML, in the words of the parser that kubectl uses.
+/// A YAML syntax error, with the message of the parser that kubectl uses.
 package struct YAMLError: Error, Hashable, CustomStringConvertible {
     /// `line 4: mapping values are not allowed in this context`; the first line goes unnamed.
     package var message: String

@@ -1,10 +1,10 @@
 /// Reads one YAML document into a value tree, as kubectl does before it sends JSON.
 ///
-/// Scalars become what go-yaml makes of them (`yes` is true, `010` is 8, a date stays text), keys
-/// become strings, anchors and `<<` merges are resolved. Of two keys with one name the later
-/// counts, as in kubectl; `parse(_:rejectsDuplicates:)` refuses them, as the API server does.
+/// Scalars are resolved as in go-yaml (`yes` is true, `010` is 8, a date stays text), keys become
+/// strings, anchors and `<<` merges are resolved. If a key appears twice, the later one wins, as in
+/// kubectl; `parse(_:rejectsDuplicates:)` rejects duplicates, as the API server does.
 ///
-/// Differs: nesting is limited to 500 levels; upstream allows 10,000.
+/// Differs: YAML nesting is limited to 500 levels; upstream allows 10,000.
 package struct YAMLParser {
     private struct Anchored {
         var value: Value

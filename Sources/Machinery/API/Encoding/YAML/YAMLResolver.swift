@@ -193,7 +193,7 @@ enum YAMLResolver {
 
     // MARK: Keys
 
-    /// The JSON member name for a key; throws if it is no scalar.
+    /// The JSON member name for a key; throws if the key is not a scalar.
     static func keyText(_ key: Value) throws(YAMLError) -> String {
         switch key {
         case .string(let text): return text

@@ -25,7 +25,8 @@ struct YAMLScalarAnalysis {
         if hasLineBreaks { allowsPlain = false }
     }
 
-    /// Spaces at the ends forbid the plain style, spaces next to line breaks more.
+    /// Leading or trailing spaces rule out the plain style; spaces next to line breaks rule out
+    /// further styles.
     private mutating func examineSpaces(_ scalars: [Unicode.Scalar]) {
         let isEdge = { (scalar: Unicode.Scalar?) in
             scalar.map { $0 == " " || Self.isBreak($0) } ?? false
@@ -42,7 +43,7 @@ struct YAMLScalarAnalysis {
         }
     }
 
-    /// Whether the character would be taken for YAML's own in a plain scalar.
+    /// Whether the character would be read as a YAML indicator in a plain scalar.
     private static func isIndicator(at index: Int, in scalars: [Unicode.Scalar]) -> Bool {
         let next = index + 1 < scalars.count ? scalars[index + 1] : nil
         let blankFollows = next.map(isBlankOrBreak) ?? true

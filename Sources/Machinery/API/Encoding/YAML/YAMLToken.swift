@@ -5,7 +5,7 @@ struct YAMLMark: Hashable {
     var column = 0
 }
 
-/// What the scanner makes of the text, and where it begins.
+/// A token from the scanner, and the position where it begins.
 struct YAMLToken {
     enum Kind: Equatable {
         case streamEnd

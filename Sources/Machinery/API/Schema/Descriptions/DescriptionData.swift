@@ -1,7 +1,7 @@
-/// The sentences, by group; `Descriptions` reads them.
+/// The descriptions of types and fields, by group; `Descriptions` reads them.
 ///
-/// A line at the margin begins a type with its sentence, an indented line holds a field with its
-/// own. The type `*` stands for all types: a field that is called so is explained so.
+/// An unindented line holds a type and its description, an indented line a field and its
+/// description. Fields listed under the type `*` apply to every type with a field of that name.
 enum DescriptionData {
     static let texts: [(group: String, text: String)] = [
         ("", general), ("meta/v1", meta), ("core/v1", pods), ("core/v1", containers),

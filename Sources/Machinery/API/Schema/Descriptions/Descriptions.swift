@@ -1,14 +1,14 @@
-/// What `kubectl explain` says of a type or a field: one sentence of our own for each.
+/// The descriptions that `kubectl explain` prints: one sentence of our own per type or field.
 ///
-/// A field's sentence is the first of these that there is:
+/// A field gets the first of these that exists:
 ///
 /// ```
 /// 1. written for this field of this type        Service.clusterIP
 /// 2. written for fields of this name anywhere   metadata, apiVersion, conditions
 /// 3. composed from its name and its type        "Flex volume driver: a string."
 /// ```
-/// Differs: the descriptions are not Kubernetes': those of the fields that a learner meets are
-/// written anew in one sentence each, the others are composed from the field's name and type.
+/// Differs: `kubectl explain` does not show upstream's descriptions. Fields that a learner meets
+/// have one sentence of our own; the others get one composed from the field's name and type.
 package struct Descriptions: Sendable {
     package static let shared = Descriptions(DescriptionData.texts)
 

@@ -2,7 +2,7 @@ import Encoding
 import Machine
 import Simulation
 
-/// `gzip`, `gunzip` and `zcat`: one file each, replaced or shown.
+/// `gzip`, `gunzip` and `zcat`: compress or expand each file, in place or to standard output.
 struct GzipProgram: Applet {
     static let usage = "[-cdfk] [FILE]..."
     private static let suffix = ".gz"

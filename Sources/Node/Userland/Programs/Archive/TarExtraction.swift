@@ -2,7 +2,7 @@ import Encoding
 import Machine
 import Simulation
 
-/// `tar -x` and `tar -t`: the members that were asked for, listed or laid into the file system.
+/// `tar -x` and `tar -t`: extracts or lists the requested members.
 struct TarExtraction {
     private let call: Call
     private let options: TarOptions

@@ -15,7 +15,7 @@ struct TarOptions: Sendable {
     var keepsModes = false
     /// `--no-same-permissions`: root, too, lets its umask take bits away.
     var appliesMask = false
-    /// `-m`: files are as old as their unpacking.
+    /// `-m`: files get the time of extraction as their modification time.
     var touches = false
     /// Not with `-o`: root gives files the owners that the archive names.
     var keepsOwners = true

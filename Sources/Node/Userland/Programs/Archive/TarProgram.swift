@@ -2,14 +2,14 @@ import Encoding
 import Machine
 import Simulation
 
-/// `tar`: makes, lists and unpacks archives, with or without gzip, in GNU tar's words.
+/// `tar`: creates, lists and extracts archives, with or without gzip, with GNU tar's messages.
 ///
-/// Differs: BusyBox images have the same program, where the real one has words of its own; bzip2 and
-/// xz are not installed anywhere.
+/// Differs: `tar` prints GNU tar's messages in BusyBox images too; bzip2 and xz are not installed
+/// anywhere.
 struct TarProgram: Applet {
     static let usage = "-c|-x|-t [-zvO] [-f ARCHIVE] [-C DIR] [FILE]..."
 
-    /// What ends tar at once: what it says, and its exit code.
+    /// An error that ends tar at once, with its message and exit code.
     struct Fatal: Error {
         var text: String
         var status: Int32 = 2

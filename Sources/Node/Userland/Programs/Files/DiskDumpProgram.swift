@@ -1,9 +1,9 @@
 import Machine
 import Simulation
 
-/// `dd`: copies blocks of bytes, from a place in one file to a place in another.
+/// `dd`: copies blocks of bytes, from an offset in one file to an offset in another.
 ///
-/// Differs: a block is always filled, also from a pipe; the line with time and speed is left out.
+/// Differs: `dd` always fills a block, even from a pipe, and omits the line with time and speed.
 struct DiskDumpProgram: Applet {
     static let usage =
         "[if=FILE] [of=FILE] [bs=N] [count=N] [skip=N] [seek=N] [conv=notrunc|fsync]"

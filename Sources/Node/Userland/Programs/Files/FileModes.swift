@@ -24,7 +24,7 @@ enum FileMode {
         return text
     }
 
-    /// `755`, `u+x`, `go-w`, `a=r`: applied to a mode; nil if it is no mode.
+    /// Applies `755`, `u+x`, `go-w` or `a=r` to a mode; nil if `word` is invalid.
     static func apply(_ word: String, to mode: UInt16, isDirectory: Bool) -> UInt16? {
         if word.utf8.allSatisfy(\.isDigit) {
             guard let value = UInt16(word, radix: 8), value <= 0o7777 else { return nil }

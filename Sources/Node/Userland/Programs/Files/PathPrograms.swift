@@ -272,7 +272,7 @@ enum PathPrograms {
     }
 
     private static func mount(_ call: Call) async throws -> Int32 {
-        // `mount -t TYPE` tells of the mounts of one type.
+        // `mount -t TYPE` lists the mounts of one type.
         let isQuestion = call.arguments.count == 2 && call.arguments[0] == "-t"
         guard call.arguments.isEmpty || isQuestion else {
             throw AppletFailure("permission denied (are you root?)")

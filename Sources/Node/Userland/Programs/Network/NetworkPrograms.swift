@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `ping`, `nc`, `ip`, `ifconfig`, `route`: what the network of this machine is like.
+/// `ping`, `nc`, `ip`, `ifconfig`, `route`: test and show this machine's network.
 enum NetworkPrograms {
     static let all: [(String, any Program)] = [
         ("ping", SmallProgram("[OPTIONS] HOST", ping)),
@@ -51,7 +51,7 @@ enum NetworkPrograms {
         while sent < count {
             if sent > 0 { try await call.sleep(.seconds(interval)) }
             sent += 1
-            // ICMP is not balanced by Services: their addresses answer to nobody.
+            // Services do not forward ICMP, so their addresses do not answer a ping.
             switch Self.trip(call, to: address) {
             case .success(let trip):
                 try await call.simulation.sleep(for: trip)
@@ -137,14 +137,14 @@ enum NetworkPrograms {
             } catch {
                 switch error {
                 case .cancelled: throw CancellationError()
-                // Nobody says that a datagram was lost.
+                // UDP does not report a lost datagram.
                 case .timedOut: return 0
                 default: return 1
                 }
             }
             try await call.process.output.write(answer)
         }
-        // It cannot know that no more will come, and waits.
+        // `nc` cannot know whether more datagrams will come, so it waits.
         try await call.simulation.sleep(for: limit)
         return 0
     }
@@ -212,7 +212,7 @@ enum NetworkPrograms {
         return 0
     }
 
-    /// `ip link add NAME type dummy`, `ip link del NAME`: who is privileged may.
+    /// `ip link add NAME type dummy`, `ip link del NAME`: only for privileged processes.
     private static func changeLinks(_ call: Call, _ words: [String]) throws -> Int32 {
         guard call.process.machine.privileges.isPrivileged else {
             throw AppletFailure("RTNETLINK answers: Operation not permitted", status: 2)

@@ -1,17 +1,17 @@
 package import PKI
 import Simulation
 
-/// The authority that certifies the world outside the cluster; hosts and images trust it.
+/// The certificate authority (CA) for servers outside the cluster; hosts and images trust it.
 ///
-/// It has nothing to do with the cluster's own: whoever trusts only this one still refuses the API
-/// server.
+/// It is separate from the cluster's CA: a client that trusts only this one rejects the API
+/// server's certificate.
 package enum PublicAuthority {
-    /// Where a host of the CentOS family keeps what it trusts.
+    /// The path of the CA bundle on hosts of the CentOS family.
     package static let hostBundle = "/etc/pki/tls/certs/ca-bundle.crt"
 
     /// The authority, the same for every cluster.
     package static func make() throws(PKIError) -> CertificateAuthority {
-        // Its key comes from a world of its own, so that making it draws nothing from the cluster's.
+        // A separate simulation generates the key, so the cluster's random numbers are not used.
         try CertificateAuthority(
             commonName: "Public Example Root X1", simulation: Simulation(seed: 1))
     }

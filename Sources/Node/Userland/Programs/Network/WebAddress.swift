@@ -1,4 +1,4 @@
-/// A URL of the web, taken apart.
+/// A parsed HTTP or HTTPS URL.
 struct WebAddress: Sendable {
     var scheme: String
     var host: String

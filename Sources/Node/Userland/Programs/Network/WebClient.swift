@@ -3,9 +3,9 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// Sends one request and reads the whole answer, for servers that ask other servers.
+/// An HTTP client for servers that call other servers: sends a request, reads the whole response.
 ///
-/// What goes wrong is told in the words of Go's `net/http`.
+/// Error messages are those of Go's `net/http`.
 struct WebClient: Sendable {
     let process: Process
     /// How long a whole exchange may take.

@@ -3,9 +3,9 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `wget`: BusyBox's.
+/// `wget`, as in BusyBox.
 ///
-/// Differs: BusyBox does not verify certificates; it says so in a note and goes on, and so does this.
+/// Differs: `wget` does not verify certificates; like BusyBox's, it prints a note and continues.
 struct WgetProgram: Applet {
     static let usage = "[-cqS] [--spider] [-O FILE] [--header STR] [-T SEC] URL..."
 

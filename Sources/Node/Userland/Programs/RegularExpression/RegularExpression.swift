@@ -4,7 +4,7 @@ import Simulation
 ///
 /// A backtracking matcher that finds the leftmost match, and the longest one where there are
 /// alternatives. The number of steps is limited: a pattern built to explode fails with `.tooHard`.
-/// Differs: POSIX's rule for the longest of several sub-matches is not followed.
+/// Differs: regular expressions do not follow POSIX's rule for the longest of several sub-matches.
 struct RegularExpression: Sendable {
     enum Syntax: Sendable { case basic, extended }
 
@@ -94,7 +94,7 @@ struct RegularExpression: Sendable {
         var found: [Match] = []
         var position = 0
         while position <= text.count, let match = try firstMatch(in: text, from: position) {
-            // Nothing at the very end of the match before is no match of its own.
+            // Skips an empty match directly after the previous match.
             if match.range.isEmpty, match.range.lowerBound == found.last?.range.upperBound {
                 position = match.range.upperBound + 1
                 continue

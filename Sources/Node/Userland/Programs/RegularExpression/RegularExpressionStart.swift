@@ -1,4 +1,4 @@
-/// The bytes with which a match can begin: most places of a long text are passed over by them.
+/// The bytes with which a match can begin; lets the matcher skip most positions of a long text.
 struct RegularExpressionStart {
     typealias Node = RegularExpression.Node
 

@@ -1,8 +1,8 @@
-/// A POSIX extended regular expression, for other modules to ask about texts.
+/// A POSIX extended regular expression, for use by other modules.
 package struct TextPattern: Sendable {
     private let expression: RegularExpression
 
-    /// Nil if `pattern` is no regular expression.
+    /// Nil if `pattern` is not a valid regular expression.
     package init?(_ pattern: String) {
         guard let expression = try? RegularExpression(pattern, syntax: .extended) else {
             return nil
@@ -10,7 +10,7 @@ package struct TextPattern: Sendable {
         self.expression = expression
     }
 
-    /// Whether it describes a place of `text`; false as well if that is too hard to tell.
+    /// Whether it matches anywhere in `text`; also false if matching exceeds its limits.
     package func isFound(in text: String) -> Bool {
         ((try? expression.firstMatch(in: text.bytes)) ?? nil) != nil
     }

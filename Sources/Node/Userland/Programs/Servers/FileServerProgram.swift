@@ -3,13 +3,13 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `httpd`: BusyBox's server of the files in a directory.
+/// `httpd`: BusyBox's web server for the files in a directory.
 ///
-/// Differs: no scripts, no passwords and no configuration file.
+/// Differs: `httpd` supports no scripts, no passwords and no configuration file.
 struct FileServerProgram: Applet {
     static let usage = "[-fv[v]] [-p [IP:]PORT] [-h HOME]"
 
-    /// Whether this is the process that goes on behind the one that was called.
+    /// Whether this is the daemon process that the original command started.
     var isInBackground = false
 
     func main(_ call: Call) async throws -> Int32 {

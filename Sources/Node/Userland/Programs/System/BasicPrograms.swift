@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// Programs so small that a closure says it all.
+/// A program implemented as a single closure.
 struct SmallProgram: Applet {
     static let usage = "[ARG]..."
     let help: String

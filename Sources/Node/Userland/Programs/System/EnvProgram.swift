@@ -75,7 +75,7 @@ extension LaunchError {
 }
 
 extension Call {
-    /// Starts a program and waits for it; what it cannot start, `failure` words.
+    /// Starts a program and waits for it; `failure` builds the error if it cannot be started.
     func runProgram(
         _ words: [String], environment: Environment? = nil, input: (any ByteSource)? = nil,
         failure: (LaunchError) -> AppletFailure

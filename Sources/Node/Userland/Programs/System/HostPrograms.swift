@@ -8,7 +8,7 @@ enum HostPrograms {
         ("man", SmallProgram("[SECTION] PAGE", man)),
     ]
 
-    /// Runs the command: whoever sits at the master is root.
+    /// Just runs the command: the user on the master is already root.
     private static func sudo(_ call: Call) async throws -> Int32 {
         let options = try Options(
             call.arguments, "EHinsSku:", long: ["preserve-env": "E", "login": "i", "user": "u"],

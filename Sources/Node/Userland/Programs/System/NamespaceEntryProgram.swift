@@ -1,12 +1,13 @@
 import Machine
 import Simulation
 
-/// `nsenter`: runs a program with the files of a host, whose root a privileged container has mounted.
+/// `nsenter`: runs a program with the files of a host, whose root a privileged container has
+/// mounted.
 ///
 /// ```
 ///   nsenter --mount=/rootfs/proc/1/ns/mnt -- sh -c 'mkdir /tmp/disk'
 /// ```
-/// Differs: of the namespaces only that of mounts, named by its file.
+/// Differs: `nsenter` can enter only the mount namespace, given by its file.
 struct NamespaceEntryProgram: Applet {
     static let usage = "--mount=FILE [--] PROG ARGS"
 

@@ -78,7 +78,7 @@ struct GreetingServer: Program {
     }
 }
 
-/// `hashicorp/http-echo -text=TEXT [-listen=:PORT]`: one text for everybody.
+/// `hashicorp/http-echo -text=TEXT [-listen=:PORT]`: answers every request with the same text.
 struct EchoServer: Program {
     func run(_ process: Process) async -> Int32 {
         let flags = AgnhostFlags(process.arguments.dropFirst())

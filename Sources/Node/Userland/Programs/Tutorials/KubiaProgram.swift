@@ -3,9 +3,9 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// The server of the images `luksa/kubia`, which tells which pod was hit.
+/// The server of the images `luksa/kubia`, which replies with the name of its pod.
 ///
-/// Its editions are made to be told apart in a rolling update, to fail, and to remember.
+/// Its variants show a version (for rolling updates), fail on purpose, or store data.
 package struct KubiaProgram: Program {
     package enum Edition: Sendable, Hashable {
         case plain

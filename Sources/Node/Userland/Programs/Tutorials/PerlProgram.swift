@@ -1,9 +1,9 @@
 /// `perl -Mbignum=bpi -wle 'print bpi(2000)'`: the digits of π that a Job computes in every course.
 ///
-/// Differs: it is no Perl; any other program is refused by name.
+/// Differs: `perl` runs only the one-liner that prints π; any other script fails with an error.
 struct PerlProgram: Applet {
     static let usage = "-Mbignum=bpi -wle 'print bpi(N)'"
-    /// More takes a real computer, too, longer than anybody waits.
+    /// More digits would take too long on a real computer too.
     private static let digitsMax = 10_000
 
     func main(_ call: Call) async throws -> Int32 {

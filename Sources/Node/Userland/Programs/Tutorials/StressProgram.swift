@@ -1,11 +1,11 @@
 import Machine
 import Simulation
 
-/// `stress --vm N --vm-bytes 150M [--cpu N] [--timeout 10s]`: takes the memory that it is told to.
+/// `stress --vm N --vm-bytes 150M [--cpu N] [--timeout 10s]`: allocates the given amount of memory.
 ///
-/// A container that may not have so much is killed, which is what it is started for.
+/// Tutorials use it to show that a container is killed when it exceeds its memory limit.
 ///
-/// Differs: it keeps no CPU busy, since computing takes no time here.
+/// Differs: `stress` keeps no CPU busy, since computing takes no simulated time.
 struct StressProgram: Applet {
     static let usage = "[--cpu N] [--io N] [--vm N] [--vm-bytes B] [--vm-hang N] [--timeout T]"
 

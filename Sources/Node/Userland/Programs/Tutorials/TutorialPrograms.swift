@@ -11,7 +11,7 @@ enum TutorialPrograms {
             ("fortune", SmallProgram(fortune)), ("hello", SmallProgram(hello)),
         ]
 
-    /// Something to think about, another one each time.
+    /// Prints a random saying.
     private static func fortune(_ call: Call) async throws -> Int32 {
         let random = call.simulation.random("fortune \(call.process.machine.hostname)")
         try await call.print(sayings[random.int(in: 0..<sayings.count)])
@@ -28,7 +28,7 @@ enum TutorialPrograms {
         "He who edits by hand applies twice.",
     ]
 
-    /// `hello-world`: that it runs is all it has to say.
+    /// `hello-world`: prints a greeting and exits.
     private static func hello(_ call: Call) async throws -> Int32 {
         try await call.print(
             "\nHello from Docker!\nThis container has run, so your cluster works.\n")

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// What `find` asks of each file: tests and actions, joined by `-a`, `-o`, `!` and parentheses.
+/// An expression of `find`: tests and actions, joined by `-a`, `-o`, `!` and parentheses.
 indirect enum FindExpression {
     case test(Test)
     case not(FindExpression)
@@ -31,7 +31,7 @@ indirect enum FindExpression {
     }
 }
 
-/// Reads the command line of `find` from behind its paths, by recursive descent.
+/// Parses the arguments of `find` that follow the paths, by recursive descent.
 struct FindParser {
     private let call: Call
     private var words: ArraySlice<String>

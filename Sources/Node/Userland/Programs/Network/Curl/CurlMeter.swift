@@ -13,7 +13,8 @@ import Simulation
 /// ```
 /// Rows begin with a carriage return, so that on a terminal each is written over the last.
 ///
-/// Upstream: curl lib/progress.c. Differs: there are no rows in between, only the first and the last.
+/// Upstream: curl lib/progress.c.
+/// Differs: curl's progress meter prints only the first and the last row.
 struct CurlMeter {
     private let call: Call
     private let isShown: Bool

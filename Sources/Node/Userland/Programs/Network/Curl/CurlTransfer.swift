@@ -4,7 +4,7 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// Why a transfer failed: curl's number and words.
+/// Why a transfer failed: curl's error code and message.
 struct CurlFailure: Error, Sendable {
     var code: Int32
     var text: String
@@ -22,7 +22,7 @@ struct CurlFailure: Error, Sendable {
         """
 }
 
-/// One request and its answer, redirects aside.
+/// One request and its response; does not follow redirects.
 struct CurlTransfer {
     let call: Call
     let options: CurlOptions
@@ -104,7 +104,7 @@ struct CurlTransfer {
     private func connect(_ host: String, _ remote: Endpoint) async throws -> Connection {
         let network = call.process.network
         let limit = options.connectTimeout ?? options.maxTime ?? 300
-        // Whoever is first, the connection or the clock, decides.
+        // Races the connection attempt against the timeout.
         let outcome = try await withThrowingTaskGroup(
             of: Result<Connection, SocketError>?.self
         ) { group in
@@ -182,7 +182,7 @@ struct CurlTransfer {
         }
     }
 
-    /// Where distributions keep what they trust: Debian's and Alpine's place, CentOS's.
+    /// The paths of the CA bundle: on Debian and Alpine, and on CentOS.
     private static let bundles = [
         "/etc/ssl/certs/ca-certificates.crt", PublicAuthority.hostBundle,
     ]
@@ -244,10 +244,10 @@ struct CurlTransfer {
 
     // MARK: - Speaking
 
-    /// Whether the answer is shown as one of HTTP/2.
+    /// Whether the response is shown as HTTP/2.
     ///
-    /// Differs: the wire always carries HTTP/1.1; over TLS curl shows HTTP/2, which real servers of
-    /// Kubernetes agree on with it.
+    /// Differs: curl always uses HTTP/1.1, but over TLS it shows HTTP/2, which it would negotiate
+    /// with real Kubernetes servers.
     var showsHTTP2: Bool { url.isSecure && !options.usesHTTP1 }
 
     /// Sends the request and reads the head of the answer.

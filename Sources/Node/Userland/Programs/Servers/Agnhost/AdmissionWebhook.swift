@@ -4,7 +4,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `agnhost webhook`: an admission webhook; the path decides how it judges.
+/// `agnhost webhook`: an admission webhook; the URL path selects its behavior.
 ///
 /// ```
 ///   /always-deny                  /always-allow-delay-5s     /add-label
@@ -12,8 +12,8 @@ import Simulation
 ///   /configmaps /mutating-configmaps
 ///   /custom-resource /mutating-custom-resource               /crd
 /// ```
-/// A judge looks for the marks that Kubernetes' tests set: the key or label `webhook-e2e-test` with
-/// the value `webhook-disallow`, and others beside their judges below.
+/// The handlers look for markers that Kubernetes' tests set, such as the key or label
+/// `webhook-e2e-test` with the value `webhook-disallow`. See the handlers below for the others.
 struct AdmissionWebhook: Sendable {
     private enum Judgement: Sendable {
         case allowed
@@ -140,7 +140,7 @@ struct AdmissionWebhook: Sendable {
         ])
     }
 
-    /// Nothing may come in with the mark, and what has the mark `webhook-nondeletable` may not go.
+    /// Rejects writes that carry the marker, and deletion of objects marked `webhook-nondeletable`.
     private static func judgeData(_ question: Value?, _ what: String, _ found: String) -> Judgement
     {
         if question["operation"].string == "DELETE" {

@@ -3,9 +3,10 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `agnhost`: the one program of Kubernetes' test image, whose servers its tutorials start too.
+/// `agnhost`: the program in Kubernetes' test image; tutorials use its servers too.
 ///
-/// Differs: of the real one's three dozen commands those below; the others are refused by name.
+/// Differs: `agnhost` has only some of the real three dozen commands; the others fail with an error
+/// that names them.
 /// Source: the description of the image registry.k8s.io/e2e-test-images/agnhost.
 struct AgnhostProgram: Program {
     typealias Command = @Sendable (Process, AgnhostFlags) async -> Int32

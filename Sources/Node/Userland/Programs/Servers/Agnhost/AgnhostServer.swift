@@ -29,9 +29,10 @@ struct AgnhostServer: Sendable {
         return Self.ended
     }
 
-    /// Answers over TLS, as `--port`, `--tls-cert-file` and `--tls-private-key-file` say.
+    /// Serves TLS, configured by `--port`, `--tls-cert-file` and `--tls-private-key-file`.
     ///
-    /// Differs: only the certificate is looked at; whether the key belongs to it nobody checks.
+    /// Differs: agnhost's TLS servers read only the certificate and do not check that the key
+    /// matches it.
     func serveSecurely(
         _ flags: AgnhostFlags, _ answer: @escaping HTTPServer.Handler
     ) async -> Int32 {
@@ -43,7 +44,7 @@ struct AgnhostServer: Sendable {
         return await serve(on: flags.number("port", 443), tls: tls, answer)
     }
 
-    /// Nil, and a line in the log, if the port is taken or none at all.
+    /// Logs an error and returns nil if the port is in use or invalid.
     func listen(_ port: Int) async -> Listener? {
         guard (0...65_535).contains(port) else {
             await log("listen tcp: address \(port): invalid port")
@@ -55,7 +56,7 @@ struct AgnhostServer: Sendable {
         }
     }
 
-    /// What a server shows whose certificate lies in a file of the container; nil without a file.
+    /// TLS options with the certificate from a file in the container; nil without a file.
     func certificate(_ path: String?) -> TLSServerOptions? {
         guard let path, let bytes = try? process.files.read(process.resolve(path)) else {
             return nil
@@ -65,7 +66,7 @@ struct AgnhostServer: Sendable {
 }
 
 extension HTTPResponse {
-    /// A short text, as Go's server sends it: what begins like HTML is called so.
+    /// A text response; like Go's server, it detects HTML from the first bytes.
     static func text(_ text: String, status: Int = 200) -> HTTPResponse {
         let start = text.prefix(14).lowercased()
         let isHTML = ["<a ", "<a>", "<!doctype html", "<html", "<pre", "<p>", "<h1"].contains {
@@ -82,7 +83,7 @@ extension HTTPResponse {
     /// What Go's router says to a path that nobody serves.
     static let notFound = HTTPResponse.text("404 page not found\n", status: 404)
 
-    /// Sends the client elsewhere, with a link for those who do not go by themselves.
+    /// A redirect, with a link in the body for clients that do not follow it.
     static func redirect(to location: String, status: Int = 302) -> HTTPResponse {
         var response = text(
             "<a href=\"\(location)\">\(HTTPResponse.reason(for: status))</a>.\n\n", status: status)

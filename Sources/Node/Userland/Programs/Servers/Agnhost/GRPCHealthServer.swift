@@ -3,9 +3,9 @@ import Machine
 package import PodNetwork
 import Simulation
 
-/// `agnhost grpc-health-checking`: a service that tells by gRPC that it is well.
+/// `agnhost grpc-health-checking`: a server that answers gRPC health checks.
 ///
-/// `/make-not-serving` on its HTTP port changes its mind.
+/// A request to `/make-not-serving` on its HTTP port makes it report NOT_SERVING.
 struct GRPCHealthServer: Sendable {
     private let server: AgnhostServer
     private let flags: AgnhostFlags
@@ -39,8 +39,8 @@ struct GRPCHealthServer: Sendable {
 
 /// The one call of `grpc.health.v1.Health` that probes make.
 ///
-/// Differs: on the simulated wire it goes over HTTP/1.1, as all else does there; the messages are
-/// the real ones.
+/// Differs: gRPC health checks use HTTP/1.1, like all HTTP on the simulated network; the messages
+/// are the real ones.
 /// Source: grpc `doc/health-checking.md`, `doc/PROTOCOL-HTTP2.md` (length-prefixed messages).
 package enum GRPCHealth {
     package static let path = "/grpc.health.v1.Health/Check"
@@ -65,7 +65,7 @@ package enum GRPCHealth {
             body: framed([0x08, isServing ? 1 : 2]))
     }
 
-    /// What a server said: 1 if it is well; nil if the answer is no health check's.
+    /// The reported status (1 is SERVING); nil if this is not a health check response.
     package static func status(in response: HTTPResponse) -> Int? {
         guard response.headers["Grpc-Status"] == "0", response.body.count == 7,
             response.body[5] == 0x08

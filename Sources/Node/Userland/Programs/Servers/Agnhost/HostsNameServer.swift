@@ -3,12 +3,13 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `coredns -conf FILE` with a table of its own: a name server for tests of `dnsConfig`.
+/// `coredns -conf FILE` with a fixed hosts table: a name server for tests of `dnsConfig`.
 ///
 /// ```
 ///   . { hosts { 1.1.1.1 name.example } }
 /// ```
-/// Differs: of the plug-ins it knows only `hosts`; the cluster's own name server is the module DNS.
+/// Differs: the `coredns` program supports only the `hosts` plugin; the cluster's own name server
+/// is the module DNS.
 struct HostsNameServer: Program {
     func run(_ process: Process) async -> Int32 {
         process.endOnRequest()

@@ -2,8 +2,8 @@ import Encoding
 import Machine
 import Simulation
 
-/// `agnhost inclusterclient`: asks the API server whether it is well, again and again, and shows by a
-/// hash with which token: one sees the kubelet replace it.
+/// `agnhost inclusterclient`: polls the API server's `/healthz` and logs a hash of its token, which
+/// shows when the kubelet rotates the token.
 ///
 /// ```
 /// I1218 05:47:22.000000       1 main.go:63] calling /healthz

@@ -5,8 +5,8 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// `agnhost test-service-account-issuer-discovery`: checks a service account's token as a stranger
-/// would, by what its issuer publishes.
+/// `agnhost test-service-account-issuer-discovery`: verifies a service account token as a third
+/// party would, with the keys that its issuer publishes.
 ///
 /// ```
 /// token ─▶ iss ─▶ ISSUER/.well-known/openid-configuration ─▶ jwks_uri ─▶ key ─▶ signature, audience

@@ -1,9 +1,9 @@
 import Machine
 import Simulation
 
-/// `agnhost mounttest`: tells what a container finds in its volumes, and writes into them.
+/// `agnhost mounttest`: inspects and writes files in a container's volumes.
 ///
-/// Each flag names a path; what it asks is told in a line.
+/// Each flag names a path and prints one line with its result.
 struct MountReport: Sendable {
     private let process: Process
 

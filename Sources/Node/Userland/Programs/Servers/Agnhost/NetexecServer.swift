@@ -4,7 +4,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `agnhost netexec`: tells about itself and its caller, and asks other servers for tests.
+/// `agnhost netexec`: a test server that describes itself and its client, and calls other servers.
 ///
 /// ```
 ///   /          NOW: the time        /hostname   the pod's name
@@ -14,8 +14,8 @@ import Simulation
 ///   /shell     cmd=line             /exit       code=1&wait=5s: ends the container
 ///   /dial      host=&port=&protocol=http|udp&request=hostname&tries=1
 /// ```
-/// By UDP it answers `hostname`, `clientip` and `echo TEXT`.
-/// Differs: no `/upload`, and no SCTP.
+/// Over UDP it answers `hostname`, `clientip` and `echo TEXT`.
+/// Differs: `agnhost netexec` has no `/upload` and no SCTP.
 struct NetexecServer: Sendable {
     private let server: AgnhostServer
     private let flags: AgnhostFlags
@@ -148,7 +148,7 @@ struct NetexecServer: Sendable {
     }
 }
 
-/// `/dial`: asks another server several times, and tells all that came of it.
+/// `/dial`: calls another server several times and reports all results.
 extension NetexecServer {
     private func dial(_ query: FormFields) async -> HTTPResponse {
         guard let host = query["host"], !host.isEmpty else {

@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `agnhost nettest`: counts by their names those who write to it.
+/// `agnhost nettest`: counts the writes it receives, by sender name.
 struct NettestServer: Sendable {
     private let server: AgnhostServer
     private let flags: AgnhostFlags

@@ -4,7 +4,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `agnhost porter`: serves on each port that a variable names the variable's value.
+/// `agnhost porter`: serves fixed texts on ports that environment variables specify.
 ///
 /// `SERVE_PORT_80=foo` answers `foo` on port 80; `SERVE_TLS_PORT_443` does it over TLS.
 struct PorterServer: Sendable {
@@ -51,7 +51,7 @@ extension String {
     }
 }
 
-/// `agnhost port-forward-tester`: one client on `BIND_PORT`, greeted as the environment says.
+/// `agnhost port-forward-tester`: serves one client on `BIND_PORT`, configured by the environment.
 ///
 /// It may expect a text first (`EXPECTED_CLIENT_DATA`), then sends `CHUNKS` pieces.
 struct PortForwardTester: Sendable {

@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// The commands of `agnhost` that ask once and end.
+/// The commands of `agnhost` that make one lookup or connection and exit.
 enum ResolverCommands {
     typealias Command = AgnhostProgram.Command
 

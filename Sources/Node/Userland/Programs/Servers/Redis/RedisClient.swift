@@ -2,7 +2,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `redis-cli [-h HOST] [-p PORT] [-a PASSWORD] [COMMAND]`: asks a server, or lets a person ask.
+/// `redis-cli [-h HOST] [-p PORT] [-a PASSWORD] [COMMAND]`: runs one command, or opens a prompt.
 struct RedisClient: Applet {
     static let usage = "[-h HOST] [-p PORT] [-a PASSWORD] [COMMAND [ARG]...]"
 

@@ -2,12 +2,13 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `redis-server [FILE] [--NAME VALUE]...`: keeps texts and lists for others.
+/// `redis-server [FILE] [--NAME VALUE]...`: a key-value store for strings and lists.
 ///
-/// What it keeps is in its directory when it has ended as it was asked to, and there again when it
-/// starts: a volume at `/data` outlives the pod.
+/// It saves its data to its directory on a graceful shutdown and loads it at start, so data on a
+/// volume at `/data` outlives the pod.
 ///
-/// Differs: `maxmemory` is only shown; there are no replicas and no append-only file.
+/// Differs: Redis shows `maxmemory` but does not enforce it, and has no replicas and no append-only
+/// file.
 struct RedisServer: Program {
     private static let version = "7.4.7"
 
@@ -78,7 +79,7 @@ struct RedisServer: Program {
     }
 }
 
-/// The store of a running server, and those who are connected to it.
+/// The store of a running server and its client connections.
 private final class RedisSession: Sendable {
     private let process: Process
     private let store: Confined<RedisStore>

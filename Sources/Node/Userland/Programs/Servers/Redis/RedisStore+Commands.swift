@@ -1,8 +1,8 @@
 import Simulation
 
-/// The commands of Redis that learners type: keys, texts, numbers, lists, settings.
+/// The commands of Redis that learners type: keys, strings, numbers, lists, settings.
 ///
-/// Differs: hashes, sets, streams, transactions and scripts are unknown commands.
+/// Differs: Redis has no commands for hashes, sets, streams, transactions or scripts.
 /// Source: "Redis commands", redis.io.
 extension RedisStore {
     private struct Refusal: Error {
@@ -108,7 +108,7 @@ extension RedisStore {
         case "TTL":
             guard let entry = self[key] else { return .integer(-2) }
             guard let end = entry.end else { return .integer(-1) }
-            // Rounded, so that the answer to who asks at once is what was set.
+            // Rounded, so that a client that asks at once gets the value it set.
             return .integer(Int((now.duration(to: end) + .milliseconds(500)).components.seconds))
         case "PERSIST":
             guard self[key]?.end != nil else { return .integer(0) }
@@ -119,7 +119,7 @@ extension RedisStore {
     }
 
     private static func seconds(_ text: String) throws(Refusal) -> Int {
-        // A century is for ever here, and what is over is over.
+        // Caps the time at a century; all negative values mean already expired.
         max(-1, min(try number(text), 3_155_760_000))
     }
 

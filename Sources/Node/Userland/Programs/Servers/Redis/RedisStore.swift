@@ -1,10 +1,11 @@
 import Simulation
 
-/// What a Redis server knows: its keys, and its settings.
+/// The keys and settings of a Redis server.
 ///
-/// A pure value that is told the time: one command in, one answer out (`RedisStore+Commands.swift`).
+/// A pure value: the caller sets the time, and each command returns one reply
+/// (`RedisStore+Commands.swift`).
 ///
-/// Differs: values are texts in UTF-8.
+/// Differs: Redis values must be UTF-8 text.
 struct RedisStore: Sendable {
     enum Content: Sendable, Hashable {
         case text(String)
@@ -13,7 +14,7 @@ struct RedisStore: Sendable {
 
     struct Entry: Sendable, Hashable {
         var content: Content
-        /// When the key goes by itself.
+        /// When the key expires.
         var end: SimulatedInstant?
     }
 
@@ -37,9 +38,9 @@ struct RedisStore: Sendable {
 
     mutating func removeAll() { entries = [:] }
 
-    /// The commands that make the same keys again.
+    /// The commands that recreate the current keys.
     ///
-    /// Differs: a real dump is a binary format of its own.
+    /// Differs: a Redis dump is a list of commands; a real one has a binary format.
     var dump: [UInt8] {
         var commands: [[String]] = []
         for key in keys {
@@ -56,7 +57,7 @@ struct RedisStore: Sendable {
     }
 }
 
-/// What `redis.conf` and `CONFIG SET` say.
+/// The settings from `redis.conf` and `CONFIG SET`.
 struct RedisSettings: Sendable {
     private(set) var values: [String: String] = [
         "appendonly": "no", "bind": "* -::*", "databases": "16", "dbfilename": "dump.rdb",

@@ -3,7 +3,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// What Redis and its clients say to each other.
+/// A value of RESP, the protocol between Redis and its clients.
 ///
 /// ```
 ///   client ──▶ *2 $3 GET $4 name      a command is a list of texts
@@ -43,7 +43,7 @@ indirect enum RedisValue: Sendable, Hashable {
 
     /// The next value of a connection; nil at its end.
     ///
-    /// **Throws** `HTTPError` for what is no value, and for what is too large.
+    /// **Throws** `HTTPError` if the input is malformed or too large.
     static func read(
         from reader: HTTP1.Reader, depth: Int = 0
     ) async throws(HTTPError) -> RedisValue? {

@@ -1,6 +1,6 @@
-/// Cuts the text of an awk program into words.
+/// Splits an awk program into tokens.
 ///
-/// Whether `/` divides or begins a pattern follows from the word before it.
+/// The previous token decides whether `/` divides or begins a pattern.
 struct AwkLexer {
     enum Token: Hashable, Sendable {
         case number(Double)

@@ -1,4 +1,4 @@
-/// What expressions are worth.
+/// Evaluation of expressions.
 extension AwkMachine {
     typealias Expression = AwkScript.Expression
 
@@ -42,7 +42,7 @@ extension AwkMachine {
         }
     }
 
-    /// Whatever is made of a value is paid for when the value is read.
+    /// Charges steps when a value is read; this covers the later operations on it.
     private mutating func read(_ value: AwkValue) throws -> AwkValue {
         if case .string(let text) = value { _ = try read(text) }
         if case .input(let text) = value { _ = try read(text) }

@@ -1,4 +1,4 @@
-/// Expressions, from what binds least to what binds most.
+/// Parsing of expressions, from the lowest precedence to the highest.
 extension AwkParser {
     mutating func expression() throws(AppletFailure) -> Expression {
         try nested { parser throws(AppletFailure) in try parser.assignment() }

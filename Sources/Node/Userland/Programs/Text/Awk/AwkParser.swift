@@ -1,4 +1,4 @@
-/// Makes rules of an awk program's words.
+/// Parses the tokens of an awk program into rules.
 struct AwkParser {
     typealias Expression = AwkScript.Expression
     typealias Statement = AwkScript.Statement

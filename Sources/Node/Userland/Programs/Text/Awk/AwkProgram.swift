@@ -3,8 +3,8 @@ import Simulation
 
 /// `awk`: patterns and actions for the lines of a text.
 ///
-/// Differs: no functions of one's own, no `getline`, no pipes, no transcendental functions; they are
-/// refused by name.
+/// Differs: `awk` has no user-defined functions, `getline`, pipes or transcendental functions; the
+/// error names the missing feature.
 struct AwkProgram: Applet {
     static let usage = "[OPTIONS] [AWK_PROGRAM] [FILE]..."
 
@@ -62,7 +62,7 @@ struct AwkProgram: Applet {
         return status
     }
 
-    /// Takes `name=value`; false if the word is none.
+    /// Applies `name=value`; false if the word is not an assignment.
     private func assign(_ word: String, _ machine: inout AwkMachine) -> Bool {
         let halves = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         guard halves.count == 2, String(halves[0]).isShellName else { return false }

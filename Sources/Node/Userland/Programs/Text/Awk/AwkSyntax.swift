@@ -62,7 +62,7 @@ struct AwkScript: Sendable {
     var rules: [Rule]
 }
 
-/// A value of awk: text and number at once, as far as it has been read from somewhere.
+/// A value of awk. Values read from input can be both a string and a number.
 enum AwkValue: Sendable {
     case number(Double)
     case string(String)

@@ -114,7 +114,7 @@ struct SedParser {
                 continue
             }
             if byte == UInt8(ascii: "["), delimiter != UInt8(ascii: "[") {
-                // A bracket that is never closed is no set.
+                // An unclosed bracket does not start a set.
                 isInSet =
                     isInSet
                     || bytes[position...].prefix { $0 != .newline }.contains(UInt8(ascii: "]"))
