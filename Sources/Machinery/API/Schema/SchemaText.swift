@@ -10,7 +10,7 @@
 /// line holds name, protobuf path or `-`, type (`[]T` a list, `{}T` a map, a bare name a type of
 /// the same group; `schemaOrArray` and `any` are `FieldSchema.Message`s), then `!` required, `atomic`/`set`/`map:keys` the kind of list,
 /// `patch:strategy:key`, `whole` or `parts` how server-side apply takes it, `omit`/`zero`/`null`/`keep`
-/// the rule for zero values, `enum:values`.
+/// the rule for zero values, `enum:values`, `default:json`.
 struct SchemaText {
     private let group: String
     private(set) var types: [TypeSchema] = []

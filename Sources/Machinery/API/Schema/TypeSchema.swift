@@ -1,6 +1,6 @@
 /// One type of the API: its fields in the order in which the API server writes them.
 ///
-/// Read by `SchemaText` from `SchemaData`, which `Scripts/make-schema.py` writes from facts read off a running
+/// Read by `SchemaText` from `SchemaData`, which `make generate` writes from facts read off a running
 /// API server.
 package struct TypeSchema: Sendable {
     /// Unique among all types: `core/v1.PodSpec`, `meta/v1.ObjectMeta`.

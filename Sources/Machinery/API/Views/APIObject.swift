@@ -4,12 +4,9 @@
 /// package struct PodSpec: ValueView {
 ///     package var value: Value
 ///     package init(_ value: Value) { self.value = value }
-///     package var nodeName: String? {
-///         get { self["nodeName"] }
-///         set { self["nodeName"] = newValue }
-///     }
 /// }
 /// ```
+/// `make generate` writes the accessors of the fields that `Scripts/schema/views.txt` lists.
 /// Fields that the view does not name survive, because the tree keeps them.
 package protocol ValueView: Hashable, Sendable {
     var value: Value { get set }

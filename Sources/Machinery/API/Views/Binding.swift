@@ -7,9 +7,4 @@ package struct Binding: APIObject {
 
     package var value: Value
     package init(_ value: Value) { self.value = value }
-
-    package var target: ObjectReference {
-        get { self["target"] }
-        set { self["target"] = newValue }
-    }
 }

@@ -9,20 +9,6 @@ package struct ConfigMap: APIObject {
 
     package var value: Value
     package init(_ value: Value) { self.value = value }
-
-    package var data: [String: String] {
-        get { self["data"] }
-        set { self["data"] = newValue }
-    }
-    /// Base64, as it is written.
-    package var binaryData: [String: String] {
-        get { self["binaryData"] }
-        set { self["binaryData"] = newValue }
-    }
-    package var immutable: Bool? {
-        get { self["immutable"] }
-        set { self["immutable"] = newValue }
-    }
 }
 
 /// Confidential data by key.
@@ -34,25 +20,6 @@ package struct Secret: APIObject {
 
     package var value: Value
     package init(_ value: Value) { self.value = value }
-
-    package var type: String {
-        get { self["type"] ?? "Opaque" }
-        set { self["type"] = newValue }
-    }
-    /// Base64, as it is written.
-    package var data: [String: String] {
-        get { self["data"] }
-        set { self["data"] = newValue }
-    }
-    /// Plain text; the API server moves it into `data`.
-    package var stringData: [String: String] {
-        get { self["stringData"] }
-        set { self["stringData"] = newValue }
-    }
-    package var immutable: Bool? {
-        get { self["immutable"] }
-        set { self["immutable"] = newValue }
-    }
 
     /// The decoded bytes of one key; nil if it is missing or not base64.
     package func bytes(_ key: String) -> [UInt8]? {
