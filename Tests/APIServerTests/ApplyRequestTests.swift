@@ -39,7 +39,7 @@ struct ApplyRequestTests {
         }
     }
 
-    /// Source: `truth/36-apply-diff-ssa.txt`.
+    /// Source: a recording of Kubernetes 1.36.
     @Test("apply creates, is idle when nothing changes, and conflicts with who scales")
     func deployment() throws {
         try TestServer().run { server in
@@ -225,7 +225,7 @@ struct ApplyRequestTests {
         }
     }
 
-    /// Source: `truth/36-apply-diff-ssa.txt` and, for the texts it does not have, upstream's.
+    /// Source: a recording of Kubernetes 1.36 and, for the texts it does not have, upstream's.
     @Test("what cannot be applied")
     func refused() throws {
         let cases: [(query: String, body: String, code: Int, text: String)] = [

@@ -11,7 +11,7 @@ struct CustomResourceTests {
     static let definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
     static let websites = "/apis/extensions.example.com/v1/namespaces/default/websites"
 
-    /// The definition of `truth/27-crd.txt`, with a scale.
+    /// The definition of a recording of Kubernetes 1.36, with a scale.
     static let definition: Value = [
         "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
         "metadata": ["name": "websites.extensions.example.com"],

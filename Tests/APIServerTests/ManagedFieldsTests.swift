@@ -13,7 +13,7 @@ struct ManagedFieldsTests {
         return entry.map { JSONWriter.text($0["fieldsV1"] ?? .null, escapesHTML: false) }
     }
 
-    /// Source: `truth/31-optimistic-locking.txt`.
+    /// Source: a recording of Kubernetes 1.36.
     @Test("who changes a field becomes its manager, and the map stays with who made it")
     func handOver() throws {
         try TestServer().run { server in
@@ -30,7 +30,7 @@ struct ManagedFieldsTests {
         }
     }
 
-    /// Source: `truth/05-watch.txt`, the pod w4.
+    /// Source: a recording of Kubernetes 1.36, the pod w4.
     @Test("the fields of a pod as kubectl run sends it; what admission adds is nobody's")
     func pod() throws {
         try TestServer().run { server in

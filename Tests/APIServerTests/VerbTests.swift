@@ -86,7 +86,7 @@ struct VerbTests {
         }
     }
 
-    // The first is from `truth/35-patch-types.txt`.
+    // The first is from a recording of Kubernetes 1.36.
     @Test(
         "a strategic patch with a value of another type is refused in the converter's words",
         arguments: [

@@ -2,7 +2,7 @@ import Testing
 
 @testable import API
 
-/// The patches of `truth/35` and `truth/36`, with the schema of the API itself.
+/// The patches of recordings of Kubernetes 1.36, with the schema of the API itself.
 @Suite("Patches of real kinds")
 struct RealSchemaPatchTests {
     private let deployment = GroupVersionKind(apiVersion: "apps/v1", kind: "Deployment")

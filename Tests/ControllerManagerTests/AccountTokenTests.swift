@@ -28,7 +28,7 @@ struct AccountTokenTests {
             ])["status"] ?? .null
     }
 
-    /// Source: `truth/60-in-cluster-token.txt`.
+    /// Source: a recording of Kubernetes 1.36.
     @Test("a Secret is filled in with a token that is good as long as both are there")
     func filledIn() throws {
         try TestCluster().run { cluster in

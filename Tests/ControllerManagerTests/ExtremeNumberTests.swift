@@ -21,9 +21,11 @@ struct ExtremeNumberTests {
                 ],
             ])
         }
-        #expect(PodCollector.surplus(of: pods, threshold: 5).isEmpty)
+        #expect(PodGarbageCollector.surplus(of: pods, threshold: 5).isEmpty)
         #expect(
-            PodCollector.surplus(of: pods, threshold: 2).map(\.metadata.name) == ["p1", "p5", "p4"])
+            PodGarbageCollector.surplus(of: pods, threshold: 2).map(\.metadata.name) == [
+                "p1", "p5", "p4",
+            ])
     }
 
     @Test("a StatefulSet of two thousand million pods makes them burst by burst")

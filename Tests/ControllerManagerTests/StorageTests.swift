@@ -5,7 +5,7 @@ import Testing
 
 @testable import ControllerManager
 
-/// Claims and volumes: who gets whom, and what is told. Texts as in truth/15 and truth/22.
+/// Claims and volumes: who gets whom, and what is told. Texts as in the recordings.
 @Suite("persistent volumes and claims")
 struct StorageTests {
     static func volume(

@@ -64,11 +64,11 @@ struct AbsenceTests {
         try await onOwnThread {
             let member = try Member()
             let simulation = Simulation(seed: 1)
-            let brief = EtcdPatience.ofCommand(
+            let brief = EtcdTimeouts.ofCommand(
                 timeout: .milliseconds(400), dial: .seconds(2), keepaliveTime: .seconds(10),
                 keepaliveTimeout: .seconds(3))
             let etcd = try RemoteEtcd(
-                simulation: simulation, addresses: member.real.addresses(), patience: brief)
+                simulation: simulation, addresses: member.real.addresses(), timeouts: brief)
             try simulation.run {
                 try await etcd.connect()
                 member.real.pause(0)

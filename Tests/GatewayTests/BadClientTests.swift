@@ -8,11 +8,11 @@ import Testing
 /// Clients that misbehave: each is given up in time, and harms nobody else.
 @Suite("Bad clients of the gateway", .serialized)
 struct BadClientTests {
-    private static var hurried: ClientPatience {
-        var patience = ClientPatience()
-        (patience.head, patience.body) = (.milliseconds(300), .milliseconds(300))
-        patience.idle = .milliseconds(300)
-        return patience
+    private static var hurried: ClientTimeouts {
+        var timeouts = ClientTimeouts()
+        (timeouts.head, timeouts.body) = (.milliseconds(300), .milliseconds(300))
+        timeouts.idle = .milliseconds(300)
+        return timeouts
     }
 
     /// How long `openssl s_client` lives when it sends `text` and then keeps silent.
@@ -57,7 +57,7 @@ struct BadClientTests {
             "",
         ])
     func silence(_ sent: String) throws {
-        let server = try TestServer(patience: Self.hurried) { _ in { _ in text("ok") } }
+        let server = try TestServer(timeouts: Self.hurried) { _ in { _ in text("ok") } }
         defer { server.stop() }
         #expect(try lifetime(of: server, sending: sent) != nil, "the connection was kept")
         #expect(try server.curl("/") == "ok")
@@ -65,7 +65,7 @@ struct BadClientTests {
 
     @Test("a socket that says nothing at all is closed, and its client reads the end")
     func halfOpen() throws {
-        let server = try TestServer(patience: Self.hurried) { _ in { _ in text("ok") } }
+        let server = try TestServer(timeouts: Self.hurried) { _ in { _ in text("ok") } }
         defer { server.stop() }
         let silent = try RawSocket(port: server.listener.port)
         defer { silent.close() }
@@ -74,7 +74,7 @@ struct BadClientTests {
 
     @Test("a client that closes its writing half still gets its answer, or an end")
     func halfClosed() throws {
-        let server = try TestServer(patience: Self.hurried) { _ in { _ in text("ok") } }
+        let server = try TestServer(timeouts: Self.hurried) { _ in { _ in text("ok") } }
         defer { server.stop() }
         let half = try RawSocket(port: server.listener.port)
         half.closeWriting()
@@ -86,7 +86,7 @@ struct BadClientTests {
     @Test("a reader that pauses for longer than any deadline gets the rest", arguments: [1, 2])
     func pausedReader(version: Int) throws {
         let stopped = DispatchSemaphore(value: 0)
-        let server = try TestServer(patience: Self.hurried) { simulation in
+        let server = try TestServer(timeouts: Self.hurried) { simulation in
             { _ in
                 let stream = WatchStream(simulation) { stopped.signal() }
                 let big = String(repeating: "x", count: 100_000)
@@ -143,7 +143,7 @@ struct BadClientTests {
 
     @Test("garbage in place of TLS ends that connection only")
     func garbage() throws {
-        let server = try TestServer(patience: Self.hurried) { _ in { _ in text("ok") } }
+        let server = try TestServer(timeouts: Self.hurried) { _ in { _ in text("ok") } }
         defer { server.stop() }
         let odd = try RawSocket(port: server.listener.port)
         odd.write([0x16, 0x03, 0x01, 0xff, 0xff] + [UInt8](repeating: 0xaa, count: 4096))

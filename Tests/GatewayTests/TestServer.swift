@@ -19,7 +19,7 @@ final class TestServer: Sendable {
     private let hasStopped = DispatchSemaphore(value: 0)
 
     init(
-        patience: ClientPatience = ClientPatience(),
+        timeouts: ClientTimeouts = ClientTimeouts(),
         _ handler: @escaping @Sendable (Simulation) -> ComponentTransport.APIHandler?
     ) throws {
         let simulation = Simulation(seed: 1, start: RealTimeDriver.wallClock)
@@ -35,7 +35,7 @@ final class TestServer: Sendable {
         self.driver = driver
         listener = try GatewayListener(
             simulation: simulation, driver: driver, identity: server, port: 0,
-            patience: patience,
+            timeouts: timeouts,
             authorities: ClientAuthorities(named: [authority.certificate])
         ) { handler(simulation) }
         directory = FileManager.default.temporaryDirectory

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Kubectl
 
-/// The layouts are those of `truth/33-kubectl-cluster-and-discovery.txt` and `truth/27-crd.txt`.
+/// The layouts are those of recordings of Kubernetes 1.36.
 @Suite("kubectl explain")
 struct ExplainTests {
     private static let root = "#/components/schemas/"

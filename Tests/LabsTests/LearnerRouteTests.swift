@@ -68,29 +68,31 @@ private final class Sayings: Sendable {
 
 /// A learner at the prompt of a lab, typed by a test.
 private final class Learner {
-    private let workplace: Workplace
+    private let labSession: LabSession
     private let said = Sayings()
     private let lab: Lab
 
     init(_ route: LearnerRoute) throws {
         let library = LabLibrary(root: RealLab.root, language: .english)
         lab = try library.lab(route.lab)
-        workplace = try Workplace(
+        labSession = try LabSession(
             LabWorkbench(library: library, texts: Texts(.english)),
             recording: SessionRecording(seed: lab.seed, etcdMembers: lab.etcdMembers))
-        if route.lines.first?.hasPrefix("lab") != true { _ = workplace.open(lab) }
-        workplace.show { [said] shown in
+        if route.lines.first?.hasPrefix("lab") != true { _ = labSession.open(lab) }
+        labSession.show { [said] shown in
             if case .own(let text) = shown { said.add(text) }
         }
     }
 
     var progress: String {
-        let lab = workplace.progress.lab?.name ?? "no lab"
+        let lab = labSession.progress.lab?.name ?? "no lab"
         return
-            "\(lab), step \(workplace.progress.step?.name ?? "none"); said: \(said.all)"
+            "\(lab), step \(labSession.progress.step?.name ?? "none"); said: \(said.all)"
     }
 
-    var isDone: Bool { workplace.progress.lab?.name == lab.name && workplace.progress.step == nil }
+    var isDone: Bool {
+        labSession.progress.lab?.name == lab.name && labSession.progress.step == nil
+    }
 
     func follow(_ lines: [String]) {
         for line in lines {
@@ -107,36 +109,36 @@ private final class Learner {
     }
 
     private func type(_ line: String) {
-        let session = workplace.session
+        let session = labSession.session
         let name = session.control.terminal
         let terminal = session.terminal(name)
         session.advance(until: { false }, limit: Session.Defaults.typingPause)
-        workplace.type(.line(line), at: name)
+        labSession.type(.line(line), at: name)
         session.advance(
             until: { terminal.isWaiting || terminal.hasEnded }, limit: Session.Defaults.commandLimit
         )
-        workplace.finished(at: name)
+        labSession.finished(at: name)
     }
 
     /// Types the solutions of the open steps, up to the one called `end`.
     private func solve(until end: String) {
-        while let step = workplace.progress.step, step.name != end {
-            let index = workplace.progress.stepIndex
-            workplace.whilePlaying {
-                for command in Solution(lab).commands(of: step) { workplace.play(command) }
+        while let step = labSession.progress.step, step.name != end {
+            let index = labSession.progress.stepIndex
+            labSession.whilePlaying {
+                for command in Solution(lab).commands(of: step) { labSession.play(command) }
             }
             wait(for: step, index)
-            guard workplace.progress.stepIndex > index else { return }
+            guard labSession.progress.stepIndex > index else { return }
         }
     }
 
     private func wait(for step: Lab.Step, _ index: Int) {
-        let session = workplace.session
+        let session = labSession.session
         let limit = step.waits.map(\.limit).max() ?? Session.Defaults.conditionLimit
         let end = session.simulation.now.advanced(by: limit)
-        while workplace.progress.stepIndex == index, session.simulation.now < end {
+        while labSession.progress.stepIndex == index, session.simulation.now < end {
             session.advance(until: { false }, limit: Session.Defaults.typingPause)
-            workplace.feed(.told, to: "")
+            labSession.feed(.told, to: "")
         }
     }
 }

@@ -34,9 +34,9 @@ struct ReleaseTests {
     func unfinished() throws {
         let recording = try RecordingText.parse(text("sessions/03-downward-env.session"))
         #expect(recording.release == 1)
-        let workplace = try Workplace(workbench, recording: recording)
-        #expect(workplace.progress.step?.name == "source")
-        #expect(workplace.commands.count == 3)
+        let labSession = try LabSession(workbench, recording: recording)
+        #expect(labSession.progress.step?.name == "source")
+        #expect(labSession.commands.count == 3)
     }
 
     @Test("a proof is judged by what was typed, and says so if texts differ")

@@ -169,7 +169,7 @@ struct PKITests {
 
     @Test("a request of somebody else's making is read, and signed for its own name and key")
     func request() throws {
-        let wish = try #require(CertificateWish(pem: Self.request))
+        let wish = try #require(CertificateRequest(pem: Self.request))
         #expect(wish.commonName == "jane")
         #expect(wish.organizations == ["dev"])
         #expect(wish.dnsNames == ["jane.example.com"])
@@ -188,7 +188,7 @@ struct PKITests {
 
     @Test("a certificate has no key usages if none were asked for")
     func keyUsages() throws {
-        let wish = try #require(CertificateWish(pem: Self.request))
+        let wish = try #require(CertificateRequest(pem: Self.request))
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         let identifier: [UInt8] = [0x55, 0x1d, 0x0f]  // 2.5.29.15
         for (usages, isThere) in [(["client auth"], false), (["key encipherment"], true)] {
@@ -202,6 +202,6 @@ struct PKITests {
         let forged = Self.request.replacing(
             "MB0xDDAKBgNVBAoMA2Rldj", with: "MB0xDDAKBgNVBAoMA29wcz")
         #expect(forged != Self.request)
-        #expect(CertificateWish(pem: forged) == nil)
+        #expect(CertificateRequest(pem: forged) == nil)
     }
 }

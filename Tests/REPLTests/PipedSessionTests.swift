@@ -11,10 +11,10 @@ struct PipedSessionTests {
         _ lines: [String], limits: PipedSession.Limits = .init(), language: Language = .english
     ) throws -> (code: Int32, screen: String) {
         let screen = Screen()
-        let workplace = try Workplace(
+        let labSession = try LabSession(
             LabWorkbench(library: nil, texts: Texts(language)),
             recording: SessionRecording(seed: 1), onShown: screen.show)
-        let code = PipedSession(workplace, limits: limits, show: screen.show).run(lines: lines)
+        let code = PipedSession(labSession, limits: limits, show: screen.show).run(lines: lines)
         return (code, screen.text)
     }
 
@@ -24,7 +24,7 @@ struct PipedSessionTests {
 
         var text: String { bytes.withLock { String(decoding: $0, as: UTF8.self) } }
 
-        var show: @Sendable (Workplace.Shown) -> Void {
+        var show: @Sendable (LabSession.Shown) -> Void {
             { [self] shown in
                 switch shown {
                 case .output(let output): bytes.withLock { $0 += output }

@@ -108,7 +108,7 @@ package final class ControllerManagerProcess: Sendable {
             NodeTTL.start(informers, client: clientFor("ttl-controller"), in: &group)
             TaintEvictionReconciler.start(
                 informers, client: clientFor("node-controller"), in: &group)
-            PodCollector.start(
+            PodGarbageCollector.start(
                 informers, client: clientFor("pod-garbage-collector"), in: &group)
         }
     }

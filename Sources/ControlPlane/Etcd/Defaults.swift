@@ -55,7 +55,7 @@ package enum Defaults {
     /// timeouts.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/interceptor.go `maxNoLeaderCnt`.
-    package static let watchPatienceTicks = 30
+    package static let watchLeaderlessTicks = 30
     /// How long a member of a group works on a request: five seconds, and time for two elections.
     ///
     /// Upstream: etcd server/config/config.go `ReqTimeout`.

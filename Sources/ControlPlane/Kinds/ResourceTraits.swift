@@ -47,7 +47,7 @@ package struct ResourceTraits: Sendable {
 /// The etcd key prefix of a resource under `/registry`.
 ///
 /// Most use their plural name; the exceptions are historical.
-/// Source: `truth/50-etcdctl.txt`. Upstream: kubernetes
+/// Source: a recording of Kubernetes 1.36. Upstream: kubernetes
 /// pkg/kubeapiserver/default_storage_factory_builder.go.
 private enum StoragePrefix {
     private static let exceptions: [GroupResource: String] = [

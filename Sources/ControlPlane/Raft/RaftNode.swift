@@ -56,8 +56,8 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
     var electionElapsed = 0
     var heartbeatElapsed = 0
     /// **Unit**: ticks. The election timeout, chosen at random for each term.
-    var patience: Int
-    private var lot: ElectionLot
+    var randomizedElectionTimeout: Int
+    private var timeouts: ElectionTimeouts
 
     // What the next Ready will carry.
     var messages: [Message<Command>] = []
@@ -100,8 +100,8 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         term = max(hardState.term, log.last.term)
         vote = hardState.term == term ? hardState.vote : nil
         knownHardState = hardState
-        lot = ElectionLot(seed: seed)
-        patience = lot.draw(settings.electionTicks)
+        timeouts = ElectionTimeouts(seed: seed)
+        randomizedElectionTimeout = timeouts.draw(settings.electionTicks)
         events.append(.becameFollower(term))
     }
 
@@ -116,7 +116,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         electionElapsed += 1
         if role == .leader {
             tickAsLeader()
-        } else if electionElapsed >= patience, canCampaign {
+        } else if electionElapsed >= randomizedElectionTimeout, canCampaign {
             electionElapsed = 0
             campaign(isPreVote: true)
         }
@@ -141,7 +141,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
     /// Handles a message from another member; stale or invalid messages are ignored.
     package mutating func step(_ message: Message<Command>) {
         if message.term > term {
-            guard heedLaterTerm(message) else { return }
+            guard acceptLaterTerm(message) else { return }
         } else if message.term < term {
             answerFromLaterTerm(message)
             return
@@ -161,7 +161,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
     /// Rules for Servers (Raft figure 2): a member that sees a later term becomes a follower.
     ///
     /// Returns false for a message that must not do so.
-    private mutating func heedLaterTerm(_ message: Message<Command>) -> Bool {
+    private mutating func acceptLaterTerm(_ message: Message<Command>) -> Bool {
         if case .requestVote(_, _, isTransfer: false) = message.body, isLeaderAlive {
             // A member that was cut off, or removed, cannot unseat a leader that a quorum
             // hears (Raft §6, dissertation §4.2.3).
@@ -212,7 +212,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         leadership = Leadership()
         electionElapsed = 0
         heartbeatElapsed = 0
-        patience = lot.draw(settings.electionTicks)
+        randomizedElectionTimeout = timeouts.draw(settings.electionTicks)
         guard isNews else { return }
         switch role {
         case .follower: events.append(.becameFollower(term))

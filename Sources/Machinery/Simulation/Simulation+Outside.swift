@@ -34,7 +34,7 @@ extension Simulation {
 
     /// Says that something may come from outside at any moment, until `closeDoor`: a run with
     /// nothing left to do then waits for it instead of giving up.
-    package func openDoor() { changeDoors(by: 1) }
+    package func openDoor() { changeOutsideSources(by: 1) }
 
-    package func closeDoor() { changeDoors(by: -1) }
+    package func closeDoor() { changeOutsideSources(by: -1) }
 }

@@ -28,9 +28,9 @@ package final class Simulation: Sendable {
         var streams: [String: RandomStream] = [:]
         var workTime: Duration = .zero
         /// Why time stands still: answers of the outside world that are under way.
-        var holds = 0
+        var pendingAnswers = 0
         /// Sources of the outside world from which something may come at any moment.
-        var doors = 0
+        var outsideSources = 0
         var work: InstantWork
         var onEndlessWork: (@Sendable (EndlessWork) -> Void)?
     }
@@ -157,7 +157,7 @@ package final class Simulation: Sendable {
                     continue
                 }
                 let next = nextTimer
-                if next == nil, state.value.doors > 0 {
+                if next == nil, state.value.outsideSources > 0 {
                     executor.awaitForeignJob()
                     continue
                 }
@@ -230,13 +230,14 @@ package final class Simulation: Sendable {
     }
 
     /// Whether an answer of the outside world is awaited.
-    private var isTimeHeld: Bool { state.value.holds > 0 }
+    private var isTimeHeld: Bool { state.value.pendingAnswers > 0 }
 
-    func changeDoors(by difference: Int) { state.value.doors += difference }
+    func changeOutsideSources(by difference: Int) { state.value.outsideSources += difference }
 
     func changeHolds(by difference: Int) {
-        state.value.holds += difference
-        precondition(state.value.holds >= 0, "time is released more often than it was held")
+        state.value.pendingAnswers += difference
+        precondition(
+            state.value.pendingAnswers >= 0, "time is released more often than it was held")
     }
 
     /// Runs what is ready now, as far as this instant's allowance goes.

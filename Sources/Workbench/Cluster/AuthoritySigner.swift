@@ -6,7 +6,7 @@ struct AuthoritySigner: RequestSigner {
     let authority: CertificateAuthority
 
     func subject(of request: String) -> RequestSubject? {
-        CertificateWish(base64: request).map {
+        CertificateRequest(base64: request).map {
             RequestSubject(
                 commonName: $0.commonName, organizations: $0.organizations,
                 hasAlternativeNames: !$0.dnsNames.isEmpty || !$0.addresses.isEmpty)
@@ -14,7 +14,7 @@ struct AuthoritySigner: RequestSigner {
     }
 
     func sign(_ request: String, usages: [String], lifetime: Duration) -> String? {
-        guard let wish = CertificateWish(base64: request),
+        guard let wish = CertificateRequest(base64: request),
             let certificate = try? authority.sign(wish, usages: usages, lifetime: lifetime)
         else { return nil }
         return PEM.encode(certificate, as: "CERTIFICATE")

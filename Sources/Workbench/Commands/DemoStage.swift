@@ -15,7 +15,7 @@ final class DemoStage {
     /// Nil for a recording, which nobody watches.
     private let keyboard: RawKeyboard?
     private var player: DemoPlayer
-    private var workplace: Workplace
+    private var labSession: LabSession
     private var console: SessionConsole
     private let clock = ContinuousClock()
     private let start = ContinuousClock().now
@@ -31,18 +31,18 @@ final class DemoStage {
         script = DemoScript(lab)
         player = DemoPlayer(
             script, seed: lab.seed, speed: speed, hasTeacher: keyboard != nil)
-        workplace = try Self.open(lab, workbench)
-        console = SessionConsole(workplace.session)
+        labSession = try Self.open(lab, workbench)
+        console = SessionConsole(labSession.session)
     }
 
     /// It shows what is typed and printed only while the prompt is lent out.
-    private static func open(_ lab: Lab, _ workbench: LabWorkbench) throws -> Workplace {
-        let workplace = try Workplace(
+    private static func open(_ lab: Lab, _ workbench: LabWorkbench) throws -> LabSession {
+        let labSession = try LabSession(
             workbench,
             recording: SessionRecording(
                 seed: lab.seed, etcdMembers: lab.etcdMembers))
-        LabWorkbench.layOut(lab, in: workplace.session)
-        return workplace
+        LabWorkbench.layOut(lab, in: labSession.session)
+        return labSession
     }
 
     private var now: Duration { clock.now - start }
@@ -156,7 +156,7 @@ final class DemoStage {
 
     /// What programs in the background have printed meanwhile, in the terminals where they run.
     private func showBackground() {
-        for terminal in workplace.session.openTerminals {
+        for terminal in labSession.session.openTerminals {
             let lines = SessionConsole.lines(terminal.takeOutput())
             if !lines.isEmpty {
                 screen.write(lines.map { $0 + "\n" }.joined(), to: terminal.name)
@@ -174,11 +174,11 @@ final class DemoStage {
     }
 
     private func replay(before end: Int) {
-        do { workplace = try Self.open(lab, workbench) } catch {
+        do { labSession = try Self.open(lab, workbench) } catch {
             screen.say("\(error)", near: "")
             return
         }
-        console = SessionConsole(workplace.session)
+        console = SessionConsole(labSession.session)
         code = 0
         screen.clear()
         for item in 0..<end {
@@ -199,14 +199,14 @@ final class DemoStage {
         print("## " + texts.demoTakenOver)
         fflush(nil)
         let appearance = Appearance()
-        workplace.session.control.terminal = script.terminal(at: player.itemIndex)
-        workplace.session.control.pace = .real
-        workplace.show(on: PromptLoop.printer(appearance))
-        _ = PromptLoop(workplace, appearance: appearance, givesBack: true).run()
-        workplace.show(on: { _ in })
-        workplace.session.control.pace = .instant
+        labSession.session.control.terminal = script.terminal(at: player.itemIndex)
+        labSession.session.control.pace = .real
+        labSession.show(on: PromptLoop.printer(appearance))
+        _ = PromptLoop(labSession, appearance: appearance, givesBack: true).run()
+        labSession.show(on: { _ in })
+        labSession.session.control.pace = .instant
         // `undo` may have made another session.
-        console = SessionConsole(workplace.session)
+        console = SessionConsole(labSession.session)
         keyboard.begin()
         screen.resume()
         screen.say(texts.demoGoesOn, near: script.terminal(at: player.itemIndex))

@@ -114,30 +114,30 @@ private struct SessionRunner {
             || isTerminal && isKept && !options.isKept && options.chosenSeed == nil
                 && Question.isYes(language.texts.goOn)
         let recording = try recording(lab, store, continues)
-        let workplace: Workplace
+        let labSession: LabSession
         do {
-            workplace = try Workplace(
+            labSession = try LabSession(
                 LabWorkbench(library: library, texts: language.texts),
                 recording: recording, storage: try options.storage(),
                 workspace: try options.workspace.map { try Workspace(path: $0) }, store: store,
                 onShown: isTerminal ? PromptLoop.printer(appearance) : StandardOutput.show)
         } catch { throw Failure("\(error)", code: 1) }
-        announce(lab, workplace, continues)
+        announce(lab, labSession, continues)
         let opened = continues ? nil : lab
         let code =
             isTerminal
-            ? promptLoop(workplace).run(lab: opened)
-            : PipedSession(workplace, show: StandardOutput.show)
+            ? promptLoop(labSession).run(lab: opened)
+            : PipedSession(labSession, show: StandardOutput.show)
                 .run(lines: StandardInputLines(), lab: opened)
-        try writeProof(of: workplace)
+        try writeProof(of: labSession)
         throw ExitCode(code)
     }
 
-    private func promptLoop(_ workplace: Workplace) -> PromptLoop {
+    private func promptLoop(_ labSession: LabSession) -> PromptLoop {
         let labs = ((try? language.library())?.readableLabs().labs ?? []).map { String($0.number) }
         let folder = ProgressStore.folder(environment: ProcessInfo.processInfo.environment)
         let history = kept.state.noState ? nil : folder.map(HistoryFile.init(folder:))
-        return PromptLoop(workplace, labs: labs, appearance: appearance, history: history)
+        return PromptLoop(labSession, labs: labs, appearance: appearance, history: history)
     }
 
     private func recording(
@@ -155,21 +155,21 @@ private struct SessionRunner {
     }
 
     private func announce(
-        _ lab: Lab?, _ workplace: Workplace, _ continues: Bool
+        _ lab: Lab?, _ labSession: LabSession, _ continues: Bool
     ) {
         guard isTerminal else { return }
         if lab == nil {
             print(language.texts.welcome)
         } else if continues {
-            print("## " + language.texts.wentOn(workplace.commands.count))
-            workplace.showTask()
+            print("## " + language.texts.wentOn(labSession.commands.count))
+            labSession.showTask()
         }
     }
 
-    private func writeProof(of workplace: Workplace) throws(Failure) {
+    private func writeProof(of labSession: LabSession) throws(Failure) {
         guard let path = kept.proof else { return }
         do {
-            try Data(workplace.proof.rendered.utf8).write(
+            try Data(labSession.proof.rendered.utf8).write(
                 to: URL(fileURLWithPath: path), options: .atomic)
         } catch {
             throw Failure("\(path) cannot be written: \(error.localizedDescription)", code: 1)

@@ -67,9 +67,9 @@ struct RecordCommand: ParsableCommand {
     ) throws -> [TypedInput] {
         let isTerminal = isatty(STDIN_FILENO) == 1
         let appearance = Appearance()
-        let workplace: Workplace
+        let labSession: LabSession
         do {
-            workplace = try Workplace(
+            labSession = try LabSession(
                 workbench,
                 recording: SessionRecording(
                     seed: seed, nodeCount: options.nodeCount,
@@ -79,9 +79,9 @@ struct RecordCommand: ParsableCommand {
         } catch { throw Failure("\(error)", code: 1) }
         _ =
             isTerminal
-            ? PromptLoop(workplace, appearance: appearance).run()
-            : PipedSession(workplace, show: StandardOutput.show).run(lines: StandardInputLines())
-        return TypedInput.all(of: workplace.recording)
+            ? PromptLoop(labSession, appearance: appearance).run()
+            : PipedSession(labSession, show: StandardOutput.show).run(lines: StandardInputLines())
+        return TypedInput.all(of: labSession.recording)
     }
 }
 

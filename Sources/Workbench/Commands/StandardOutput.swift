@@ -14,7 +14,7 @@ enum StandardOutput {
 
     /// Shows what a session shows, as `PipedSession.print` does, and ends the process with a sentence
     /// where that cannot be written.
-    static let show: @Sendable (Workplace.Shown) -> Void = { shown in
+    static let show: @Sendable (LabSession.Shown) -> Void = { shown in
         switch shown {
         case .output(let bytes): write(bytes)
         case .echo(let text, _), .own(let text): write(Array(text.utf8))

@@ -18,7 +18,7 @@ struct ConnectionPipeline: Sendable {
 
     func configure(_ channel: any Channel) -> EventLoopFuture<Void> {
         let state = ConnectionState()
-        channel.eventLoop.scheduleTask(in: TimeAmount(pipeline.patience.head)) {
+        channel.eventLoop.scheduleTask(in: TimeAmount(pipeline.timeouts.head)) {
             if !state.isNegotiated { channel.close(promise: nil) }
         }
         do {
@@ -77,7 +77,7 @@ struct ConnectionPipeline: Sendable {
         let manager = NIOHTTP2ServerConnectionManagementHandler(
             eventLoop: channel.eventLoop,
             configuration: .init(
-                maxIdleTime: TimeAmount(pipeline.patience.idle), maxAge: nil,
+                maxIdleTime: TimeAmount(pipeline.timeouts.idle), maxAge: nil,
                 // A client on this machine cannot vanish unnoticed, but it may be stopped for a while.
                 maxGraceTime: .seconds(10), keepalive: nil))
         _ = try channel.pipeline.syncOperations.configureHTTP2Pipeline(

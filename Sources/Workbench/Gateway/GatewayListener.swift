@@ -20,12 +20,12 @@ package final class GatewayListener: Sendable {
     private let requests: RequestPipeline
 
     /// Listens on `port`, 0 for any that is free, and shows `identity` to clients, for whom it
-    /// waits as `patience` says; `authorities` are those whose clients the API server takes.
+    /// waits as `timeouts` says; `authorities` are those whose clients the API server takes.
     ///
     /// **Throws** `GatewayError` if the port or the identity cannot be used.
     package init(
         simulation: Simulation, driver: RealTimeDriver, identity: Identity, port: Int,
-        patience: ClientPatience = ClientPatience(),
+        timeouts: ClientTimeouts = ClientTimeouts(),
         authorities: ClientAuthorities = ClientAuthorities(),
         handler: @escaping @Sendable () -> ComponentTransport.APIHandler?
     ) throws(GatewayError) {
@@ -37,7 +37,7 @@ package final class GatewayListener: Sendable {
             throw GatewayError("cannot use the server's certificate: \(error)")
         }
         requests = RequestPipeline(
-            simulation: simulation, driver: driver, patience: patience, handler: handler)
+            simulation: simulation, driver: driver, timeouts: timeouts, handler: handler)
         let connections = ConnectionPipeline(
             tls: context, intermediates: authorities.intermediates, pipeline: requests)
         // One core is the simulation's.

@@ -44,7 +44,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
-        setDeadline(context, pipeline.patience.head)
+        setDeadline(context, pipeline.timeouts.head)
     }
 
     // MARK: - From the client
@@ -64,7 +64,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         keepsAlive =
             head.isKeepAlive && head.version != .http1_0 && !head.headers.contains(name: "upgrade")
         state = .collecting(head, [])
-        setDeadline(context, pipeline.patience.body)
+        setDeadline(context, pipeline.timeouts.body)
         if !isHTTP2, head.headers.first(name: "expect")?.lowercased() == "100-continue" {
             let go = HTTPResponseHead(version: .http1_1, status: .continue)
             context.writeAndFlush(wrapOutboundOut(.head(go)), promise: nil)
@@ -125,7 +125,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
                 }
             }
         } else if !isHTTP2 {
-            setDeadline(context, pipeline.patience.idle)
+            setDeadline(context, pipeline.timeouts.idle)
         }
         context.writeAndFlush(data, promise: sent)
     }

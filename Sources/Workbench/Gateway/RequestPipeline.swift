@@ -8,7 +8,7 @@ import Simulation
 struct RequestPipeline: Sendable {
     let simulation: Simulation
     let driver: RealTimeDriver
-    let patience: ClientPatience
+    let timeouts: ClientTimeouts
     /// The server that answers now; nil while none runs.
     let handler: @Sendable () -> ComponentTransport.APIHandler?
     private let frames: Confined<FrameMemory>
@@ -21,10 +21,10 @@ struct RequestPipeline: Sendable {
     }
 
     init(
-        simulation: Simulation, driver: RealTimeDriver, patience: ClientPatience,
+        simulation: Simulation, driver: RealTimeDriver, timeouts: ClientTimeouts,
         handler: @escaping @Sendable () -> ComponentTransport.APIHandler?
     ) {
-        (self.simulation, self.driver, self.patience) = (simulation, driver, patience)
+        (self.simulation, self.driver, self.timeouts) = (simulation, driver, timeouts)
         self.handler = handler
         frames = Confined(simulation, FrameMemory())
         carriers = Confined(simulation, Carriers())

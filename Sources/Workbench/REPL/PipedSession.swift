@@ -10,8 +10,8 @@ import Synchronization
 /// Nobody can press Ctrl-C, so each command has limits on cluster time, processor time and output.
 /// Wall-clock time is not limited, so that the same input gives the same output on every machine.
 package final class PipedSession {
-    private let workplace: Workplace
-    private let show: @Sendable (Workplace.Shown) -> Void
+    private let labSession: LabSession
+    private let show: @Sendable (LabSession.Shown) -> Void
     private let texts: PromptTexts
     private let limits: Limits
     /// What the present command has shown. **Unit**: bytes.
@@ -30,17 +30,17 @@ package final class PipedSession {
         package init() {}
     }
 
-    /// `show` is what `workplace` shows on, too.
+    /// `show` is what `labSession` shows on, too.
     package init(
-        _ workplace: Workplace, limits: Limits = Limits(),
-        show: @escaping @Sendable (Workplace.Shown) -> Void = PipedSession.print
+        _ labSession: LabSession, limits: Limits = Limits(),
+        show: @escaping @Sendable (LabSession.Shown) -> Void = PipedSession.print
     ) {
-        (self.workplace, self.limits, self.show) = (workplace, limits, show)
-        texts = PromptTexts(workplace.texts.language)
+        (self.labSession, self.limits, self.show) = (labSession, limits, show)
+        texts = PromptTexts(labSession.texts.language)
     }
 
     /// Prints what a terminal would show, echoes included, since no keyboard does that.
-    package static let print: @Sendable (Workplace.Shown) -> Void = { shown in
+    package static let print: @Sendable (LabSession.Shown) -> Void = { shown in
         switch shown {
         case .output(let bytes): FileHandle.standardOutput.write(Data(bytes))
         case .echo(let text, _): FileHandle.standardOutput.write(Data(text.utf8))
@@ -50,34 +50,34 @@ package final class PipedSession {
 
     /// Runs all lines; gives the last command's exit code.
     package func run(lines: some Sequence<String>, lab: Lab? = nil) -> Int32 {
-        workplace.show(on: { [show, counter = self.shown] shown in
+        labSession.show(on: { [show, counter = self.shown] shown in
             if case .output(let bytes) = shown {
                 counter.bytes.add(bytes.count, ordering: .relaxed)
             }
             show(shown)
         })
-        if let lab { _ = workplace.open(lab) }
+        if let lab { _ = labSession.open(lab) }
         // Keep a reference: looking up a terminal after it has ended would open a new one.
-        var terminal = workplace.session.terminal("")
+        var terminal = labSession.session.terminal("")
         for line in lines {
-            let name = workplace.session.control.terminal
-            terminal = workplace.session.terminal(name)
+            let name = labSession.session.control.terminal
+            terminal = labSession.session.terminal(name)
             if terminal.hasEnded { break }
             runLine(line, terminal)
-            workplace.finished(at: name)
+            labSession.finished(at: name)
             // When a lab's shell has ended, the session before it may have come back.
-            let isBack = workplace.session.existingTerminal(name) !== terminal
+            let isBack = labSession.session.existingTerminal(name) !== terminal
             if terminal.hasEnded, name.isEmpty, !isBack { break }
         }
         return finish()
     }
 
     private func runLine(_ line: String, _ terminal: SessionTerminal) {
-        let session = workplace.session
+        let session = labSession.session
         session.advance(until: { false }, limit: Session.Defaults.typingPause)
         shown.bytes.store(0, ordering: .relaxed)
         let workBefore = session.simulation.workTime
-        workplace.type(.line(line), at: terminal.name)
+        labSession.type(.line(line), at: terminal.name)
         let isDone = { terminal.isWaiting || terminal.hasEnded }
         let excess = { [self] () -> String? in
             if shown.bytes.load(ordering: .relaxed) > limits.output { return texts.showedTooMuch }
@@ -88,25 +88,25 @@ package final class PipedSession {
             until: { isDone() || excess() != nil }, limit: Session.Defaults.commandLimit)
         if isDone() { return }
         let reason = excess() ?? texts.tookTooLong
-        workplace.type(.interrupt, at: terminal.name)
+        labSession.type(.interrupt, at: terminal.name)
         session.advance(until: isDone, limit: Session.Defaults.interruptLimit)
         show(.own("## \(reason)\n"))
     }
 
     /// The end of input: ends what still reads, so that its exit code counts.
     private func finish() -> Int32 {
-        let session = workplace.session
+        let session = labSession.session
         let name = session.control.terminal
         guard let terminal = session.existingTerminal(name) else { return 0 }
         for _ in 0..<8 where !terminal.hasEnded {
             let prompt = terminal.prompt ?? ""
             if prompt.contains("@") { break }
-            workplace.type(.endOfFile, at: name)
+            labSession.type(.endOfFile, at: name)
             session.advance(
                 until: { terminal.isWaiting || terminal.hasEnded },
                 limit: Session.Defaults.interruptLimit)
         }
-        workplace.finished(at: name)
+        labSession.finished(at: name)
         return terminal.lastStatus
     }
 }

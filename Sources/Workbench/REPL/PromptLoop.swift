@@ -11,7 +11,7 @@ import Userland
 /// the cluster go on to what the clock on the wall says.
 @MainActor
 package final class PromptLoop {
-    private let workplace: Workplace
+    private let labSession: LabSession
     private var pacer: Pacer
     private let givesBack: Bool
     private let appearance: Appearance
@@ -21,26 +21,26 @@ package final class PromptLoop {
     /// When the lab was last asked whether its step is done.
     private var lastGlance = ContinuousClock.now
     private var editor: LineEditor?
-    private var session: LearnerSession { workplace.session }
+    private var session: LearnerSession { labSession.session }
 
-    /// The workplace shows on what `printer` gives.
+    /// The labSession shows on what `printer` gives.
     ///
     /// `givesBack` is for a prompt that is only lent: `resume`, or Ctrl-D at the master's prompt,
     /// ends the loop and not the shell.
     package init(
-        _ workplace: Workplace, labs: [String] = [], appearance: Appearance = Appearance(),
+        _ labSession: LabSession, labs: [String] = [], appearance: Appearance = Appearance(),
         history: HistoryFile? = nil, givesBack: Bool = false
     ) {
-        (self.workplace, self.givesBack) = (workplace, givesBack)
+        (self.labSession, self.givesBack) = (labSession, givesBack)
         (self.labs, self.appearance, self.history) = (labs, appearance, history)
-        texts = PromptTexts(workplace.texts.language)
-        pacer = Pacer(from: workplace.session.simulation.now)
+        texts = PromptTexts(labSession.texts.language)
+        pacer = Pacer(from: labSession.session.simulation.now)
     }
 
     /// Prints what is not on the screen yet: readline has shown what the learner types.
     package nonisolated static func printer(
         _ appearance: Appearance
-    ) -> @Sendable (Workplace.Shown) -> Void {
+    ) -> @Sendable (LabSession.Shown) -> Void {
         { shown in
             switch shown {
             case .output(let bytes): Screen.showOutput(bytes)
@@ -63,11 +63,11 @@ package final class PromptLoop {
         }
         let keys = QuietControlKeys()
         defer { keys.restore() }
-        let learnersEditor = LearnerEditor(workspace: workplace.workspace, texts: texts)
-        workplace.useEditor { learnersEditor.edit($0, $1, $2) }
-        workplace.ask = Question.isYes
-        workplace.columns = { FullScreen.Size.current.columns }
-        if let lab { Screen.show(appearance.paint(workplace.open(lab))) }
+        let learnersEditor = LearnerEditor(workspace: labSession.workspace, texts: texts)
+        labSession.useEditor { learnersEditor.edit($0, $1, $2) }
+        labSession.ask = Question.isYes
+        labSession.columns = { FullScreen.Size.current.columns }
+        if let lab { Screen.show(appearance.paint(labSession.open(lab))) }
         pacer.restart(at: session.simulation.now)
         while true {
             let terminal = session.terminal(session.control.terminal)
@@ -76,7 +76,7 @@ package final class PromptLoop {
                 Pager.show(paged, texts) { [weak self] in self?.keepUp() }
             }
             let before = ObjectIdentifier(session)
-            workplace.finished(at: terminal.name)
+            labSession.finished(at: terminal.name)
             if before != ObjectIdentifier(session) {
                 // `undo` and `reset` make another session.
                 pacer.restart(at: session.simulation.now)
@@ -110,11 +110,11 @@ package final class PromptLoop {
         switch input {
         case .line(let line):
             if !appearance.isPlain, terminal.shell?.endsInPager(line) == true { Screen.hold() }
-            workplace.type(.line(line), at: terminal.name)
+            labSession.type(.line(line), at: terminal.name)
         case .endOfFile:
             Screen.show("\n")
-            workplace.type(.endOfFile, at: terminal.name)
-        case .interrupt: workplace.type(.interrupt, at: terminal.name)
+            labSession.type(.endOfFile, at: terminal.name)
+        case .interrupt: labSession.type(.interrupt, at: terminal.name)
         }
         return true
     }
@@ -136,8 +136,8 @@ package final class PromptLoop {
     private func announce() {
         guard lastGlance.duration(to: .now) > .seconds(1) else { return }
         lastGlance = .now
-        guard workplace.isStepReached else { return }
-        editor?.showAbove { workplace.glance() }
+        guard labSession.isStepReached else { return }
+        editor?.showAbove { labSession.glance() }
     }
 
     /// A cluster that is ahead of the wall's clock, as after `skip`, does not wait for it.
@@ -150,7 +150,7 @@ package final class PromptLoop {
         let isDone = { terminal.isWaiting || terminal.hasEnded }
         followJump()
         while !isDone() {
-            if KeyboardSignals.takeInterrupt() { workplace.type(.interrupt, at: terminal.name) }
+            if KeyboardSignals.takeInterrupt() { labSession.type(.interrupt, at: terminal.name) }
             // Ctrl-C is heard between any two steps of the cluster: a busy program, or a jump of the
             // clock, may need long for the stretch of time that is asked for here.
             advance(until: { isDone() || KeyboardSignals.hasInterrupt })

@@ -53,7 +53,7 @@ extension EtcdctlSubcommand {
         do throws(EtcdGRPCError) {
             let etcd = try RemoteEtcd(
                 simulation: simulation, addresses: [address], credentials: credentials,
-                patience: .ofCommand(
+                timeouts: .ofCommand(
                     timeout: endpoint.commandTimeout, dial: endpoint.dialTimeout,
                     keepaliveTime: endpoint.keepaliveTime,
                     keepaliveTimeout: endpoint.keepaliveTimeout))

@@ -44,7 +44,8 @@ struct CertificateSubjectRestriction: AdmissionPlugin {
             let object = request.object,
             object["spec"]["signerName"].string == "kubernetes.io/kube-apiserver-client",
             let text = object["spec"]["request"].string,
-            let wish = CertificateWish(base64: text), wish.organizations.contains("system:masters")
+            let wish = CertificateRequest(base64: text),
+            wish.organizations.contains("system:masters")
         else { return }
         throw request.forbidden(
             "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not"

@@ -41,7 +41,7 @@ final class APIServiceAvailability: ServerController {
         for resource in [Aggregator.resource, Self.core("services"), Self.core("endpoints")] {
             registry.store(resource)?.cache.onChange { [follower, aggregator] _ in
                 let isRegistration = resource == Aggregator.resource
-                if isRegistration || !aggregator.remoteServices.isEmpty { follower.poke() }
+                if isRegistration || !aggregator.remoteServices.isEmpty { follower.wake() }
             }
         }
     }
@@ -53,7 +53,7 @@ final class APIServiceAvailability: ServerController {
             }
             group.addTask { [self] in
                 while (try? await registry.simulation.sleep(for: Self.recheck)) != nil {
-                    if !aggregator.remoteServices.isEmpty { follower.poke() }
+                    if !aggregator.remoteServices.isEmpty { follower.wake() }
                 }
             }
         }

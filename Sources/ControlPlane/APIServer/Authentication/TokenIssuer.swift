@@ -4,7 +4,7 @@ import Simulation
 
 /// Makes service-account tokens.
 ///
-/// Source of the claims and their order: `truth/60-in-cluster-token.txt`.
+/// Source of the claims and their order: a recording of Kubernetes 1.36.
 struct TokenIssuer: Sendable {
     let simulation: Simulation
     let key: SignedTokenKey

@@ -9,7 +9,7 @@ import Simulation
 /// cluster's own components, which send value trees.
 ///
 /// Upstream: kubernetes apiserver/pkg/util/flowcontrol.
-/// Source: `truth/01-http-root-and-discovery.txt`.
+/// Source: a recording of Kubernetes 1.36.
 final class FlowControl: Sendable {
     /// A flow schema and the priority level that it leads to.
     struct Flow: Hashable, Sendable {

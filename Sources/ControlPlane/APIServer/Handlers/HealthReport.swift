@@ -7,7 +7,7 @@ package import API
 ///   /livez?verbose     [+]ping ok ... livez check passed
 ///   /livez/etcd        ok, or 500: internal server error: etcd failed
 /// ```
-/// Source: `truth/01-http-root-and-discovery.txt`.
+/// Source: a recording of Kubernetes 1.36.
 package struct HealthReport: Sendable {
     package typealias Answer = (text: String, status: Int)
     /// `healthz`, `livez` or `readyz`.

@@ -129,7 +129,7 @@ struct PathHandler: Sendable {
         return writer.text("404 page not found\n", status: 404)
     }
 
-    /// Source: `truth/01-http-root-and-discovery.txt`; the build fields are ours.
+    /// Source: a recording of Kubernetes 1.36; the build fields are ours.
     static let version: Value = [
         "major": "1", "minor": "36", "emulationMajor": "1", "emulationMinor": "36",
         "minCompatibilityMajor": "1", "minCompatibilityMinor": "35", "gitVersion": "v1.36.2",

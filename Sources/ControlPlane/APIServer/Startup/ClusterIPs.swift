@@ -60,7 +60,7 @@ final class ClusterIPs: ServerController {
             }
             pending.value.formUnion(all + known)
         }
-        follower.poke()
+        follower.wake()
     }
 
     /// Nil for a service without one.

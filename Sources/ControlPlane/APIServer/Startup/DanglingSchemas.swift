@@ -22,7 +22,7 @@ final class DanglingSchemas: ServerController {
     /// Follows both kinds; call it once the built-in resources are registered.
     func follow() {
         for resource in [Self.schemas, Self.levels] {
-            registry.store(resource)?.cache.onChange { [follower] _ in follower.poke() }
+            registry.store(resource)?.cache.onChange { [follower] _ in follower.wake() }
         }
     }
 

@@ -7,28 +7,28 @@ import Simulation
 final class Follower: Sendable {
     private let simulation: Simulation
     private let isDue: Confined<Bool>
-    private let wake: WaitQueue
+    private let waiters: WaitQueue
 
     init(_ simulation: Simulation) {
         self.simulation = simulation
         isDue = Confined(simulation, true)
-        wake = WaitQueue(simulation)
+        waiters = WaitQueue(simulation)
     }
 
-    func poke() {
+    func wake() {
         isDue.value = true
-        wake.wakeAll()
+        waiters.wakeAll()
     }
 
     /// Works until the task is cancelled; what fails is tried again after a second.
     func run(_ work: @Sendable () async throws(Status) -> Void) async {
         while !Task.isCancelled {
             do {
-                while !isDue.value { try await wake.wait() }
+                while !isDue.value { try await waiters.wait() }
             } catch { return }
             isDue.value = false
             do throws(Status) { try await work() } catch {
-                poke()
+                wake()
                 do { try await simulation.sleep(for: .seconds(1)) } catch { return }
             }
         }

@@ -26,7 +26,7 @@ final class LocalAPIServices: ServerController {
     /// Follows the definitions; call it once the built-in resources are registered.
     func follow() {
         for resource in [CustomDefinition.resource, Self.resource] {
-            registry.store(resource)?.cache.onChange { [follower] _ in follower.poke() }
+            registry.store(resource)?.cache.onChange { [follower] _ in follower.wake() }
         }
     }
 

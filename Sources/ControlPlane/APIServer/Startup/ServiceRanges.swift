@@ -24,7 +24,7 @@ final class ServiceRanges: ServerController {
 
     func follow() {
         for resource in [Self.resource, ClusterIPs.resource] {
-            registry.store(resource)?.cache.onChange { [follower] _ in follower.poke() }
+            registry.store(resource)?.cache.onChange { [follower] _ in follower.wake() }
         }
     }
 

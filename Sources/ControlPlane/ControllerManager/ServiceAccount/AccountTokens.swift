@@ -13,7 +13,7 @@ import Encoding
 /// Such a token has no end: it is good as long as the Secret and the account are there.
 ///
 /// Upstream: kubernetes pkg/controller/serviceaccount/tokens_controller.go.
-/// Source of the claims and their order: `truth/60-in-cluster-token.txt`.
+/// Source of the claims and their order: a recording of Kubernetes 1.36.
 struct AccountTokens: Reconciler {
     let secrets: Informer<Secret>
     let accounts: Informer<ServiceAccount>

@@ -51,14 +51,14 @@ extension GroupLog {
             defer { state.value.reads[request] = nil }
             let isAsked = state.value.node.readIndex(ReadID(request))
             pump()
-            let patience = simulation.now.advanced(by: Defaults.readIndexRetry)
-            while simulation.now < patience || !isAsked {
+            let retryTime = simulation.now.advanced(by: Defaults.readIndexRetry)
+            while simulation.now < retryTime || !isAsked {
                 if case .some(.some(let index)) = state.value.reads[request],
                     state.value.node.log.appliedIndex >= index
                 {
                     return
                 }
-                try await wait(until: isAsked ? min(patience, deadline) : deadline)
+                try await wait(until: isAsked ? min(retryTime, deadline) : deadline)
                 if !isAsked, state.value.node.leader != nil { break }
             }
             if simulation.now >= deadline { throw .requestTimedOut }

@@ -134,7 +134,7 @@ final class GroupLog: Sendable {
             return
         }
         state.value.leaderlessTicks += 1
-        if state.value.leaderlessTicks == Defaults.watchPatienceTicks { watchable.endOrphans() }
+        if state.value.leaderlessTicks == Defaults.watchLeaderlessTicks { watchable.endOrphans() }
     }
 
     func receive(_ message: PeerMessage) {

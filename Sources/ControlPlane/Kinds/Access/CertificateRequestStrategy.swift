@@ -40,7 +40,7 @@ struct CertificateRequestStrategy: Strategy {
         let spec = object["spec"]
         var errors: [FieldError] = []
         let request = spec["request"].string ?? ""
-        if CertificateWish(base64: request) == nil {
+        if CertificateRequest(base64: request) == nil {
             errors.append(
                 .invalid(
                     "spec.request", .string(request),

@@ -42,21 +42,21 @@ final class EtcdConnection: Sendable {
     /// Connects, and does TLS if `tls` is not nil; the port of one member among several has to open
     /// sooner.
     static func open(
-        _ address: EtcdAddress, tls: NIOSSLContext?, _ patience: EtcdPatience, isOnlyOne: Bool,
+        _ address: EtcdAddress, tls: NIOSSLContext?, _ timeouts: EtcdTimeouts, isOnlyOne: Bool,
         on executor: EventLoopExecutor
     ) async throws(ConnectFailure) -> EtcdConnection {
         let handshake = Handshake(executor.loop)
         let connection: EtcdConnection
-        let limit = isOnlyOne ? patience.dial : min(patience.dial, Defaults.memberTimeoutMax)
+        let limit = isOnlyOne ? timeouts.dial : min(timeouts.dial, Defaults.memberTimeoutMax)
         do {
             connection = try await connect(
-                address, tls, patience, within: limit, handshake, executor)
+                address, tls, timeouts, within: limit, handshake, executor)
         } catch {
             // A handshake that never began has nobody who waits for it.
             handshake.end()
             throw ConnectFailure(error)
         }
-        do { try await handshake.done(within: patience.dial, of: connection.channel) } catch {
+        do { try await handshake.done(within: timeouts.dial, of: connection.channel) } catch {
             connection.close()
             throw ConnectFailure(error)
         }
@@ -65,14 +65,14 @@ final class EtcdConnection: Sendable {
 
     /// Connects and begins with TLS.
     private static func connect(
-        _ address: EtcdAddress, _ tls: NIOSSLContext?, _ patience: EtcdPatience,
+        _ address: EtcdAddress, _ tls: NIOSSLContext?, _ timeouts: EtcdTimeouts,
         within limit: Duration, _ handshake: Handshake, _ executor: EventLoopExecutor
     ) async throws -> EtcdConnection {
         var configuration = HTTP2ClientTransport.WrappedChannel.Config.defaults
         configuration.http2.authority = address.hostAndPort
         configuration.http2.targetWindowSize = 1 << 20
         configuration.connection.keepalive = .init(
-            time: patience.keepaliveTime, timeout: patience.keepaliveTimeout,
+            time: timeouts.keepaliveTime, timeout: timeouts.keepaliveTimeout,
             allowWithoutCalls: false)
         let opened = Mutex<(any Channel)?>(nil)
         let transport = try await HTTP2ClientTransport.WrappedChannel.wrapping(

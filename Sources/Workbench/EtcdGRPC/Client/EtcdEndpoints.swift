@@ -9,7 +9,7 @@ import NIOSSL
 /// ```
 ///   etcd1 ✕ refused        etcd2 ● in use        etcd3   tried when etcd2 fails
 /// ```
-/// While no member can be reached, a request waits for one, as long as `patience` allows. Once it
+/// While no member can be reached, a request waits for one, as long as `timeouts` allows. Once it
 /// was sent, only a read is sent again: a write whose answer is lost may have been carried out.
 ///
 /// Lives outside the simulation, and best on `executor`: Swift's own threads may all be busy.
@@ -20,7 +20,7 @@ actor EtcdEndpoints {
     /// How many members are known.
     nonisolated var count: Int { addresses.count }
     private let tls: NIOSSLContext?
-    nonisolated let patience: EtcdPatience
+    nonisolated let timeouts: EtcdTimeouts
     /// The thread of the connections.
     nonisolated let executor: EventLoopExecutor
     private var current: EtcdConnection?
@@ -33,10 +33,10 @@ actor EtcdEndpoints {
 
     /// `tls` serves the addresses that speak it.
     init(
-        _ addresses: [EtcdAddress], tls: NIOSSLContext?, _ patience: EtcdPatience,
+        _ addresses: [EtcdAddress], tls: NIOSSLContext?, _ timeouts: EtcdTimeouts,
         on loop: any EventLoop
     ) {
-        (self.addresses, self.tls, self.patience) = (addresses, tls, patience)
+        (self.addresses, self.tls, self.timeouts) = (addresses, tls, timeouts)
         executor = EventLoopExecutor(loop)
     }
 
@@ -57,7 +57,7 @@ actor EtcdEndpoints {
             let address = addresses[position % addresses.count]
             do throws(ConnectFailure) {
                 let connection = try await EtcdConnection.open(
-                    address, tls: address.usesTLS ? tls : nil, patience, isOnlyOne: count == 1,
+                    address, tls: address.usesTLS ? tls : nil, timeouts, isOnlyOne: count == 1,
                     on: executor)
                 (current, wasReached) = (connection, true)
                 return .success(connection)
@@ -95,7 +95,7 @@ actor EtcdEndpoints {
     func call<Request, Response>(
         _ method: EtcdMethod<Request, Response>, _ request: Request, _ metadata: Metadata = [:]
     ) async -> Result<Response, EtcdError> {
-        let end = ContinuousClock.now + patience.request
+        let end = ContinuousClock.now + timeouts.request
         while true {
             let connection: EtcdConnection
             do { connection = try await self.connection() } catch {

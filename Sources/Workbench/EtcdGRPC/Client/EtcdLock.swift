@@ -175,7 +175,7 @@ package final class EtcdLock: Sendable {
     ///
     /// **Throws** if another process holds it, or if that cannot be determined.
     func confirm() async throws(EtcdError) {
-        let end = ContinuousClock.now + endpoints.patience.request
+        let end = ContinuousClock.now + endpoints.timeouts.request
         while true {
             let (lease, renewed, loss) = state.withLock { ($0.lease, $0.renewed, $0.loss) }
             if let loss { throw loss }

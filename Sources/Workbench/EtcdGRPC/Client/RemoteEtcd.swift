@@ -38,10 +38,10 @@ package final class RemoteEtcd: EtcdService {
     /// **Throws** a sentence if the credentials cannot be used.
     package convenience init(
         simulation: Simulation, addresses: [EtcdAddress], credentials: EtcdCredentials = .none,
-        patience: EtcdPatience = .ofServer, lock: EtcdLock? = nil
+        timeouts: EtcdTimeouts = .ofServer, lock: EtcdLock? = nil
     ) throws(EtcdGRPCError) {
         self.init(
-            simulation, try EtcdEndpoints(addresses, credentials, patience), [:],
+            simulation, try EtcdEndpoints(addresses, credentials, timeouts), [:],
             OwnWrites(simulation), lock)
     }
 
@@ -254,7 +254,7 @@ package final class RemoteEtcd: EtcdService {
 extension EtcdEndpoints {
     /// **Throws** a sentence if the credentials cannot be used.
     init(
-        _ addresses: [EtcdAddress], _ credentials: EtcdCredentials, _ patience: EtcdPatience
+        _ addresses: [EtcdAddress], _ credentials: EtcdCredentials, _ timeouts: EtcdTimeouts
     ) throws(EtcdGRPCError) {
         let tls: NIOSSLContext?
         do {
@@ -264,7 +264,7 @@ extension EtcdEndpoints {
             throw EtcdGRPCError("cannot use the client certificate with its key: \(error)")
         }
         self.init(
-            addresses, tls: tls, patience, on: MultiThreadedEventLoopGroup.singleton.next())
+            addresses, tls: tls, timeouts, on: MultiThreadedEventLoopGroup.singleton.next())
     }
 
     /// The pieces of a snapshot, put together.

@@ -109,11 +109,11 @@ final class RemoteWatch: KeyValueWatch {
                 confirmation.yield(failure)
                 return await conclude(failure, entrance)
             }
-            // What was confirmed once is worth some patience; before, each member is asked once, and
+            // What was confirmed once is worth some timeouts; before, each member is asked once, and
             // once more the one whose old connection may just have ended.
             let now = ContinuousClock.now
             if await position.takeProgress() || failingSince == nil { failingSince = now }
-            let isLost = failingSince.map { now - $0 > etcd.endpoints.patience.watch } ?? false
+            let isLost = failingSince.map { now - $0 > etcd.endpoints.timeouts.watch } ?? false
             let isTriedEverywhere = attempts > etcd.endpoints.count
             if isLost || (!isConfirmed && isTriedEverywhere) {
                 confirmation.yield(failure)

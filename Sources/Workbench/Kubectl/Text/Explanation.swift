@@ -3,7 +3,7 @@ import API
 /// Types of an OpenAPI v3 document as `kubectl explain` shows them.
 ///
 /// Upstream: kubernetes kubectl/pkg/explain/v2/templates/plaintext.tmpl.
-/// Source: `truth/33-kubectl-cluster-and-discovery.txt`, `truth/27-crd.txt`.
+/// Source: recordings of Kubernetes 1.36.
 struct Explanation {
     private let schemas: Object
     private static let root = "#/components/schemas/"

@@ -34,7 +34,7 @@ struct ErrorReader {
                 !line.hasPrefix("Error")
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
-            if isInside, OwnWords.names.contains(word) { return .wordOfHost(word) }
+            if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
             return .unknownCommand(word, near: nearest(word, Self.programs))
         }
         let missing = ": No such file or directory"

@@ -46,10 +46,11 @@ package struct Judge {
     static func isOwn(_ command: Transcript.Command) -> Bool {
         // An earlier release let the container's shell look for such a program.
         let isOwnInShell =
-            OwnWords.wish(in: command.input.first ?? "", behind: command.prompt.description) != nil
+            PromptCommands.request(
+                in: command.input.first ?? "", behind: command.prompt.description) != nil
             && command.output.allSatisfy { $0.hasPrefix("##") || $0.isEmpty }
         return isOwnInShell
-            || OwnWords.areTyped(
+            || PromptCommands.areTyped(
                 in: command.input.first, at: command.prompt, besides: ["clock", "timeline"])
     }
 

@@ -38,12 +38,12 @@ package struct ProofJudge {
                 finding: Finding(line: error.line, message: error.message, next: nil))
         }
         if let finding = refusal(of: recording) { return Judgement(finding: finding) }
-        let workplace = try Workplace(workbench, recording: recording)
-        if let finding = Self.departure(of: text, from: workplace, texts) {
+        let labSession = try LabSession(workbench, recording: recording)
+        if let finding = Self.departure(of: text, from: labSession, texts) {
             return Judgement(finding: finding)
         }
-        let book = workplace.progress.book
-        let isAsThen = workplace.proof.rendered == text
+        let book = labSession.progress.book
+        let isAsThen = labSession.proof.rendered == text
         let note = isAsThen ? nil : texts.earlierRelease(recording.release)
         guard let step = lab.steps.first(where: { book.mark($0, of: lab) == nil }) else {
             return Judgement(book: book, note: note)
@@ -84,18 +84,18 @@ package struct ProofJudge {
 
     /// The first line at which the replay's own proof is another.
     static func departure(
-        of text: String, from workplace: Workplace, _ texts: Texts
+        of text: String, from labSession: LabSession, _ texts: Texts
     ) -> Finding? {
-        let isOfNow = workplace.recording.release == Session.Defaults.release
+        let isOfNow = labSession.recording.release == Session.Defaults.release
         func lines(_ text: String) -> [ArraySlice<UInt8>] {
             let lines = Array(text.utf8).split(separator: 10, omittingEmptySubsequences: false)
             return isOfNow ? lines : lines.map(typed)
         }
-        let (claimed, replayed) = (lines(text), lines(workplace.proof.rendered))
+        let (claimed, replayed) = (lines(text), lines(labSession.proof.rendered))
         let common = zip(claimed, replayed).prefix { $0 == $1 }.count
         if common == claimed.count, common == replayed.count { return nil }
-        let entry = common - headLines(of: workplace.recording)
-        let command = workplace.follower.marks.last { $0.index <= entry }?.text
+        let entry = common - headLines(of: labSession.recording)
+        let command = labSession.follower.marks.last { $0.index <= entry }?.text
         return Finding(
             line: common + 1, message: command.map(texts.departs) ?? texts.headDeparts, next: nil)
     }

@@ -11,7 +11,7 @@ enum TakenBack {
     static func removed(from commands: [Transcript.Command]) -> [Transcript.Command] {
         var kept: [Transcript.Command] = []
         for command in commands {
-            let word = command.input.first.flatMap(OwnWords.word)
+            let word = command.input.first.flatMap(PromptCommands.word)
             guard isOwn(command), word == "undo" || word == "reset" else {
                 kept.append(command)
                 continue
@@ -25,7 +25,7 @@ enum TakenBack {
     }
 
     private static func isOwn(_ command: Transcript.Command) -> Bool {
-        OwnWords.areTyped(in: command.input.first, at: command.prompt)
+        PromptCommands.areTyped(in: command.input.first, at: command.prompt)
     }
 
     private static func count(shownBy command: Transcript.Command) -> Int {

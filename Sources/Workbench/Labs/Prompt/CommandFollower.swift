@@ -53,7 +53,7 @@ struct CommandFollower {
         if prompt.isEmpty { return }
         let blanks = line.trimmingBlanks.isEmpty
         let parts = Prompt.split(prompt)
-        let isOwn = blanks || parts.map { OwnWords.areTyped(in: line, at: $0.prompt) } == true
+        let isOwn = blanks || parts.map { PromptCommands.areTyped(in: line, at: $0.prompt) } == true
         let command = parts.map { Transcript.Command(prompt: $0.prompt, input: [line]) }
         begin(command, behind: prompt, text: line, isOwn: isOwn, at: terminal, index)
     }

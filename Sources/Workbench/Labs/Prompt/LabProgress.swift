@@ -10,7 +10,7 @@ package final class LabProgress: Sendable {
         var book = ProgressBook()
         /// Steps whose solution was shown: `03-downward-env/create`.
         var spent: Set<String>
-        var wishes: [Wish] = []
+        var requests: [PromptRequest] = []
         /// The place of the last hint in the open step's ladder.
         var lastHint: Int?
         /// How many goals of the open step had been reached when that was last said; nil if it has
@@ -228,10 +228,10 @@ package final class LabProgress: Sendable {
     }
 
     /// Asks something of the prompt, to be done when the command has ended.
-    package func wish(_ wish: Wish) { state.value.wishes.append(wish) }
+    package func request(_ request: PromptRequest) { state.value.requests.append(request) }
 
-    package func takeWishes() -> [Wish] {
-        defer { state.value.wishes = [] }
-        return state.value.wishes
+    package func takeRequests() -> [PromptRequest] {
+        defer { state.value.requests = [] }
+        return state.value.requests
     }
 }

@@ -116,7 +116,7 @@ package struct LabRecorder {
         case .line(let line):
             // Our own words are about a lesson, not a part of one.
             let isOwn = Prompt.split(prompt).map {
-                OwnWords.areTyped(in: line, at: $0.prompt, besides: ["resume"])
+                PromptCommands.areTyped(in: line, at: $0.prompt, besides: ["resume"])
             }
             return line.isEmpty || isOwn == true ? nil : line
         case .endOfFile:

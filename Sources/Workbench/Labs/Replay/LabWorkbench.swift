@@ -32,7 +32,7 @@ package struct LabWorkbench: Sendable {
         let session = try LearnerSession(
             LearnerSession.Configuration(
                 simulation: simulation, topology: topology, storage: storage,
-                pace: pace, programs: OwnWords.programs(progress)))
+                pace: pace, programs: PromptCommands.programs(progress)))
         return (session, progress)
     }
 

@@ -27,7 +27,7 @@ final class PolicyTypeChecking: ServerController {
 
     /// Follows the policies; call it once the built-in resources are registered.
     func follow() {
-        registry.store(Self.resource)?.cache.onChange { [follower] _ in follower.poke() }
+        registry.store(Self.resource)?.cache.onChange { [follower] _ in follower.wake() }
     }
 
     func run() async {

@@ -1,7 +1,7 @@
 /// Draws a new randomized election timeout for each election, to resolve split votes (Raft §5.2).
 ///
 /// The same seed gives the same elections. Source: S. Vigna, splitmix64.
-struct ElectionLot: Sendable {
+struct ElectionTimeouts: Sendable {
     private var state: UInt64
 
     init(seed: UInt64) { state = seed }

@@ -4,9 +4,9 @@ import Transcript
 
 /// Kubarium's own prompt commands. They concern the session and do not change the cluster.
 ///
-/// Such a command only queues a request, which `Workplace` carries out after the command has ended.
+/// Such a command only queues a request, which `LabSession` carries out after the command has ended.
 /// Its output therefore cannot be confused with a program's.
-package enum OwnWords {
+package enum PromptCommands {
     /// **Order**: sorted.
     package static let names = [
         "check", "help", "hint", "images", "lab", "labs", "next", "progress", "reset",
@@ -19,18 +19,18 @@ package enum OwnWords {
         "undo",
     ]
 
-    /// The wish that a line is, typed behind `prompt` of a container's shell; nil for other lines.
-    static func wish(in line: String, behind prompt: String) -> Wish? {
+    /// The request that a line is, typed behind `prompt` of a container's shell; nil for other lines.
+    static func request(in line: String, behind prompt: String) -> PromptRequest? {
         let words = line.split(separator: " ").map(String.init)
         guard let word = words.first, everywhere.contains(word), words.count <= 2,
             let place = Prompt.split(prompt)?.prompt, !place.isHost
         else { return nil }
-        return Wish(word: word, arguments: Array(words.dropFirst()))
+        return PromptRequest(word: word, arguments: Array(words.dropFirst()))
     }
 
     /// Whether `line`, typed at `prompt`, is one of these words or of `others`.
     ///
-    /// In a container's shell only some of them are (`wish(in:behind:)`).
+    /// In a container's shell only some of them are (`request(in:behind:)`).
     static func areTyped(
         in line: String?, at prompt: Prompt, besides others: [String] = []
     ) -> Bool {
@@ -52,7 +52,7 @@ package enum OwnWords {
 }
 
 /// A request to the prompt: one of Kubarium's own commands with its arguments.
-package struct Wish: Sendable, Hashable {
+package struct PromptRequest: Sendable, Hashable {
     package var word: String
     package var arguments: [String]
 }
@@ -67,7 +67,7 @@ private struct OwnWord: Program {
             try? await process.error.write("\(name): one word at most; see: help\n")
             return 2
         }
-        progress.wish(Wish(word: name, arguments: arguments))
+        progress.request(PromptRequest(word: name, arguments: arguments))
         return 0
     }
 }

@@ -4,7 +4,7 @@ import NIOCore
 ///
 /// Reading a response has no timeout, as upstream: buffered data is bounded, and the API server
 /// ends a watch that falls behind.
-package struct ClientPatience: Sendable {
+package struct ClientTimeouts: Sendable {
     /// For TLS and for the first request's head.
     /// Source: kube-apiserver, `ReadHeaderTimeout` 32 s.
     package var head = Duration.seconds(32)

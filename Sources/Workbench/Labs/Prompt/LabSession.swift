@@ -10,7 +10,7 @@ import Transcript
 /// ```
 ///   prompt, pipe ── type ──▶ LearnerSession ──▶ screens ──▶ onShown
 ///        │                        │ recording
-///        └───── finished ──▶ CommandFollower ──▶ LabProgress: steps, points, wishes
+///        └───── finished ──▶ CommandFollower ──▶ LabProgress: steps, points, requests
 ///                                                    │
 ///            undo, reset: a shorter recording ◀──────┘
 ///            replayed into a new session
@@ -19,7 +19,7 @@ import Transcript
 /// 1. Session and progress are a function of the recording: the lab's checks run in the replay too,
 ///    at the recorded instants (`SessionInput.told`).
 /// 2. What the learner did outside (files of the workspace folder) is never taken back.
-package final class Workplace {
+package final class LabSession {
     package internal(set) var session: LearnerSession
     package internal(set) var progress: LabProgress
     package let texts: Texts
@@ -36,7 +36,7 @@ package final class Workplace {
     private var toldEntries = 0
     /// Images that no registry has, as the learner was told.
     private var missedImages: Set<String> = []
-    /// The session that waits while a lab has a cluster of its own (`Workplace+Labs`).
+    /// The session that waits while a lab has a cluster of its own (`LabSession+Labs`).
     var aside: Stay?
     /// Whether a kept session of the open lab is the one that goes on here.
     var goesOn = false
@@ -218,7 +218,7 @@ package final class Workplace {
     package func type(_ input: SessionInput, at terminal: String) {
         if case .line = input { takeFilesIn() }
         if case .line(let line) = input, let prompt = session.existingTerminal(terminal)?.prompt,
-            OwnWords.wish(in: line, behind: prompt) != nil
+            PromptCommands.request(in: line, behind: prompt) != nil
         {
             onShown(.echo(prompt + line + "\n", isPlayed: false))
             return feed(.word(line), to: terminal)
@@ -260,7 +260,9 @@ package final class Workplace {
         case .told: tell(name)
         case .word(let line):
             let prompt = session.existingTerminal(name)?.prompt ?? ""
-            if let wish = OwnWords.wish(in: line, behind: prompt) { grant(wish, after: "") }
+            if let request = PromptCommands.request(in: line, behind: prompt) {
+                grant(request, after: "")
+            }
         case .open, .interrupt, .editor, .file: break
         }
     }
@@ -335,7 +337,7 @@ package final class Workplace {
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }
         if progress.hasJustEnded { say(nextLab) }
-        for wish in progress.takeWishes() { grant(wish, after: news) }
+        for request in progress.takeRequests() { grant(request, after: news) }
     }
 
     /// Whether the states of the open step have come true since the last command. Asked while nobody

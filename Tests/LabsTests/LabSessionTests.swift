@@ -11,7 +11,7 @@ private final class Bench {
     let folder: URL
     let library: LabLibrary
     let screen = Screen()
-    var workplace: Workplace
+    var labSession: LabSession
 
     private static let lab = """
         title: Prices
@@ -73,7 +73,7 @@ private final class Bench {
             to: folder.appendingPathComponent("transcripts/09-prices.txt"), atomically: true,
             encoding: .utf8)
         library = LabLibrary(root: folder.path, language: .english)
-        workplace = try Self.open(SessionRecording(seed: 3), folder, library, screen)
+        labSession = try Self.open(SessionRecording(seed: 3), folder, library, screen)
     }
 
     deinit { try? FileManager.default.removeItem(at: folder) }
@@ -82,13 +82,13 @@ private final class Bench {
 
     /// Sits down again.
     func open(_ recording: SessionRecording) throws {
-        workplace = try Self.open(recording, folder, library, screen)
+        labSession = try Self.open(recording, folder, library, screen)
     }
 
     private static func open(
         _ recording: SessionRecording, _ folder: URL, _ library: LabLibrary, _ screen: Screen
-    ) throws -> Workplace {
-        try Workplace(
+    ) throws -> LabSession {
+        try LabSession(
             LabWorkbench(library: library, texts: Texts(.english)), recording: recording,
             workspace: Workspace(path: folder.path + "/work"),
             store: ProgressStore(folder: folder.path + "/state")
@@ -100,13 +100,13 @@ private final class Bench {
     func type(_ lines: String...) -> String {
         screen.text.withLock { $0 = "" }
         for line in lines {
-            let name = workplace.session.control.terminal
-            let terminal = workplace.session.terminal(name)
-            workplace.session.advance(until: { false }, limit: .seconds(2))
-            workplace.type(.line(line), at: name)
-            workplace.session.advance(
+            let name = labSession.session.control.terminal
+            let terminal = labSession.session.terminal(name)
+            labSession.session.advance(until: { false }, limit: .seconds(2))
+            labSession.type(.line(line), at: name)
+            labSession.session.advance(
                 until: { terminal.isWaiting || terminal.hasEnded }, limit: .seconds(60))
-            workplace.finished(at: name)
+            labSession.finished(at: name)
         }
         return screen.text.withLock { $0 }
     }
@@ -115,7 +115,7 @@ private final class Bench {
     final class Screen: Sendable {
         let text = Mutex("")
 
-        func show(_ shown: Workplace.Shown) {
+        func show(_ shown: LabSession.Shown) {
             text.withLock { text in
                 switch shown {
                 case .output(let bytes): text += String(decoding: bytes, as: UTF8.self)
@@ -131,8 +131,8 @@ private final class Bench {
     }
 }
 
-@Suite("Workplace")
-struct WorkplaceTests {
+@Suite("LabSession")
+struct LabSessionTests {
     @Test("each word says in a sentence when it cannot")
     func sentences() throws {
         let bench = try Bench()
@@ -190,13 +190,13 @@ struct WorkplaceTests {
         #expect(bench.type("task").contains("(step 1 of 3)"))
         #expect(bench.type("exit").contains("your own cluster again"))
         #expect(bench.type("kubectl get configmap mine -o name").contains("configmap/mine"))
-        #expect(bench.workplace.progress.lab == nil)
+        #expect(bench.labSession.progress.lab == nil)
     }
 
     @Test("hints follow the cluster, and undo and reset take it back")
     func learns() throws {
         let bench = try Bench()
-        #expect(bench.workplace.open(try bench.library.lab("9")).contains("Before."))
+        #expect(bench.labSession.open(try bench.library.lab("9")).contains("Before."))
         #expect(bench.type("hint").contains("A nudge."))
         #expect(bench.type("kubectl create configmap prices").contains("created"))
         #expect(bench.type("hint").contains("Look at its key."))
@@ -245,10 +245,10 @@ struct WorkplaceTests {
             """
         let bench = try Bench(
             lab: lab, transcript: "=== look\n[root@server4-master ~]$ cat greeting.txt\nhello\n")
-        _ = bench.workplace.open(try bench.library.lab("9"))
+        _ = bench.labSession.open(try bench.library.lab("9"))
         bench.type("cat greeting.txt")
         #expect(!bench.type("kubectl run p --image=busybox -- sleep 99").contains("is done"))
-        bench.workplace.session.advance(until: { false }, limit: .seconds(10))
+        bench.labSession.session.advance(until: { false }, limit: .seconds(10))
         let report = bench.type("check")
         #expect(report.contains("step pod done (2 of 2)"))
         #expect(report.components(separatedBy: "lab 09-prices is done").count == 2)
@@ -258,7 +258,7 @@ struct WorkplaceTests {
     @Test("solution and skip cost the step's points; the session can be gone on with, and proven")
     func skips() throws {
         let bench = try Bench()
-        _ = bench.workplace.open(try bench.library.lab("9"))
+        _ = bench.labSession.open(try bench.library.lab("9"))
         let solution = bench.type("solution")
         #expect(solution.contains("no points now (4)"))
         #expect(solution.contains("##   > 12\n"))
@@ -270,9 +270,9 @@ struct WorkplaceTests {
         // Another day.
         let lab = try bench.library.lab("9")
         let kept = try bench.store.session(of: lab)
-        #expect(kept == bench.workplace.recording)
+        #expect(kept == bench.labSession.recording)
         try bench.open(kept)
-        #expect(bench.workplace.recording == kept)
+        #expect(bench.labSession.recording == kept)
         let report = bench.type("progress")
         #expect(report.contains("with solution 0/4 points"))
         #expect(report.contains("## 0/10 points"))
@@ -285,7 +285,7 @@ struct WorkplaceTests {
         #expect(bench.type("save p/../mine.proof").contains("not a file below"))
         #expect(bench.type("save mine.proof").contains("saved"))
         let proof = try #require(bench.work("mine.proof"))
-        #expect(proof == bench.workplace.proof.rendered)
+        #expect(proof == bench.labSession.proof.rendered)
         #expect(bench.type("ls") == "greeting.txt  prices.txt\n")
         let judge = ProofJudge(lab, LabWorkbench(library: bench.library, texts: Texts(.english)))
         let verdict = try judge.judge(proof)

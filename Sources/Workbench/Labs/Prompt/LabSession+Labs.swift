@@ -9,7 +9,7 @@ import Simulation
 ///      ▲   set aside                          │
 ///      └──────────────── exit ────────────────┘
 /// ```
-extension Workplace {
+extension LabSession {
     /// Opens the lab that `word` names. A session of it that was kept goes on if the learner says so.
     func open(_ word: String) {
         guard let library = workbench.library else { return say("## \(texts.noLab)\n") }

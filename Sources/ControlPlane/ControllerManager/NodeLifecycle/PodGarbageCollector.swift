@@ -6,7 +6,7 @@ import Simulation
 /// node, and the oldest finished pods when there are too many.
 ///
 /// Upstream: kubernetes pkg/controller/podgc/gc_controller.go.
-struct PodCollector: Sendable {
+struct PodGarbageCollector: Sendable {
     let informers: Informers
     let client: KubeClient
 

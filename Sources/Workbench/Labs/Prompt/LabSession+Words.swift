@@ -2,15 +2,15 @@ import Cluster
 import Session
 
 /// The implementation of Kubarium's own prompt commands.
-extension Workplace {
+extension LabSession {
     /// Carries out a request; `news` is the lab message that was just shown.
     ///
     /// In a replay, requests that change the session do nothing: their effects are in the
     /// recording.
-    func grant(_ wish: Wish, after news: String) {
+    func grant(_ request: PromptRequest, after news: String) {
         let console = SessionConsole(session)
-        let argument = wish.arguments.first
-        switch (wish.word, argument) {
+        let argument = request.arguments.first
+        switch (request.word, argument) {
         case ("help", nil): say(texts.help)
         case ("labs", nil): say(labList)
         case ("images", let part): say(ImageList(session.cluster.images, part: part).text(texts))
@@ -32,7 +32,7 @@ extension Workplace {
         case ("reset", nil): if !isReplaying { reset(toLab: false) }
         case ("reset", "lab"): if !isReplaying { reset(toLab: true) }
         case ("save", let file?): if !isReplaying { save(file) }
-        default: say("## " + texts.usage(Self.usage[wish.word] ?? wish.word) + "\n")
+        default: say("## " + texts.usage(Self.usage[request.word] ?? request.word) + "\n")
         }
     }
 

@@ -5,7 +5,7 @@ import X509
 
 /// A certificate signing request (PKCS #10): a name, a public key, and proof that the requester has
 /// the private key.
-package struct CertificateWish: Sendable {
+package struct CertificateRequest: Sendable {
     package let commonName: String
     package let organizations: [String]
     package let dnsNames: [String]
@@ -60,7 +60,7 @@ extension CertificateAuthority {
     ///
     /// `usages` are those of `spec.usages`: `client auth`, `server auth`, `digital signature`, ...
     package func sign(
-        _ wish: CertificateWish, usages: [String], lifetime: Duration
+        _ wish: CertificateRequest, usages: [String], lifetime: Duration
     ) throws(PKIError) -> [UInt8] {
         try sign(
             subject: wish.request.subject, key: wish.request.publicKey,

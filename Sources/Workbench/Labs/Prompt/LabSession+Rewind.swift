@@ -4,7 +4,7 @@ import Simulation
 import Transcript
 
 /// Undo and reset: a shortened recording is replayed into a new session.
-extension Workplace {
+extension LabSession {
     /// Takes back the last command that changed something.
     ///
     /// A stay in a container counts as one command once it is over, so that the learner stands at the

@@ -3,7 +3,7 @@
 /// ```
 ///   request ├─ no member reachable ─┼─ asked, no answer yet ─┤      at most `request` in all
 /// ```
-package struct EtcdPatience: Sendable {
+package struct EtcdTimeouts: Sendable {
     /// For the answer to one request, with the time until a member can be reached.
     package var request: Duration
     /// For a member's TLS handshake; also for its port to open, if it is the only one.
@@ -23,7 +23,7 @@ package struct EtcdPatience: Sendable {
     }
 
     /// That of an API server, which carries its clients over a restart of etcd.
-    package static let ofServer = EtcdPatience(
+    package static let ofServer = EtcdTimeouts(
         request: Defaults.requestTimeout, dial: Defaults.dialTimeout,
         keepaliveTime: Defaults.keepaliveTime, keepaliveTimeout: Defaults.keepaliveTimeout,
         watch: Defaults.watchResumeMax)
@@ -32,8 +32,8 @@ package struct EtcdPatience: Sendable {
     /// `--keepalive-time` and `--keepalive-timeout`; its watches wait for as long as it takes.
     package static func ofCommand(
         timeout: Duration, dial: Duration, keepaliveTime: Duration, keepaliveTimeout: Duration
-    ) -> EtcdPatience {
-        EtcdPatience(
+    ) -> EtcdTimeouts {
+        EtcdTimeouts(
             request: timeout, dial: dial,
             keepaliveTime: max(keepaliveTime, Defaults.keepaliveTimeMin),
             keepaliveTimeout: keepaliveTimeout, watch: .seconds(Int64(Int32.max)))

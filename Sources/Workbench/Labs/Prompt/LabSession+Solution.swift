@@ -3,7 +3,7 @@ import Simulation
 import Transcript
 
 /// The open step's solution: shown, or typed for the learner.
-extension Workplace {
+extension LabSession {
     /// What to type in the open step, from its start.
     func showSolution() {
         guard let lab = progress.lab else { return say("## \(texts.noLab)\n") }
