@@ -13,6 +13,11 @@ let settings: [SwiftSetting] = [
 let inlinable = SwiftSetting.unsafeFlags(
     ["-cross-module-optimization"], .when(configuration: .release))
 
+/// The tests spend most of their time in these, so debug builds optimize them and keep assertions.
+let hotModules = ["Simulation", "Encoding", "API", "Raft", "RaftSimulation"]
+let optimized = SwiftSetting.unsafeFlags(
+    ["-O", "-assert-config", "Debug"], .when(configuration: .debug))
+
 /// One component: a folder under `Sources/<tier>`, what it may import, and (by default) its tests,
 /// which read the files of `testdata` where they lie.
 func component(
@@ -23,7 +28,8 @@ func component(
         .target(
             name: name, dependencies: imports, path: "Sources/\(tier)/\(name)",
             exclude: ["README.md"], resources: resources,
-            swiftSettings: settings + (tier == "Machinery" ? [inlinable] : []))
+            swiftSettings: settings + (tier == "Machinery" ? [inlinable] : [])
+                + (hotModules.contains(name) ? [optimized] : []))
     ]
     if let tests {
         let siblings = tests.map { Target.Dependency(stringLiteral: $0) }

@@ -1,22 +1,28 @@
 #!/usr/bin/env bash
-# Reads the output of `swift build` and writes how far it is to standard error: one line that is
-# redrawn every second on a terminal, else a new line every minute.
-state="fetching packages"
-next=60
-while true; do
-    if IFS= read -r -t 1 line; then
-        if [[ $line =~ ^\[([0-9]+)/([0-9]+)\]\ (Compiling|Linking)\ ([^ ]+) ]]; then
-            state="step ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}, ${BASH_REMATCH[4]}"
-        fi
-    elif [ $? -le 128 ]; then
-        break
-    fi
-    printf -v text 'building, %d:%02d so far: %s' $((SECONDS / 60)) $((SECONDS % 60)) "$state"
-    if [ -t 2 ]; then
-        printf '\r\033[K%.79s' "$text" >&2
-    elif [ "$SECONDS" -ge "$next" ]; then
-        echo "$text" >&2
-        next=$((SECONDS + 60))
-    fi
+# progress.sh PATTERN: reads the output of `swift build` and writes how far it is to standard error:
+# one line that is redrawn every second on a terminal, else a new line every minute.
+#
+# SwiftPM's own count of steps grows while it builds. This counts the object files instead, which the
+# linker's list at PATTERN names from the start.
+share() {
+    local list file all=0 done=0
+    list=$(compgen -G "$1" | head -1)
+    [ -n "$list" ] || return
+    while read -r file; do
+        all=$((all + 1))
+        if [ -e "${file//\'/}" ]; then done=$((done + 1)); fi
+    done <"$list"
+    if [ "$done" -lt "$all" ]; then echo "$((100 * done / all))% of $all files, "; fi
+}
+
+latest="preparing"
+if [ -t 2 ]; then interval=1; else interval=60; fi
+next=$interval
+while IFS= read -r -t 1 line || [ $? -gt 128 ]; do
+    if [[ $line =~ (Compiling|Linking)\ [^\ ]+ ]]; then latest=${BASH_REMATCH[0],}; fi
+    [ "$SECONDS" -ge "$next" ] || continue
+    next=$((SECONDS + interval))
+    printf -v text 'building (%d:%02d): %s%s' $((SECONDS / 60)) $((SECONDS % 60)) "$(share "$1")" "$latest"
+    if [ -t 2 ]; then printf '\r\033[K%.79s' "$text" >&2; else echo "$text" >&2; fi
 done
 if [ -t 2 ]; then printf '\r\033[K' >&2; fi
