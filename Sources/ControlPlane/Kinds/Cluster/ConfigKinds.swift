@@ -183,6 +183,7 @@ enum ConfigKinds {
         }
     }
 
+    /// For containers, the default limit is the maximum and the default request is the default limit.
     @Sendable private static func limitRange(_ object: inout Object) {
         object.edit("spec") { spec in
             spec.editItems("limits") { item in

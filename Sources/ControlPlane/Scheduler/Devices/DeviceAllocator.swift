@@ -11,7 +11,8 @@ import API
 ///
 /// Upstream: kubernetes k8s.io/dynamic-resource-allocation/structured/allocator.go.
 ///
-/// Differs: device allocation does not support shared counters, devices shared by several claims,
+/// Differs: device allocation ignores `distinctAttribute`, and
+/// does not support shared counters, devices shared by several claims,
 /// device taints or admin access.
 struct DeviceAllocator {
     private static let stepLimit = 10_000

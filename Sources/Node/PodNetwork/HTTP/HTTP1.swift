@@ -8,7 +8,7 @@ package import Simulation
 package enum HTTP1 {
     /// **Unit**: bytes; what a head may have.
     static let headLimit = 65_536
-    /// **Unit**: bytes; what a request's body may have. Source: the API server's limit of 3 MiB.
+    /// **Unit**: bytes; what a request's body may have.
     package static let bodyLimit = 16 << 20
 
     /// Reads messages from a connection.

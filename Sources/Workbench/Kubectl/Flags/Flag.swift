@@ -112,7 +112,7 @@ enum GlobalFlags {
         .bool("insecure-skip-tls-verify"), .string("tls-server-name"), .string("username"),
         .string("password"), .int("v", "v"), .bool("match-server-version"),
         .bool("warnings-as-errors"), .bool("help", "h"),
-        .string("cache-dir").harmless("what the server serves is asked anew by every command"),
+        .string("cache-dir").harmless("discovery is never cached"),
         .bool("disable-compression").harmless("answers are never compressed"),
         .duration("log-flush-frequency").harmless("nothing is held back"),
         .string("profile").refused("this kubectl cannot be profiled", unless: "none"),

@@ -86,7 +86,7 @@ struct ReviewHandler: Sendable {
         return .object(object)
     }
 
-    // MARK: - May he?
+    // MARK: - Access reviews
 
     /// The user whose access is reviewed.
     private static func subject(_ spec: Value?) -> UserInfo {

@@ -3,7 +3,7 @@ import Simulation
 
 /// `sed`: a stream editor.
 ///
-/// Commands: `s p d D? q a i c y = n N g G h H x b t :` and `{ }`, with addresses by number, `$`,
+/// Commands: `s p d D P l q a i c y = n N g G h H x b t :` and `{ }`, with addresses by number, `$`,
 /// `/regex/`, ranges and `!`. Others are refused by name.
 struct SedProgram: Applet {
     static let usage = "[-i[SFX]] [-nrE] [-f FILE]... [-e CMD]... [FILE]..."
