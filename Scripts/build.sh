@@ -29,10 +29,9 @@ if is_usable; then options+=(-Xcxx -include-pch -Xcxx "$header.pch"); fi
 
 product=kubariumPackageTests
 if [ "${1:-}" = --product ]; then product=$2; fi
-objects=".build/*/$mode/$product.product/Objects.LinkFileList"
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-if ! "$swift" build "${options[@]}" "$@" </dev/null 2>&1 | tee "$log" | Scripts/progress.sh "$objects"; then
+if ! "$swift" build "${options[@]}" "$@" </dev/null 2>&1 | tee "$log" | Scripts/progress.sh ".build/$mode.yaml" "$product"; then
     grep -E 'error:|fatal' "$log" >&2 || tail -40 "$log" >&2
     exit 1
 fi
