@@ -12,7 +12,8 @@ fetch_go() {
         "$go_home/empty"
     touch "$go_home/status"
     key=/usr/share/keyrings/debian-archive-keyring.gpg
-    echo "deb [signed-by=$key] http://deb.debian.org/debian unstable main" >"$go_home/sources.list"
+    mirror=$("$(dirname "$0")/debian-mirror.sh")
+    echo "deb [signed-by=$key] $mirror unstable main" >"$go_home/sources.list"
     cat >"$go_home/apt.conf" <<END
 Dir::State "$go_home";
 Dir::State::status "$go_home/status";

@@ -1,5 +1,7 @@
 import API
+import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
@@ -9,7 +11,7 @@ struct CustomResourceTests {
     static let definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
     static let websites = "/apis/extensions.example.com/v1/namespaces/default/websites"
 
-    /// The definition of `truth/27-crd.txt`, with a scale.
+    /// The definition of a recording of Kubernetes 1.36, with a scale.
     static let definition: Value = [
         "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
         "metadata": ["name": "websites.extensions.example.com"],
@@ -246,7 +248,7 @@ struct CustomResourceTests {
             // All but the scale, which the recorded definition has not.
             let recorded = try JSONParser.parse(
                 Array(
-                    KindsTruth.output(
+                    Recordings.output(
                         of: "curl -s --cacert pki/ca.crt --cert pki/admin.crt --key pki/admin.key "
                             + "https://127.0.0.1:6443/apis/extensions.example.com/v1",
                         in: "27-crd.txt"

@@ -1,6 +1,7 @@
 import API
 import APIServer
 import Client
+import Encoding
 import Etcd
 import PKI
 import Scheduler
@@ -12,7 +13,7 @@ import Simulation
 struct TestCluster: Sendable {
     let simulation: Simulation
     let server: APIServerProcess
-    private let chain: [[UInt8]]
+    let chain: [[UInt8]]
     private let tokenKey: SignedTokenKey
     /// The nodes whose kubelets live.
     let living: Confined<[String]>
@@ -149,7 +150,7 @@ struct TestCluster: Sendable {
 }
 
 /// Shows the administrator's certificate with each request.
-private struct AdminTransport: APITransport {
+struct AdminTransport: APITransport {
     let server: APIServerProcess
     let chain: [[UInt8]]
 

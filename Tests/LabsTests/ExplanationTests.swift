@@ -133,8 +133,8 @@ struct ExplanationTests {
             ["NAME   READY   IP   NODE", "two    2/2     ${:ip}   server6-node2"],
             ["NAME   READY", "two    2/2"],
             says: [
-                "the column IP is missing: another form of output is wanted (-o wide, -A)",
-                "the column NODE is missing: another form of output is wanted (-o wide, -A)",
+                "the column IP is missing: use another output format (-o wide, -A)",
+                "the column NODE is missing: use another output format (-o wide, -A)",
             ]),
         Try(
             "kubectl get po -A", ["NAMESPACE   NAME   READY", "default     web    1/1"],
@@ -219,7 +219,7 @@ struct ExplanationTests {
         (
             "  name: downward", "\tname: downward",
             "error: error parsing dow.yaml: error converting YAML to JSON: yaml: line 4: found character that cannot start any token",
-            ["dow.yaml line 4 is no YAML: indent with blanks, not with a tab"]
+            ["dow.yaml line 4 is not valid YAML: indent with spaces, not with a tab"]
         ),
         ("image: busybox", "image: \"busybox\"  # the same", "", []),
     ]
@@ -266,14 +266,17 @@ struct ExplanationTests {
     }
 
     @Test(
-        "any text is survived",
+        "a broken text differs from a manifest, but not from itself",
         arguments: [
             "", "-", "- - -", ":\n: :\n-:", "a: |\n\tb\n", "---\n---", "\"", "a:\n- b\n-c",
             "\u{0}é: ü",
         ])
     func garbage(_ text: String) {
-        _ = ManifestComparison(text, Self.manifest, file: "x").reasons
-        _ = ManifestComparison(Self.manifest, text, file: "x").reasons
+        let reasons =
+            ManifestComparison(text, Self.manifest, file: "x").reasons
+            + ManifestComparison(Self.manifest, text, file: "x").reasons
+        #expect(!reasons.isEmpty)
+        #expect(ManifestComparison(text, text, file: "x").reasons.isEmpty)
         _ = TableComparison([text, text], [text])?.reasons
     }
 }

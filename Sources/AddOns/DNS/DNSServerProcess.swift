@@ -1,16 +1,18 @@
 import API
 package import Client
+import Encoding
 package import PodNetwork
 import Simulation
 
-/// CoreDNS: watches services and endpoints, reads its Corefile, and answers questions.
+/// CoreDNS: watches services and endpoints, reads its Corefile, and answers queries.
 ///
-/// `NameServer` finds the answers. A changed Corefile is read within half a minute; one with a
-/// mistake is complained of in the log, and the old one stays.
+/// `NameServer` finds the answers. A changed Corefile is reloaded within half a minute; if it is
+/// invalid, the error is logged and the old one stays in use.
 ///
-/// Differs: no cache, since the answers come from memory anyway; of the plug-ins `hosts`,
-/// `kubernetes`, `forward`, `rewrite` (names) and `log` do what they say, `errors`, `health`,
-/// `ready` and others that change no answer are taken as given, the rest is refused by name.
+/// Differs: CoreDNS has no cache, since its answers come from memory anyway. It implements the
+/// plugins `hosts`, `kubernetes`, `forward`, `rewrite` (names) and `log`, accepts `errors`,
+/// `health`, `ready` and others that change no answer, and rejects the rest with an error that
+/// names them.
 package final class DNSServerProcess: Sendable {
     package let name = "coredns"
 
@@ -31,6 +33,7 @@ package final class DNSServerProcess: Sendable {
 
     private static let reloadInterval = Duration.seconds(30)
 
+    private let informers: SharedInformers
     private let services: Informer<Service>
     private let slices: Informer<EndpointSlice>
     private let namespaces: Informer<Namespace>
@@ -44,9 +47,10 @@ package final class DNSServerProcess: Sendable {
     package init(client: KubeClient, container: Container) throws {
         self.container = container
         simulation = client.simulation
-        services = Informer(client: client)
-        slices = Informer(client: client)
-        namespaces = Informer(client: client)
+        informers = SharedInformers(client)
+        services = informers.make()
+        slices = informers.make()
+        namespaces = informers.make()
         let text = container.read(Corefile.path) ?? ""
         corefile = Confined(simulation, text)
         forwarded = Confined(simulation, 0)
@@ -58,14 +62,12 @@ package final class DNSServerProcess: Sendable {
         for zone in blocks.value.flatMap(\.zones) { await container.write("\(zone):53") }
         await container.write("CoreDNS-1.12.1")
         await withTaskGroup(of: Void.self) { group in
-            group.addTask { [self] in await services.run() }
-            group.addTask { [self] in await slices.run() }
-            group.addTask { [self] in await namespaces.run() }
+            informers.run(in: &group)
             group.addTask { [self] in await serve() }
             group.addTask { [self] in await serveStreams() }
             group.addTask { [self] in await reload() }
             group.addTask { [self] in await tell(on: 8080) { true } }
-            group.addTask { [self] in await tell(on: 8181) { [self] in isReady } }
+            group.addTask { [self] in await tell(on: 8181) { [self] in informers.hasSynced } }
         }
     }
 
@@ -87,11 +89,8 @@ package final class DNSServerProcess: Sendable {
     /// The plugins `health` and `ready`.
     private func tell(on port: Int, _ isWell: @escaping @Sendable () -> Bool) async {
         guard let listener = try? container.network.listen(port) else { return }
-        await StatusPage { StatusPage.Answer(isWell: isWell(), isWell() ? "OK" : "") }.run(listener)
-    }
-
-    private var isReady: Bool {
-        services.hasSynced && slices.hasSynced && namespaces.hasSynced
+        await HTTPServer(simulation) { _, _ in .health(isHealthy: isWell(), isWell() ? "OK" : "") }
+            .serve(listener)
     }
 
     private func serve() async {
@@ -134,7 +133,7 @@ package final class DNSServerProcess: Sendable {
         }
     }
 
-    /// Answers one message; nothing to what is no query.
+    /// Answers one message; nil if it is not a query.
     private func answer(
         _ message: [UInt8], from client: PodNetwork.Endpoint, over transport: String
     ) async -> [UInt8]? {
@@ -143,7 +142,7 @@ package final class DNSServerProcess: Sendable {
         guard query.questions.count == 1, let question = query.questions.first else {
             return query.reply(.formatError).bytes
         }
-        guard isReady else { return query.reply(.serverFailure).bytes }
+        guard informers.hasSynced else { return query.reply(.serverFailure).bytes }
         let began = simulation.now
         let server = NameServer(
             blocks: blocks.value, network: container.network, services: services, slices: slices,

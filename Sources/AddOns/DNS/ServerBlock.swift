@@ -1,3 +1,4 @@
+import Encoding
 import PodNetwork
 
 /// What one server block of a Corefile does with a question, plugin after plugin.
@@ -23,7 +24,7 @@ struct ServerBlock: Sendable {
         var passesOn: [DNSName] = []
     }
 
-    /// The plugin `forward`: who is asked for names in a zone.
+    /// The plugin `forward`: the upstream servers for names in a zone.
     struct Forward: Sendable {
         var zone: DNSName
         var except: [DNSName] = []

@@ -7,8 +7,6 @@ enum APIServerDefaults {
     /// Requests that are carried out at once, as priority levels share them. Source:
     /// `--max-requests-inflight` and `--max-mutating-requests-inflight` together.
     static let requestsInFlightMax = 600.0
-    /// Source: kubelet, `--port`.
-    static let kubeletPort = 10_250
     /// **Unit**: events; a watcher that is further behind is cut off and must begin again.
     static let watcherBacklogMax = 4096
     /// **Unit**: events a resource's window keeps however old they are.
@@ -31,13 +29,14 @@ enum APIServerDefaults {
     ///
     /// Upstream: kubernetes apiserver/pkg/storage/etcd3/lease_manager.go `defaultLeaseMaxObjectCount`.
     static let eventLeaseObjectsMax = 1000
-    /// How often an API server says that it lives, lengthened by up to `identityRenewJitter`.
+    /// How often an API server renews its identity Lease, lengthened by up to
+    /// `identityRenewJitter`.
     /// Source: controlplane `IdentityLeaseRenewIntervalPeriod`.
     static let identityRenewInterval: Duration = .seconds(10)
     static let identityRenewJitter = 0.04
-    /// **Unit**: seconds; how long an API server that says nothing counts as alive.
+    /// **Unit**: seconds; how long an identity Lease stays valid without renewal.
     static let identityLeaseSeconds = 3600
-    /// How often the leases of those that are gone are looked for.
+    /// How often expired identity Leases are collected.
     static let identityCollectionPeriod: Duration = .hours(1)
     /// How long a conversion webhook may take. Source: apiextensions webhook_converter.go.
     static let conversionTimeout: Duration = .seconds(30)

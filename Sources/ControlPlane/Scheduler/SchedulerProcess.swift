@@ -12,13 +12,15 @@ import Simulation
 /// One pod at a time: the next is decided when the binding of the last has been written, unless
 /// that one waits for its volumes.
 ///
-/// Differs: upstream writes bindings beside the next cycle.
+/// Differs: the scheduler writes a binding before it starts the next cycle, unless the pod waits
+/// for volumes; upstream always binds concurrently.
 package final class SchedulerProcess: Sendable {
     package let name = "kube-scheduler"
     /// Serves only pods whose `spec.schedulerName` is this.
     package let schedulerName: String
     private let client: KubeClient
     private let simulation: Simulation
+    private let informers: SharedInformers
     private let pods: Informer<Pod>
     private let nodes: Informer<Node>
     private let namespaces: Informer<Namespace>
@@ -40,27 +42,29 @@ package final class SchedulerProcess: Sendable {
 
     /// `host` is the machine it runs on.
     package init(
-        client: KubeClient, schedulerName: String = "default-scheduler", host: String = "localhost"
+        client: KubeClient, schedulerName: String = PodSpec([:]).schedulerName,
+        host: String = "localhost"
     ) {
         self.client = client
         self.schedulerName = schedulerName
         simulation = client.simulation
-        pods = Informer(client: client)
-        nodes = Informer(client: client)
-        namespaces = Informer(client: client)
-        budgets = Informer(client: client)
-        binder = VolumeBinder(client: client)
-        devices = DeviceBinder(client: client)
+        informers = SharedInformers(client)
+        pods = informers.make()
+        nodes = informers.make()
+        namespaces = informers.make()
+        budgets = informers.make()
+        binder = VolumeBinder(client: client, informers)
+        devices = DeviceBinder(client: client, informers)
         events = SchedulingEvents(client: client, controller: schedulerName, host: host)
         ties = simulation.random("\(schedulerName) ties")
         state = Confined(simulation, State())
         work = WaitQueue(simulation)
     }
 
-    /// Whether it has seen the cluster and gives pods their nodes.
+    /// Whether the informers have synced and scheduling has started.
     package var isReady: Bool { state.value.hasSynced }
 
-    /// What there is to measure of its work.
+    /// The current values of the scheduler's metrics.
     package var metrics: [MetricFamily] {
         let gated = pods.list().count {
             $0.spec.nodeName == nil && !$0.spec.schedulingGates.isEmpty
@@ -78,27 +82,12 @@ package final class SchedulerProcess: Sendable {
         binder.claims.onChange { [self] _ in roomMayBeFree() }
         binder.volumes.onChange { [self] _ in roomMayBeFree() }
         binder.classes.onChange { [self] _ in roomMayBeFree() }
+        devices.onChange { [self] in roomMayBeFree() }
         await withTaskGroup(of: Void.self) { group in
-            group.addTask { [self] in await pods.run() }
-            group.addTask { [self] in await nodes.run() }
-            group.addTask { [self] in await namespaces.run() }
-            group.addTask { [self] in await budgets.run() }
-            group.addTask { [self] in await binder.claims.run() }
-            group.addTask { [self] in await binder.volumes.run() }
-            group.addTask { [self] in await binder.classes.run() }
-            group.addTask { [self] in await devices.run { [self] in roomMayBeFree() } }
+            informers.run(in: &group)
             group.addTask { [self] in await events.run() }
             group.addTask { [self] in
-                do {
-                    try await nodes.waitUntilSynced()
-                    try await pods.waitUntilSynced()
-                    try await namespaces.waitUntilSynced()
-                    try await budgets.waitUntilSynced()
-                    try await binder.claims.waitUntilSynced()
-                    try await binder.volumes.waitUntilSynced()
-                    try await binder.classes.waitUntilSynced()
-                    try await devices.waitUntilSynced()
-                } catch { return }
+                do { try await informers.waitUntilSynced() } catch { return }
                 state.value.hasSynced = true
                 await scheduleAll()
             }
@@ -117,7 +106,7 @@ package final class SchedulerProcess: Sendable {
         if pod.spec.nodeName != nil {
             state.value.queue.remove(pod.namespacedName)
             state.value.cache.setPod(pod)
-            if pod.status.phase == "Succeeded" || pod.status.phase == "Failed" {
+            if pod.isTerminal {
                 roomMayBeFree()
             } else if isNewNeighbour(change) {
                 state.value.queue.moveAllToActive(at: simulation.now) { $0.spec.mindsNeighbours }
@@ -132,7 +121,7 @@ package final class SchedulerProcess: Sendable {
         }
     }
 
-    /// Somebody else may have promised a node: this scheduler before it was started again.
+    /// Picks up a `nominatedNodeName` set elsewhere, such as by this scheduler before a restart.
     private func noteNomination(_ change: Informer<Pod>.Change) {
         let node = change.object.status.nominatedNodeName
         if case .updated(let old, _) = change, old.status.nominatedNodeName == node { return }
@@ -140,7 +129,7 @@ package final class SchedulerProcess: Sendable {
         state.value.cache.nominate(change.object, to: node)
     }
 
-    /// Whether a pod has come to a node, or looks different to those who choose by labels.
+    /// Whether a pod was newly bound to a node or its labels changed.
     private func isNewNeighbour(_ change: Informer<Pod>.Change) -> Bool {
         guard case .updated(let old, let new) = change else { return true }
         return old.spec.nodeName == nil
@@ -236,7 +225,8 @@ package final class SchedulerProcess: Sendable {
         }
     }
 
-    /// Less important pods that hoped for the same room must look elsewhere.
+    /// Nominates the pod and evicts the victims; lower-priority pods lose their nomination to the
+    /// node.
     private func makeRoom(for pod: Pod, _ candidate: PreemptionCandidate) async {
         state.value.metrics.preempted(candidate.victims.count)
         let losers = state.value.cache.nominated(to: candidate.node, below: pod)
@@ -282,7 +272,7 @@ package final class SchedulerProcess: Sendable {
         }
     }
 
-    /// `promised` is the node on which room is being made for the pod.
+    /// `promised` is the pod's nominated node.
     private func reject(
         _ pod: Pod, because error: FitError, promised: String? = nil
     ) async {
@@ -331,7 +321,7 @@ package final class SchedulerProcess: Sendable {
 }
 
 extension PodSpec {
-    /// Whether a pod that comes to some node may open a place for this one.
+    /// Whether binding another pod may make this one schedulable.
     fileprivate var mindsNeighbours: Bool {
         affinity?.podAffinity != nil || !topologySpreadConstraints.isEmpty
     }

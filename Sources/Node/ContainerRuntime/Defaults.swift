@@ -1,29 +1,28 @@
 /// Limits and times of the container runtime.
 enum Defaults {
-    /// **Unit**: bytes; PATH_MAX less the final zero. Source: Linux limits.h.
-    static let pathLengthMax = 4095
-    /// How many symbolic links a path may lead through. Source: Linux path_resolution(7).
-    static let linkDepthMax = 40
-    /// **Unit**: bytes; a file of this size fills its disk.
-    static let fileSizeMaxBytes = 64 << 20
-    /// What containerd needs to make a sandbox and its namespaces.
+    /// How long containerd takes to create a sandbox and its namespaces.
     static let sandboxStartTime: Duration = .milliseconds(180)
-    /// What containerd needs to take down a sandbox and its network.
+    /// How long containerd takes to tear down a sandbox and its network.
     static let sandboxStopTime: Duration = .seconds(1)
-    /// What containerd needs from a created container to its first instruction.
+    /// How long containerd takes to start a created container.
     static let containerStartTime: Duration = .milliseconds(60)
-    /// How long a prompt waits after a command was put into the background.
-    static let jobStartPause: Duration = .milliseconds(100)
     /// **Unit**: microseconds in which a container may use up its CPU limit. Source: the kubelet's
     /// default `cpuCFSQuotaPeriod`, 100ms.
     static let quotaPeriod = 100_000
     /// **Unit**: microseconds of a CPU in each period. Upstream: `minQuotaPeriod`.
     static let quotaMin = 1000
-    /// What a registry needs before its first byte.
+    /// How long a registry takes to send its first byte.
     static let registryLatency: Duration = .milliseconds(900)
     /// **Unit**: bytes a second from the registry.
     static let registryBandwidth = 24 << 20
     /// **Unit**: bytes; older log entries of a container are dropped beyond it.
     /// Source: kubelet's default `containerLogMaxSize`, 10Mi.
     static let logSizeMaxBytes = 10 << 20
+
+    /// The longest termination message. Upstream: `MaxContainerTerminationMessageLength`.
+    static let terminationMessageBytes = 4096
+    /// How much of a log stands in for it. Upstream: `MaxContainerTerminationMessageLogLines`.
+    static let terminationLogLines = 80
+    /// Upstream: `MaxContainerTerminationMessageLogLength`.
+    static let terminationLogBytes = 2048
 }

@@ -1,9 +1,10 @@
 package import API
-package import ContainerRuntime
+package import Encoding
+package import Machine
 package import PodNetwork
 import Simulation
 
-/// What a kubelet is told about its node and its cluster.
+/// A kubelet's settings for its node and its cluster.
 package struct KubeletConfiguration: Sendable {
     package var nodeName: String
     package var address: IPv4Address
@@ -30,13 +31,13 @@ package struct KubeletConfiguration: Sendable {
     package var hostNetwork: NetworkNamespace
     /// How often the machine was started before.
     package var bootCount = 0
-    /// Runs what its manifests say, and tells no API server of it or of itself.
+    /// Runs only static pods, and reports neither them nor the node to an API server.
     ///
     /// Upstream: a kubelet without `--kubeconfig`, kubernetes cmd/kubelet/app/server.go
     /// standaloneMode.
     package var isStandalone = false
     package var staticPodPath = "/etc/kubernetes/manifests"
-    /// Whose certificates the kubelet's own port takes.
+    /// The CA whose client certificates the kubelet's server accepts.
     package var clientCAFile = "/etc/kubernetes/pki/ca.crt"
     /// Reads one manifest, in YAML or JSON; nil if it is neither.
     package var decodeManifest: @Sendable ([UInt8]) -> Value?
@@ -65,7 +66,7 @@ package struct KubeletConfiguration: Sendable {
             "enableServer": true, "staticPodPath": .string(staticPodPath),
             "syncFrequency": Self.text(Defaults.syncFrequency),
             "fileCheckFrequency": Self.text(Defaults.fileCheckFrequency),
-            "address": "0.0.0.0", "port": 10250, "rotateCertificates": true,
+            "address": "0.0.0.0", "port": .int(Int64(Node.kubeletPort)), "rotateCertificates": true,
             "authentication": [
                 "x509": ["clientCAFile": .string(clientCAFile)],
                 "webhook": ["enabled": true, "cacheTTL": "2m0s"], "anonymous": ["enabled": false],

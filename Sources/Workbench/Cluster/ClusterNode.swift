@@ -1,10 +1,13 @@
 import API
 import Client
 package import ContainerRuntime
+import Encoding
 import Kubelet
+package import Machine
 import PKI
 package import PodNetwork
 import Simulation
+import Userland
 
 /// One machine of the cluster: its host, its container runtime, its kubelet.
 package final class ClusterNode: Sendable {
@@ -87,7 +90,7 @@ package final class ClusterNode: Sendable {
         }
     }
 
-    /// Holds the kubelet's port, with a certificate of the kubelet's own making.
+    /// Serves the kubelet's port with a self-signed certificate.
     ///
     /// Upstream: kubernetes cmd/kubelet/app/server.go InitializeTLS.
     private func serve(_ kubelet: KubeletProcess) async {
@@ -95,7 +98,7 @@ package final class ClusterNode: Sendable {
             let identity = try? Identity.selfMade(
                 for: plan.name, addresses: [plan.address.description], simulation)
         else { return }
-        await APIListener(certificateChain: identity.chain, port: Defaults.kubeletPort).run(
+        await APIListener(certificateChain: identity.chain, port: Node.kubeletPort).run(
             on: network
         ) {
             await kubelet.answer($0)

@@ -12,12 +12,11 @@ enum Defaults {
     ///
     /// Upstream: kubernetes client-go/transport/cache.go, the dialer's timeout.
     static let dialTimeout: Duration = .seconds(30)
-    /// How long the machines of a kept cluster take to come up again, after the last that their
-    /// data directory knows of.
+    /// How long a restored cluster's machines take to reboot, counted from the last time recorded
+    /// in the data directory.
     static let rebootTime: Duration = .seconds(30)
     /// How long a cluster that comes up again waits for its pods.
     static let recallLimit: Duration = .seconds(60)
-    static let kubeletPort = 10250
     static let controllerManagerPort = 10257
     static let schedulerPort = 10259
     static let etcdPort = 2379

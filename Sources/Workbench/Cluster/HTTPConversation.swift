@@ -1,10 +1,9 @@
 import API
-import ContainerRuntime
+import Encoding
 import PodNetwork
 import Simulation
 
-/// HTTP/1.1 on one connection, spoken by something that answers API requests: the API server behind
-/// its TLS, or `kubectl proxy` in front of it.
+/// The server side of one HTTP/1.1 connection, used by the API server and by `kubectl proxy`.
 struct HTTPConversation: Sendable {
     let simulation: Simulation
 
@@ -26,7 +25,7 @@ struct HTTPConversation: Sendable {
         let (path, query) = URLQuery.split(request.target)
         var result = APIRequest(
             method: request.method, path: path, query: query, peer: peer)
-        for (name, value) in request.headers.entries {
+        for (name, value) in request.headers.fields {
             // Value trees do not leave the process; a client cannot ask for them.
             if name.lowercased() == "accept", value.contains(MediaType.valueTree) { continue }
             result.headers.append(name, value)
@@ -44,7 +43,7 @@ struct HTTPConversation: Sendable {
         return answer
     }
 
-    /// Writes an answer; false if the connection is of no more use.
+    /// Writes a response; false if the connection cannot be reused.
     private func write(
         _ response: APIResponse, to connection: Connection, isHead: Bool
     ) async -> Bool {

@@ -1,12 +1,11 @@
 import API
 import APIServer
-import ContainerRuntime
 import Kubelet
 import PKI
 import PodNetwork
 import Simulation
 
-/// The API server's way to the kubelets: over the network to port 10250 of the node.
+/// Connects the API server to kubelets, over the network to port 10250 of each node.
 struct KubeletDirectory: KubeletConnection {
     let cluster: WeakCluster
     let simulation: Simulation
@@ -95,7 +94,7 @@ struct KubeletDirectory: KubeletConnection {
         guard let cluster = cluster.value, let node = cluster.node(name) else {
             throw UnreachableKubelet(unknown: name)
         }
-        let endpoint = PodNetwork.Endpoint(node.plan.address, Defaults.kubeletPort)
+        let endpoint = PodNetwork.Endpoint(node.plan.address, Node.kubeletPort)
         let route: SimulatedNetwork.Route
         do {
             route = try cluster.network.route(from: cluster.controlPlane.network, to: endpoint)

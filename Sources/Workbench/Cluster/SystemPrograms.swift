@@ -4,12 +4,15 @@ import Client
 import ContainerRuntime
 import ControllerManager
 import DNS
+import Encoding
 import Etcd
+import Machine
 import PKI
 import PodNetwork
 import Proxy
 import Scheduler
 import Simulation
+import Userland
 
 /// The programs of the cluster's own images: each runs one component until it is killed.
 enum SystemPrograms {
@@ -52,7 +55,7 @@ enum SystemPrograms {
 
     /// The value of `--quota-backend-bytes`; nil without it.
     ///
-    /// **Throws** for what is no number, in the words of Go's flags.
+    /// **Throws** Go's flag error if the value is not a number.
     private static func quotaBytes(_ process: Process) throws -> Int64? {
         guard let word = flag("quota-backend-bytes", process).last else { return nil }
         guard let bytes = Int64(word) else {
@@ -279,7 +282,7 @@ private struct ComponentProgram: Program {
     }
 }
 
-/// A cluster that is not kept alive by what runs in it.
+/// A weak reference to a cluster, so that its own components do not keep it alive.
 struct WeakCluster: Sendable {
     weak let value: Cluster?
 

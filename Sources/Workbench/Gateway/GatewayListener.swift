@@ -9,8 +9,8 @@ package import Simulation
 
 /// An HTTPS listener on 127.0.0.1 in front of an API server inside a simulation.
 ///
-/// It has threads of its own for the sockets; the simulation is driven by whoever calls
-/// `driver.run()`, and requests wait until somebody does.
+/// It has its own threads for the sockets. Requests wait until a call to `driver.run()` drives the
+/// simulation.
 package final class GatewayListener: Sendable {
     package let driver: RealTimeDriver
     /// The port on which it listens.
@@ -20,12 +20,12 @@ package final class GatewayListener: Sendable {
     private let requests: RequestPipeline
 
     /// Listens on `port`, 0 for any that is free, and shows `identity` to clients, for whom it
-    /// waits as `patience` says; `authorities` are those whose clients the API server takes.
+    /// waits as `timeouts` says; `authorities` are those whose clients the API server takes.
     ///
     /// **Throws** `GatewayError` if the port or the identity cannot be used.
     package init(
         simulation: Simulation, driver: RealTimeDriver, identity: Identity, port: Int,
-        patience: ClientPatience = ClientPatience(),
+        timeouts: ClientTimeouts = ClientTimeouts(),
         authorities: ClientAuthorities = ClientAuthorities(),
         handler: @escaping @Sendable () -> ComponentTransport.APIHandler?
     ) throws(GatewayError) {
@@ -37,7 +37,7 @@ package final class GatewayListener: Sendable {
             throw GatewayError("cannot use the server's certificate: \(error)")
         }
         requests = RequestPipeline(
-            simulation: simulation, driver: driver, patience: patience, handler: handler)
+            simulation: simulation, driver: driver, timeouts: timeouts, handler: handler)
         let connections = ConnectionPipeline(
             tls: context, intermediates: authorities.intermediates, pipeline: requests)
         // One core is the simulation's.
@@ -76,7 +76,7 @@ package final class GatewayListener: Sendable {
     }
 }
 
-/// Those who vouch for clients.
+/// The CAs for client certificates.
 package struct ClientAuthorities: Sendable {
     /// DER; TLS names them when it asks for a certificate.
     package var named: [[UInt8]]
@@ -89,7 +89,7 @@ package struct ClientAuthorities: Sendable {
     }
 }
 
-/// Why the gateway cannot serve; a sentence for whoever started it.
+/// An error that keeps the gateway from serving, with a message for the user.
 package struct GatewayError: Error, Sendable, CustomStringConvertible {
     package var description: String
 

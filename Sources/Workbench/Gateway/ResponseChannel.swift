@@ -1,8 +1,9 @@
+import Encoding
 import NIOCore
 import NIOHTTP1
 import Synchronization
 
-/// The way of one answer from the simulation's thread to its connection's thread.
+/// Carries one response from the simulation's thread to its connection's thread.
 ///
 /// Rules for the caller: in the simulation, `write` does not wait; ask `waitUntilWritable` before
 /// each write, and what is under way stays bounded. Once the client is gone writes do nothing.
@@ -47,7 +48,7 @@ final class ResponseChannel: Sendable {
         channel.eventLoop.execute { [self] in
             var head = head
             var bytes = body
-            if let packed = Gzip.compress(body) {
+            if let packed = Gzip.compress(body, level: Defaults.gzipLevel) {
                 bytes = packed
                 head.headers.replaceOrAdd(name: "Content-Encoding", value: "gzip")
                 head.headers.add(name: "Vary", value: "Accept-Encoding")
@@ -149,5 +150,14 @@ final class ResponseChannel: Sendable {
         }
         resumeIfWritable()
         action?()
+    }
+}
+
+extension Gzip {
+    /// Whether an `Accept-Encoding` header names gzip, read as simply as upstream does.
+    static func isAccepted(by header: String?) -> Bool {
+        (header ?? "").split(separator: ",").contains {
+            $0.drop { $0 == " " }.prefix { $0 != " " } == "gzip"
+        }
     }
 }

@@ -1,14 +1,15 @@
 import API
+import Encoding
 import Simulation
 
-/// One run of a command: its words, its streams, and the way to the server, opened when needed.
+/// One run of a command: its arguments, its streams, and an API client created on first use.
 final class Invocation: Sendable {
     let environment: KubectlEnvironment
     /// `kubectl create configmap`.
     let commandPath: String
     let flags: FlagValues
-    /// The flags without those that the command uses for something of its own: in `create
-    /// rolebinding --user=ann`, ann is no user of the kubeconfig.
+    /// The flags without those that the command redefines: in `create rolebinding --user=ann`, ann
+    /// is not a kubeconfig user.
     let globalFlags: FlagValues
     let arguments: [String]
     /// How many arguments came before `--`; nil without one.
@@ -139,15 +140,15 @@ final class Invocation: Sendable {
         case "client", "unchanged": return .client
         case "server": return .server
         case let other?:
-            if FlagValues.truth(other) == true { return .client }
-            if FlagValues.truth(other) == false { return .none }
+            if GoText.bool(other) == true { return .client }
+            if GoText.bool(other) == false { return .none }
             throw .message(
                 "Invalid dry-run value (\(other)). Must be \"none\", \"server\", or \"client\".")
         }
     }
 }
 
-/// How far a changing command goes.
+/// The `--dry-run` mode of a command that changes objects.
 enum DryRun: Sendable {
     case none
     /// Only shows what would be sent.

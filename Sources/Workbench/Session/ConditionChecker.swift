@@ -1,13 +1,14 @@
 import API
 import Client
-import ContainerRuntime
+import Machine
 import Simulation
 import Transcript
+import Userland
 
 /// Looks at the cluster to tell whether a state holds.
 struct ConditionChecker: Sendable {
     let client: KubeClient
-    let machine: Machine
+    let machine: SimulatedMachine
 
     func check(_ condition: StateCondition) async -> ConditionOutcome {
         let test = await filled(condition.test)

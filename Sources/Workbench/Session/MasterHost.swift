@@ -1,6 +1,7 @@
 import Cluster
-import ContainerRuntime
+import Machine
 import Simulation
+import Userland
 
 /// The master as a machine that people log in to: its programs and the files that name them.
 struct MasterHost {
@@ -16,10 +17,10 @@ struct MasterHost {
         "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/root/bin",
     ]
 
-    /// The document's prompt has a dollar sign for root, too.
+    /// The prompt in the labs has a dollar sign even for root.
     private static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit\n"
 
-    /// As the document's master has it once etcdctl is set up there.
+    /// The `.bashrc` of the default cluster's master, with etcdctl set up.
     private var bashrc: String {
         """
         export ETCDCTL_ENDPOINTS=\(cluster.topology.etcdURLs.joined(separator: ","))
@@ -32,7 +33,7 @@ struct MasterHost {
     }
 
     /// The machine, with `extra` programs besides the host's own.
-    func machine(with extra: [String: any Program]) throws(ClusterError) -> Machine {
+    func machine(with extra: [String: any Program]) throws(ClusterError) -> SimulatedMachine {
         var catalog = StandardPrograms.catalog
         var own: [String: any Program] = [
             "kubectl": KubectlProgram(cluster: cluster),
@@ -57,7 +58,7 @@ struct MasterHost {
         do throws(FileError) {
             try layOut(own.keys.sorted(), in: node.files)
         } catch { throw ClusterError("cannot lay out the master's programs: \(error.text)") }
-        return Machine(
+        return SimulatedMachine(
             simulation: cluster.simulation, files: node.files, network: node.network,
             hostname: cluster.topology.controlPlane.name, programs: catalog,
             secondsFromUTC: cluster.topology.hostSecondsFromUTC)

@@ -34,9 +34,9 @@ extension RecordingText {
         return lines.map { $0 + "\n" }.joined()
     }
 
-    /// Reads a recording. Digests are not looked at: who replays renders again and compares.
+    /// Parses a recording. Digests are not checked here: a replay renders them again and compares.
     ///
-    /// **Throws** for anything that `rendered` does not write, and for what no session can be.
+    /// **Throws** for text that `rendered` would not write, and for impossible sessions.
     package static func parse(_ text: String) throws(SyntaxError) -> SessionRecording {
         var parser = RecordingParser()
         var number = 0
@@ -131,7 +131,7 @@ private struct RecordingParser {
         let first = recording.entries.first?.instant ?? instant
         let last = recording.entries.last?.instant ?? instant
         guard instant >= last, first.advanced(by: Defaults.recordingSpan) >= instant else {
-            throw Problem(message: "no session can be at this instant")
+            throw Problem(message: "the entry's time is out of order or too late")
         }
         guard recording.entries.count < Defaults.recordingEntries else {
             throw Problem(message: "more than \(Defaults.recordingEntries) entries")
@@ -175,7 +175,7 @@ private struct RecordingParser {
         let parts = path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
         let isSafe = parts.allSatisfy { !$0.isEmpty && $0 != ".." && $0 != "." }
         guard path.hasPrefix("/root/"), isSafe else {
-            throw Problem(message: "a file comes into the master's home: \(path)")
+            throw Problem(message: "a file must be in the master's home: \(path)")
         }
         return path
     }

@@ -1,5 +1,5 @@
-package import ContainerRuntime
 import Foundation
+package import Machine
 
 /// A folder of the learner's own machine, mirrored in the master's home directory.
 ///
@@ -71,7 +71,7 @@ package struct Workspace: Sendable {
         }
     }
 
-    /// Why a folder cannot be a workspace; a sentence.
+    /// Why a folder cannot be a workspace, with a message for the user.
     package struct Failure: Error, CustomStringConvertible {
         package var description: String
     }
@@ -308,7 +308,7 @@ package struct Workspace: Sendable {
         if case .file(let present) = folder.look(at: name, limit: .max),
             !Self.isSavedSession(present)
         {
-            return "\(name) is there already and is no saved session; take another name"
+            return "\(name) already exists and is not a saved session; use another name"
         }
         do throws(SafeFolder.Problem) { try folder.write(name, contents) } catch {
             return "\(name) is not written to the workspace \(folder.path): \(error.text)"

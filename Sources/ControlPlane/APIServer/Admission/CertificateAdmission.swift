@@ -1,7 +1,8 @@
 import API
+import Encoding
 import PKI
 
-/// Only who may approve for a signer approves or denies its certificate requests.
+/// Requires `approve` permission on the signer to approve or deny a CertificateSigningRequest.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/certificates/approval.
 struct CertificateApproval: AdmissionPlugin {
@@ -16,7 +17,7 @@ struct CertificateApproval: AdmissionPlugin {
     }
 }
 
-/// Only who may sign for a signer hands out its certificates.
+/// Requires `sign` permission on the signer to issue a certificate.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/certificates/signing.
 struct CertificateSigning: AdmissionPlugin {
@@ -32,7 +33,7 @@ struct CertificateSigning: AdmissionPlugin {
     }
 }
 
-/// Nobody asks for a certificate that would stand above all rules.
+/// Rejects requests for a client certificate in the group `system:masters`.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/certificates/subjectrestriction.
 struct CertificateSubjectRestriction: AdmissionPlugin {
@@ -43,7 +44,8 @@ struct CertificateSubjectRestriction: AdmissionPlugin {
             let object = request.object,
             object["spec"]["signerName"].string == "kubernetes.io/kube-apiserver-client",
             let text = object["spec"]["request"].string,
-            let wish = CertificateWish(base64: text), wish.organizations.contains("system:masters")
+            let wish = CertificateRequest(base64: text),
+            wish.organizations.contains("system:masters")
         else { return }
         throw request.forbidden(
             "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not"
@@ -51,7 +53,7 @@ struct CertificateSubjectRestriction: AdmissionPlugin {
     }
 }
 
-/// Whether somebody may act for a signer: a right on `signers`, by name or for its whole domain.
+/// Checks a user's permission on `signers`, by signer name or for the signer's whole domain.
 ///
 /// Upstream: kubernetes pkg/registry/certificates/certificates/authorization.
 struct SignerAuthorization: Sendable {

@@ -1,7 +1,8 @@
 import API
 import Simulation
 
-/// Objects live only in namespaces that exist and are not going; some namespaces stay for ever.
+/// Rejects new objects in missing or terminating namespaces, and the deletion of `default`,
+/// `kube-system` and `kube-public`.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/namespace/lifecycle.
 struct NamespaceLifecycle: AdmissionPlugin {
@@ -29,16 +30,8 @@ struct NamespaceLifecycle: AdmissionPlugin {
         guard request.operation == .create, namespace["metadata"]["deletionTimestamp"] != nil else {
             return
         }
-        throw .forbidden(
-            request.resource.groupResource, request.name,
-            "unable to create new content in namespace \(request.namespace) because it is being"
-                + " terminated",
-            causes: [
-                Status.Cause(
-                    reason: "NamespaceTerminating",
-                    message: "namespace \(request.namespace) is being terminated",
-                    field: "metadata.namespace")
-            ])
+        throw .namespaceTerminating(
+            request.resource.groupResource, request.name, namespace: request.namespace)
     }
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {

@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// Turns the name of a pod's priority class into a number, and lets one class only be the default.
@@ -50,7 +51,7 @@ struct Priority: AdmissionPlugin {
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.isFor("priorityclasses", group: "scheduling.k8s.io") else { return }
-        if request.operation == .delete, BootstrapPolicy.systemPriorities[request.name] != nil {
+        if request.operation == .delete, SystemPriorities.byName[request.name] != nil {
             // Upstream's registry of these classes refuses it.
             throw request.forbidden("this is a system priority class and cannot be deleted")
         }
@@ -61,7 +62,7 @@ struct Priority: AdmissionPlugin {
             "PriorityClass \(name) is already marked as default. Only one default can exist")
     }
 
-    /// Who replaces a pod by its manifest does not mention what was set here.
+    /// Keeps the values set on create, which a replacing manifest usually omits.
     private func keepPriority(_ request: inout AdmissionRequest) {
         for field in ["priority", "preemptionPolicy"] where request.object["spec"][field] == nil {
             guard let former = request.oldObject["spec"][field] else { continue }

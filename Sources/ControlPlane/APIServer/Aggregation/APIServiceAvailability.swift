@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Finds out whether the servers behind APIServices answer, and what they serve.
@@ -9,7 +10,7 @@ import Simulation
 /// What they list joins this server's own discovery.
 ///
 /// Upstream: kubernetes kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go.
-final class APIServiceAvailability: Sendable {
+final class APIServiceAvailability: ServerController {
     private let registry: Registry
     private let aggregator: Aggregator
     private let follower: Follower
@@ -40,7 +41,7 @@ final class APIServiceAvailability: Sendable {
         for resource in [Aggregator.resource, Self.core("services"), Self.core("endpoints")] {
             registry.store(resource)?.cache.onChange { [follower, aggregator] _ in
                 let isRegistration = resource == Aggregator.resource
-                if isRegistration || !aggregator.remoteServices.isEmpty { follower.poke() }
+                if isRegistration || !aggregator.remoteServices.isEmpty { follower.wake() }
             }
         }
     }
@@ -52,7 +53,7 @@ final class APIServiceAvailability: Sendable {
             }
             group.addTask { [self] in
                 while (try? await registry.simulation.sleep(for: Self.recheck)) != nil {
-                    if !aggregator.remoteServices.isEmpty { follower.poke() }
+                    if !aggregator.remoteServices.isEmpty { follower.wake() }
                 }
             }
         }
@@ -126,7 +127,7 @@ final class APIServiceAvailability: Sendable {
                 + "\(remote.path): \(problem)")
     }
 
-    /// What the server answers; no value if that is no success.
+    /// The server's response; the value is nil unless the request succeeded.
     private func get(
         _ path: String, of remote: RemoteAPIService
     ) async throws(Status) -> (status: Int, value: Value?) {

@@ -1,4 +1,6 @@
 import API
+import Encoding
+import Kinds
 import Simulation
 
 /// The rules of CustomResourceDefinitions themselves.
@@ -10,8 +12,7 @@ struct DefinitionStrategy: Strategy {
     var allowsPlainFinalizers: Bool { true }
     var allowsUnconditionalUpdate: Bool { false }
 
-    private static let spec = DefaultFields(
-        "apiextensions/v1.CustomResourceDefinitionSpec", ["conversion": ["strategy": "None"]])
+    private static let spec = DefaultFields("apiextensions/v1.CustomResourceDefinitionSpec")
     private static let names = DefaultFields("apiextensions/v1.CustomResourceDefinitionNames")
 
     func setDefaults(_ object: inout Value) {
@@ -20,7 +21,7 @@ struct DefinitionStrategy: Strategy {
             object.edit("spec") { spec in
                 Self.spec.fill(&spec)
                 spec.edit("conversion") { conversion in
-                    // Inside there is no place for one that says nothing.
+                    // Upstream's internal type cannot represent an empty `webhook`.
                     if conversion["webhook"] == [:] { conversion["webhook"] = nil }
                     conversion.edit("webhook") { webhook in
                         webhook.edit("clientConfig") { config in
@@ -75,6 +76,13 @@ struct DefinitionStrategy: Strategy {
             object["status"], isDone: false, "InstanceDeletionPending",
             "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon",
             now: now)
+    }
+
+    /// The first delete sets only the timestamp, without a grace period.
+    func markDeleted(_ object: inout Value, at timestamp: String) -> Bool {
+        guard object["metadata"]["deletionTimestamp"] == nil else { return false }
+        object["metadata"]["deletionTimestamp"] = .string(timestamp)
+        return true
     }
 
     func validate(_ object: Value, _ context: StrategyContext) -> [FieldError] {

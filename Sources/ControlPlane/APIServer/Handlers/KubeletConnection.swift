@@ -1,4 +1,5 @@
 package import API
+import Encoding
 package import Simulation
 
 /// The way from the API server to the nodes: for logs, exec, attach, forwarded ports and proxies.
@@ -39,21 +40,21 @@ package struct ProxyBackend: Hashable, Sendable {
     package var port: Int
     /// The client certificate that the API server shows there.
     package var identity: Identity = .none
-    /// How its certificate is judged; nil if nobody looks.
+    /// How its certificate is verified; nil to skip verification.
     package var verification: Verification?
 
     package enum Identity: Sendable {
         case none
         /// To a node's kubelet.
         case kubeletClient
-        /// To an extension API server, which believes who the user is because of it.
+        /// To an extension API server, which then trusts the user headers.
         case frontProxy
     }
 
     package struct Verification: Hashable, Sendable {
         /// The name that the certificate must be for.
         package var serverName: String
-        /// PEM text of those who may have signed it.
+        /// PEM text of the trusted CAs.
         package var authorities: String
     }
 
@@ -101,7 +102,7 @@ package struct ContainerExecRequest: Sendable {
     }
 }
 
-/// Why a kubelet cannot be reached, in the words of the three ways to ask it.
+/// A failed connection to a kubelet, with the error text for each of the three kinds of request.
 package struct UnreachableKubelet: Error {
     /// An address and a port, or the name that has none.
     private let host: String
@@ -111,7 +112,8 @@ package struct UnreachableKubelet: Error {
     package init(host: String, failure: String) { (self.host, self.failure) = (host, failure) }
 
     package init(unknown node: String) {
-        self.init(host: "\(node):10250", failure: "dial tcp: lookup \(node): no such host")
+        self.init(
+            host: "\(node):\(Node.kubeletPort)", failure: "dial tcp: lookup \(node): no such host")
     }
 
     /// No streams can begin.
@@ -142,7 +144,7 @@ package struct UnreachableKubelet: Error {
     }
 
     private func url(_ path: String, _ query: [(name: String, value: String)]) -> String {
-        let pairs = query.map { "\($0.name)=\(GoText.queryEscaped($0.value))" }
+        let pairs = query.map { "\($0.name)=\(URLQuery.encode($0.value, spaceAsPlus: true))" }
         let end = pairs.isEmpty ? "" : "?" + pairs.joined(separator: "&")
         return GoText.quoted("https://\(host)/\(path)\(end)")
     }
@@ -187,5 +189,13 @@ package struct NoKubelets: KubeletConnection {
         func connect(to port: Int) async throws(PortForwardFailure) -> any ByteChannel {
             throw PortForwardFailure("dial tcp: lookup \(node): no such host")
         }
+    }
+}
+
+extension Registry {
+    /// The node, from the cache if that knows it already.
+    func node(_ name: String) async throws(Status) -> Node? {
+        if let node = cached(Node.self, name: name) { return node }
+        return try await newest(Node.resource, name: name).map { Node($0) }
     }
 }

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The options of a write, from its query (and for a delete from its body).
 struct RequestOptions: Sendable {
@@ -11,7 +12,7 @@ struct RequestOptions: Sendable {
 
     /// `kind` is `CreateOptions`, `UpdateOptions` or `PatchOptions`, for the error texts.
     ///
-    /// **Throws** 422 for a value that there is not.
+    /// **Throws** 422 for an unsupported value.
     init(_ request: APIRequest, kind: String) throws(Status) {
         var errors = Self.managerProblems(request, isPatch: kind == "PatchOptions")
         let dryRun = request.parameters("dryRun")
@@ -60,12 +61,11 @@ struct RequestOptions: Sendable {
             && !["\"", "\\"].contains(scalar)
         {
             let place = manager.utf8.distance(from: manager.startIndex, to: index)
-            let code = String(scalar.value, radix: 16, uppercase: true)
-            let padding = String(repeating: "0", count: max(0, 4 - code.count))
+            let code = Hex.text(scalar.value, width: 4).uppercased()
             errors.append(
                 .invalid(
                     "fieldManager", .string(manager),
-                    "invalid character U+\(padding)\(code) (at position \(place))"))
+                    "invalid character U+\(code) (at position \(place))"))
         }
         return errors
     }

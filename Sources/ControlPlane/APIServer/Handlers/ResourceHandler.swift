@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// Carries out requests for resources: finds out what the path means, then calls the verb.
@@ -28,11 +29,9 @@ struct ResourceHandler: Sendable {
         let isCollection = info.parts.count == 1
         let subresource = info.parts.count > 2 ? info.parts[2] : ""
         try checkMethod(context.request.method, info, resource, isCollection, subresource)
-        if info.group.isEmpty, info.resource == "endpoints" {
+        if let deprecation = resource.traits.deprecation {
             registry.metrics.askedDeprecated(info)
-            context.warnings.add([
-                "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"
-            ])
+            context.warnings.add([deprecation])
         }
         if let custom = resource.custom { warn(context, of: custom) }
         if let response = try await reviews.handle(context, resource: resource) { return response }
@@ -270,18 +269,14 @@ struct ResourceHandler: Sendable {
         }
     }
 
-    /// What is asked of a delete, and the warning to whoever may not know what a Job leaves behind.
+    /// Reads the delete options, and warns if deleting a Job would leave its pods behind.
     private func deleteOptions(
         _ context: RequestContext, _ target: Target
     ) throws(Status) -> DeleteOptions {
         var options = try DeleteOptions(request: context.request)
         (options.trace, options.warnings) = (context.trace, context.warnings)
-        if options.propagation == nil, target.resource.kind == "Job" {
-            context.warnings.add([
-                "child pods are preserved by default when jobs are deleted; set "
-                    + "propagationPolicy=Background to remove them or set propagationPolicy=Orphan "
-                    + "to suppress this warning"
-            ])
+        if options.propagation == nil, let warning = target.resource.traits.orphanWarning {
+            context.warnings.add([warning])
         }
         return options
     }
@@ -298,7 +293,7 @@ struct ResourceHandler: Sendable {
     }
 }
 
-/// Who writes, from the request; a stream has no options.
+/// The write options of a request; `options` is nil for a stream.
 func writeOptions(_ context: RequestContext, _ options: RequestOptions?) -> WriteOptions {
     var write = WriteOptions(
         user: context.user, isDryRun: options?.isDryRun ?? false,
@@ -308,7 +303,7 @@ func writeOptions(_ context: RequestContext, _ options: RequestOptions?) -> Writ
     return write
 }
 
-/// Whether who updates may create too, for an update that finds nothing.
+/// Checks that the user may also create, for an update of an object that does not exist.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/create.go withAuthorization.
 func mayCreate(

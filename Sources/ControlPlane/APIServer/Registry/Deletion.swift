@@ -1,4 +1,5 @@
 import API
+import Kinds
 import Simulation
 
 /// The rules of deleting: what becomes of an object between the request and its end.
@@ -16,7 +17,7 @@ enum Deletion {
     static let orphanFinalizer = "orphan"
 
     enum Grace: Sendable {
-        /// The kind knows no grace.
+        /// The kind has no graceful deletion.
         case none
         /// The object has just been marked, or its time was shortened.
         case marked
@@ -78,15 +79,13 @@ enum Deletion {
         return Set(finalizers) == Set(present) ? present : finalizers
     }
 
-    /// Whether an update leaves an object whose time has come and that nobody holds.
-    static func isFinished(_ object: Value, old: Value, resource: ServedResource) -> Bool {
+    /// Whether an update leaves a deleted object with neither finalizers nor a grace period.
+    static func isFinished(_ object: Value, old: Value, strategy: any Strategy) -> Bool {
         let metadata = object["metadata"]
         guard metadata["deletionTimestamp"].string != nil,
             (metadata["finalizers"].array ?? []).isEmpty
         else { return false }
-        if resource.kind == "Namespace", resource.resource.group.isEmpty {
-            return (object["spec"]["finalizers"].array ?? []).isEmpty
-        }
+        if strategy.isHeld(object) { return false }
         // A pod in its grace period is ended by its kubelet, not by an update.
         return old["metadata"]["deletionGracePeriodSeconds"].int ?? 0 == 0
     }

@@ -1,4 +1,5 @@
 package import API
+import Kinds
 
 /// One resource as it is served: what discovery says of it, and where its objects are kept.
 package struct ServedResource: Sendable {
@@ -14,6 +15,7 @@ package struct ServedResource: Sendable {
     package var keyPrefix: String
     /// What an object of the kind is before anything is set: only what is always written.
     let emptyObject: Value
+    let traits: ResourceTraits
     /// The strategy's `unmanagedMembers`.
     var unmanagedMembers: [String] = []
     /// The schema of a custom resource, for server-side apply; nil for a built-in kind.
@@ -34,7 +36,8 @@ package struct ServedResource: Sendable {
         self.mergeType = mergeType
         let type = GroupVersionKind(resource.groupVersion, kind: kind)
         emptyObject = (try? Schema.shared.decode([:], as: type))?.value ?? [:]
-        keyPrefix = "/registry/\(StoragePrefix.path(of: resource.groupResource))/"
+        traits = ResourceTraits(resource.groupResource)
+        keyPrefix = "/registry/\(traits.storagePath)/"
     }
 
     package var groupVersionKind: GroupVersionKind {
@@ -58,7 +61,7 @@ package struct ServedResource: Sendable {
     }
 }
 
-/// A part of an object with an address of its own: `pods/log`, `deployments/scale`.
+/// A subresource: `pods/log`, `deployments/scale`.
 package struct ServedSubresource: Sendable {
     /// The kind of its body: `autoscaling/v1, Kind=Scale` of `deployments/scale`.
     package var kind: GroupVersionKind
@@ -66,34 +69,5 @@ package struct ServedSubresource: Sendable {
 
     package init(kind: GroupVersionKind, verbs: [String]) {
         (self.kind, self.verbs) = (kind, verbs)
-    }
-}
-
-/// Where the objects of a resource lie under `/registry`.
-///
-/// Most lie under their plural; these are the names that history has left.
-/// Source: `truth/50-etcdctl.txt`. Upstream: kubernetes pkg/kubeapiserver/default_storage_factory_builder.go.
-enum StoragePrefix {
-    private static let exceptions: [GroupResource: String] = [
-        GroupResource(group: "", resource: "nodes"): "minions",
-        GroupResource(group: "", resource: "services"): "services/specs",
-        GroupResource(group: "", resource: "endpoints"): "services/endpoints",
-        GroupResource(group: "", resource: "replicationcontrollers"): "controllers",
-        GroupResource(group: "events.k8s.io", resource: "events"): "events",
-        GroupResource(group: "networking.k8s.io", resource: "ingresses"): "ingress",
-    ]
-    /// Groups whose name is part of the key; so it is for every custom resource.
-    private static let builtInGroups: Set<String> = [
-        "", "apps", "batch", "autoscaling", "policy", "events.k8s.io", "rbac.authorization.k8s.io",
-        "networking.k8s.io", "storage.k8s.io", "coordination.k8s.io", "discovery.k8s.io",
-        "node.k8s.io", "scheduling.k8s.io", "certificates.k8s.io", "admissionregistration.k8s.io",
-        "flowcontrol.apiserver.k8s.io", "resource.k8s.io", "internal.apiserver.k8s.io",
-        "storagemigration.k8s.io", "authentication.k8s.io", "authorization.k8s.io",
-    ]
-
-    static func path(of resource: GroupResource) -> String {
-        if let path = exceptions[resource] { return path }
-        return builtInGroups.contains(resource.group)
-            ? resource.resource : "\(resource.group)/\(resource.resource)"
     }
 }

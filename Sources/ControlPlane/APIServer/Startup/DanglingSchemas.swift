@@ -1,10 +1,10 @@
 import API
 import Simulation
 
-/// Tells in the status of each FlowSchema whether the priority level that it names is there.
+/// Reports in each FlowSchema's status whether its priority level exists.
 ///
 /// Upstream: kubernetes apiserver/pkg/util/flowcontrol/apf_controller.go digestFlowSchemasLocked.
-final class DanglingSchemas: Sendable {
+final class DanglingSchemas: ServerController {
     private let registry: Registry
     private let follower: Follower
 
@@ -22,7 +22,7 @@ final class DanglingSchemas: Sendable {
     /// Follows both kinds; call it once the built-in resources are registered.
     func follow() {
         for resource in [Self.schemas, Self.levels] {
-            registry.store(resource)?.cache.onChange { [follower] _ in follower.poke() }
+            registry.store(resource)?.cache.onChange { [follower] _ in follower.wake() }
         }
     }
 

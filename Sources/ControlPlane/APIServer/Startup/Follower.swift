@@ -1,36 +1,44 @@
 import API
 import Simulation
 
-/// Does a piece of work again after every change of something that is followed.
+/// Runs a piece of work again whenever the objects it depends on change.
 ///
 /// Changes while the work is under way are not lost: it is done once more.
 final class Follower: Sendable {
     private let simulation: Simulation
     private let isDue: Confined<Bool>
-    private let wake: WaitQueue
+    private let waiters: WaitQueue
 
     init(_ simulation: Simulation) {
         self.simulation = simulation
         isDue = Confined(simulation, true)
-        wake = WaitQueue(simulation)
+        waiters = WaitQueue(simulation)
     }
 
-    func poke() {
+    func wake() {
         isDue.value = true
-        wake.wakeAll()
+        waiters.wakeAll()
     }
 
     /// Works until the task is cancelled; what fails is tried again after a second.
     func run(_ work: @Sendable () async throws(Status) -> Void) async {
         while !Task.isCancelled {
             do {
-                while !isDue.value { try await wake.wait() }
+                while !isDue.value { try await waiters.wait() }
             } catch { return }
             isDue.value = false
             do throws(Status) { try await work() } catch {
-                poke()
+                wake()
                 do { try await simulation.sleep(for: .seconds(1)) } catch { return }
             }
         }
     }
+}
+
+/// A control loop that runs inside the API server.
+protocol ServerController: Sendable {
+    /// Subscribes to the caches. **Order**: before they are filled.
+    func follow()
+    /// Works until the task is cancelled. **Order**: after the bootstrap objects exist.
+    func run() async
 }

@@ -8,13 +8,14 @@ import Simulation
 ///
 /// Upstream: kubernetes pkg/controlplane/apiserver/aggregator.go and
 /// kube-aggregator/pkg/controllers/autoregister.
-final class LocalAPIServices: Sendable {
+final class LocalAPIServices: ServerController {
     private let registry: Registry
     private let follower: Follower
 
     private static let resource = GroupVersionResource(
         group: "apiregistration.k8s.io", version: "v1", resource: "apiservices")
-    /// Who made an object, and for how long it is looked after: `onstart` or `true`.
+    /// Marks an APIService as managed by this server: only at startup (`onstart`) or always
+    /// (`true`).
     private static let label = "kube-aggregator.kubernetes.io/automanaged"
 
     init(_ registry: Registry) {
@@ -25,7 +26,7 @@ final class LocalAPIServices: Sendable {
     /// Follows the definitions; call it once the built-in resources are registered.
     func follow() {
         for resource in [CustomDefinition.resource, Self.resource] {
-            registry.store(resource)?.cache.onChange { [follower] _ in follower.poke() }
+            registry.store(resource)?.cache.onChange { [follower] _ in follower.wake() }
         }
     }
 

@@ -1,12 +1,13 @@
 import API
+import Encoding
 import Simulation
 
-/// Keeps the ServiceCIDR `kubernetes`, says of every ServiceCIDR that it is ready, and lets none go
-/// while a service has an address that is in no other.
+/// Maintains the ServiceCIDR `kubernetes`, marks every ServiceCIDR ready, and blocks the deletion
+/// of one while a Service has an address that no other covers.
 ///
 /// Upstream: kubernetes pkg/controlplane/controller/defaultservicecidr and
 /// pkg/controller/servicecidrs.
-final class ServiceRanges: Sendable {
+final class ServiceRanges: ServerController {
     private let registry: Registry
     private let cidr: String
     private let follower: Follower
@@ -23,7 +24,7 @@ final class ServiceRanges: Sendable {
 
     func follow() {
         for resource in [Self.resource, ClusterIPs.resource] {
-            registry.store(resource)?.cache.onChange { [follower] _ in follower.poke() }
+            registry.store(resource)?.cache.onChange { [follower] _ in follower.wake() }
         }
     }
 

@@ -14,12 +14,12 @@ struct ServiceEndpoints: Sendable {
         let selector = service.spec.selector
         self.pods = pods.filter { pod in
             let labels = pod.metadata.labels
-            return pod.metadata.namespace == service.metadata.namespace && !pod.isOver
+            return pod.metadata.namespace == service.metadata.namespace && !pod.isTerminal
                 && pod.status.podIP != nil && selector.allSatisfy { labels[$0.key] == $0.value }
         }
     }
 
-    /// Whether somebody other than the service's author keeps its endpoints.
+    /// Whether the controllers manage the service's endpoints.
     static func isManaged(_ service: Service) -> Bool {
         !service.spec.selector.isEmpty && service.spec.type != "ExternalName"
     }

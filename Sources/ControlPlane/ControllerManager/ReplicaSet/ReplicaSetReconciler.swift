@@ -47,7 +47,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             if pod.metadata.isBeingDeleted { expectations.deletionSeen(name, pod) }
             queue.add(name)
         } else if !pod.metadata.isBeingDeleted {
-            // An orphan: whoever selects it may take it.
+            // An orphan: any set whose selector matches may adopt it.
             for set in Owner.informer(in: informers).list(namespace: pod.metadata.namespace)
             where set.spec.selector.matches(pod.metadata.labels) { queue.add(set.namespacedName) }
         }
@@ -57,7 +57,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let set = Owner.informer(in: informers).get(name) else { return .done }
         let isSettled = expectations.areFulfilled(name)
-        let candidates = informers.pods.list(namespace: name.namespace).filter { !$0.isOver }
+        let candidates = informers.pods.list(namespace: name.namespace).filter { !$0.isTerminal }
         let own = try await Ownership(client: client, owner: set, selector: set.spec.selector)
             .claimAll(candidates)
         let active = own.filter(\.isActive)

@@ -46,7 +46,7 @@ struct ResourceQuotaReconciler: Reconciler {
             case .remove(let object): gains(resource, object)
             // A pod that has ended gives back what it held.
             case .put(let object) where resource.name == "pods":
-                if ["Succeeded", "Failed"].contains(object["status"]["phase"].string) {
+                if Pod(object).isTerminal {
                     gains(resource, object)
                 }
             case .put(let object) where resource.name == "services": gains(resource, object)
@@ -60,7 +60,7 @@ struct ResourceQuotaReconciler: Reconciler {
         guard var quota = quotas.get(name) else { return .done }
         let hard = quota.hard
         let resources = try await resources(measuredBy: hard.names)
-        // Of what does not exist nothing is said.
+        // No usage is reported for resources that do not exist.
         let names = hard.names.filter { name in
             resources.contains { QuotaUsage(Self.counted($0)).isMeasured(by: name) }
         }

@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// What the clients of this member want of the group.
+/// Client requests that go through the Raft group.
 extension GroupLog {
     /// Has the group agree on `command`, and gives the answer of this member's own state machine.
     ///
@@ -24,7 +24,7 @@ extension GroupLog {
         }
     }
 
-    /// Returns false while there is nobody to propose it to.
+    /// Returns false while no leader can accept the proposal.
     private func propose(_ logged: LoggedCommand) throws(EtcdError) -> Bool {
         let outcome: RaftNode<LoggedCommand>.Outcome
         if let change = logged.command.action.configurationChange {
@@ -51,14 +51,14 @@ extension GroupLog {
             defer { state.value.reads[request] = nil }
             let isAsked = state.value.node.readIndex(ReadID(request))
             pump()
-            let patience = simulation.now.advanced(by: Defaults.readIndexRetry)
-            while simulation.now < patience || !isAsked {
+            let retryTime = simulation.now.advanced(by: Defaults.readIndexRetry)
+            while simulation.now < retryTime || !isAsked {
                 if case .some(.some(let index)) = state.value.reads[request],
                     state.value.node.log.appliedIndex >= index
                 {
                     return
                 }
-                try await wait(until: isAsked ? min(patience, deadline) : deadline)
+                try await wait(until: isAsked ? min(retryTime, deadline) : deadline)
                 if !isAsked, state.value.node.leader != nil { break }
             }
             if simulation.now >= deadline { throw .requestTimedOut }

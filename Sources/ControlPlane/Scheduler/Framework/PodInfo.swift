@@ -1,6 +1,6 @@
 package import API
 
-/// A pod with what plugins ask of it again and again.
+/// A pod with precomputed values that plugins need repeatedly.
 package struct PodInfo: Sendable {
     package let pod: Pod
     /// What the pod requests in all: `cpu` in thousandths, everything else in units.
@@ -15,7 +15,7 @@ package struct PodInfo: Sendable {
     package let claims: PodClaims
     package let devices: PodDevices
     package let labels: [String: String]
-    /// Nil for a pod that does not care who its neighbours are.
+    /// Nil for a pod without pod affinity or anti-affinity.
     package let affinity: PodAffinityTerms?
 
     package init(
@@ -25,15 +25,11 @@ package struct PodInfo: Sendable {
         (self.claims, self.devices) = (claims, devices)
         labels = pod.metadata.labels
         affinity = PodAffinityTerms(pod)
-        requests = Resources(requestedBy: pod.spec)
-        let containers = pod.spec.containers
-        nonZeroRequests = containers.reduce(into: Resources()) { sum, container in
-            var own = Resources(container.resources.requests)
-            if own.milliCPU == 0 { own.milliCPU = Defaults.unrequestedMilliCPU }
-            if own.memory == 0 { own.memory = Defaults.unrequestedMemoryBytes }
-            sum += own
-        }
-        images = Set(containers.map { Self.withTag($0.image) })
+        let spec = pod.value["spec"]
+        requests = Resources(PodResources.requests(spec).amounts)
+        nonZeroRequests = Resources(
+            PodResources.requests(spec, assuming: Defaults.unrequested).amounts)
+        images = Set(pod.spec.containers.map { Self.withTag($0.image) })
     }
 
     /// `nginx` means `nginx:latest`.

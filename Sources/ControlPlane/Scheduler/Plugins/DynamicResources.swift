@@ -1,8 +1,9 @@
 import API
 import Client
+import Encoding
 import Simulation
 
-/// What a pod asks for of devices, when its cycle begins.
+/// A pod's ResourceClaims at the start of its scheduling cycle.
 package struct PodDevices: Sendable {
     /// Claims that have their devices already.
     var allocated: [ResourceClaim] = []
@@ -41,9 +42,10 @@ struct DynamicResources: FilterPlugin {
     }
 }
 
-/// Finds a pod's claims of devices before its cycle, and gives them their devices after it.
+/// Looks up a pod's ResourceClaims before its cycle, and writes their allocations after it.
 ///
-/// Upstream: kubernetes pkg/scheduler/framework/plugins/dynamicresources, its PreFilter and PreBind.
+/// Upstream: kubernetes pkg/scheduler/framework/plugins/dynamicresources, its PreFilter and
+/// PreBind.
 struct DeviceBinder: Sendable {
     let client: KubeClient
     let claims: Informer<ResourceClaim>
@@ -52,16 +54,16 @@ struct DeviceBinder: Sendable {
     /// Claims as written here, until the informer shows them so: nobody may get a device twice.
     private let written: Confined<[String: ResourceClaim]>
 
-    init(client: KubeClient) {
+    init(client: KubeClient, _ informers: SharedInformers) {
         self.client = client
-        claims = Informer(client: client)
-        classes = Informer(client: client)
-        slices = Informer(client: client)
+        claims = informers.make()
+        classes = informers.make()
+        slices = informers.make()
         written = Confined(client.simulation, [:])
     }
 
-    /// Keeps the copies true; `changed` is called when a pod may find what it did not find before.
-    func run(_ changed: @escaping @Sendable () -> Void) async {
+    /// Calls `changed` whenever a pod may find a device that it did not find before.
+    func onChange(_ changed: @escaping @Sendable () -> Void) {
         claims.onChange { change in
             let claim = change.object
             let own = written.value[claim.metadata.uid]?.metadata.resourceVersion
@@ -72,17 +74,6 @@ struct DeviceBinder: Sendable {
         }
         classes.onChange { _ in changed() }
         slices.onChange { _ in changed() }
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { await claims.run() }
-            group.addTask { await classes.run() }
-            group.addTask { await slices.run() }
-        }
-    }
-
-    func waitUntilSynced() async throws(CancellationError) {
-        try await claims.waitUntilSynced()
-        try await classes.waitUntilSynced()
-        try await slices.waitUntilSynced()
     }
 
     private func latest(_ claim: ResourceClaim) -> ResourceClaim {

@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// Whether a node can reach a pod's volumes, or has volumes for its claims.
@@ -19,7 +20,7 @@ struct VolumeBindingFilter: FilterPlugin {
     }
 }
 
-/// Finds a pod's claims before its cycle, and keeps volumes for those that wait, after it.
+/// Looks up a pod's PersistentVolumeClaims before its cycle, and binds the unbound ones after it.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/volumebinding, its PreFilter and PreBind.
 struct VolumeBinder: Sendable {
@@ -28,14 +29,14 @@ struct VolumeBinder: Sendable {
     let volumes: Informer<PersistentVolume>
     let classes: Informer<StorageClass>
 
-    init(client: KubeClient) {
+    init(client: KubeClient, _ informers: SharedInformers) {
         self.client = client
-        claims = Informer(client: client)
-        volumes = Informer(client: client)
-        classes = Informer(client: client)
+        claims = informers.make()
+        volumes = informers.make()
+        classes = informers.make()
     }
 
-    /// Why no node at all will do.
+    /// Why the pod cannot be scheduled on any node.
     struct Refusal: Error {
         var text: String
     }

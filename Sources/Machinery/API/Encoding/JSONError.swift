@@ -1,4 +1,6 @@
-/// Why bytes are no JSON, in the words of Go's decoder, which learners meet at every error.
+import Encoding
+
+/// A JSON syntax error, with the message of Go's decoder that learners see on real clusters.
 package struct JSONError: Error, Hashable, CustomStringConvertible {
     /// `invalid character 'x' looking for beginning of value`, without a prefix.
     package var message: String
@@ -35,8 +37,7 @@ package struct JSONError: Error, Hashable, CustomStringConvertible {
         case 0x0D: return #"'\r'"#
         case 0x20..<0x7F: return "'\(Character(Unicode.Scalar(byte)))'"
         default:
-            let digits = String(byte, radix: 16)
-            return "'\\x" + (digits.utf8.count < 2 ? "0" : "") + digits + "'"
+            return "'\\x" + Hex.text(byte, width: 2) + "'"
         }
     }
 }

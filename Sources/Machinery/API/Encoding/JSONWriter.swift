@@ -1,3 +1,5 @@
+import Encoding
+
 /// Writes value trees as Go's encoder does.
 ///
 /// `compact` is what the API server stores and streams, `pretty` what it sends to curl (two
@@ -130,9 +132,7 @@ package struct JSONWriter: ~Copyable {
     }
 
     private mutating func writeCode(_ code: UInt32) {
-        let digits = String(code, radix: 16)
         output.append(#"\u"#)
-        output.append(UInt8(ascii: "0"), times: 4 - digits.utf8.count)
-        output.append(digits)
+        output.append(Hex.text(code, width: 4))
     }
 }

@@ -8,14 +8,12 @@ enum Directive {
     static let badRetainKeys = Status.badRequest("invalid patch format of retainKeys")
     static let badSetElementOrder = Status.badRequest(
         "invalid patch format of setElementOrder list")
-    static let badPrimitiveList = Status.badRequest("invalid patch format of primitive list")
 
     static func isListDirective(_ name: String) -> Bool {
         name.hasPrefix(deletionPrefix) || name.hasPrefix(orderPrefix)
     }
 
-    /// What a patch says about something that is not there yet: its data, without instructions
-    /// and without nulls.
+    /// The patch without directives and nulls, for a target that does not exist yet.
     static func dropped(from value: Value) throws(Status) -> Value {
         switch value {
         case .object(let object):

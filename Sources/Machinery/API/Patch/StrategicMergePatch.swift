@@ -1,3 +1,5 @@
+import Encoding
+
 /// A merge patch that knows the schema: lists of items with a key are merged item by item.
 ///
 /// ```json
@@ -25,7 +27,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         try merge(original, patch, type, .obeying)
     }
 
-    /// What becomes of directives.
+    /// Whether directives are applied or kept.
     enum Mode {
         /// The left side is an object.
         case obeying

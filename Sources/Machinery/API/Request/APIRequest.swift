@@ -1,9 +1,10 @@
+package import Encoding
 package import Simulation
 
-/// A request to the API server, before anybody has looked at it.
+/// A request to the API server, as received.
 ///
-/// The same type carries what a real socket received and what a component inside the cluster asks:
-/// the pipeline cannot tell them apart, except that the latter may pass value trees unencoded.
+/// Requests from a real socket and from a component inside the cluster use the same type. The
+/// pipeline cannot tell them apart, except that components may pass value trees unencoded.
 package struct APIRequest: Sendable {
     /// `GET`, `POST`, `PUT`, `PATCH`, `DELETE`, `HEAD`, `OPTIONS`.
     package var method: String
@@ -13,7 +14,7 @@ package struct APIRequest: Sendable {
     package var query: [(name: String, value: String)]
     package var headers: HTTPHeaders
     package var body: Body
-    /// Who is at the other end of the connection.
+    /// The client at the other end of the connection.
     package var peer: Peer
     /// The caller's own terminal, for an `exec` with a tty from inside the process.
     package var terminal: (any Terminal)?
@@ -55,45 +56,6 @@ package struct APIRequest: Sendable {
     /// All values of the query parameter `name` (`command` of exec comes several times).
     package func parameters(_ name: String) -> [String] {
         query.filter { $0.name == name }.map(\.value)
-    }
-}
-
-/// Header fields in the order in which they were sent; names compare without case.
-package struct HTTPHeaders: Sendable {
-    package private(set) var fields: [(name: String, value: String)] = []
-
-    package init(_ fields: [(String, String)] = []) {
-        self.fields = fields.map { (name: $0.0, value: $0.1) }
-    }
-
-    /// The first value of `name`; assigning replaces all of them, nil removes them.
-    package subscript(name: String) -> String? {
-        get {
-            for index in fields.indices where Self.areSame(fields[index].name, name) {
-                return fields[index].value
-            }
-            return nil
-        }
-        set {
-            fields.removeAll { Self.areSame($0.name, name) }
-            if let newValue { fields.append((name, newValue)) }
-        }
-    }
-
-    package mutating func append(_ name: String, _ value: String) { fields.append((name, value)) }
-
-    package func all(_ name: String) -> [String] {
-        fields.filter { Self.areSame($0.name, name) }.map(\.value)
-    }
-
-    /// Names are ASCII (RFC 9110), so their bytes are compared, without making strings.
-    private static func areSame(_ left: String, _ right: String) -> Bool {
-        guard left.utf8.count == right.utf8.count else { return false }
-        for (first, second) in zip(left.utf8, right.utf8) where first != second {
-            let isLetter = 0x61...0x7a ~= first | 0x20
-            guard isLetter, first | 0x20 == second | 0x20 else { return false }
-        }
-        return true
     }
 }
 

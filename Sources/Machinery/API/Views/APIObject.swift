@@ -4,19 +4,16 @@
 /// package struct PodSpec: ValueView {
 ///     package var value: Value
 ///     package init(_ value: Value) { self.value = value }
-///     package var nodeName: String? {
-///         get { self["nodeName"] }
-///         set { self["nodeName"] = newValue }
-///     }
 /// }
 /// ```
+/// `make generate` writes the accessors of the fields that `Scripts/schema/views.txt` lists.
 /// Fields that the view does not name survive, because the tree keeps them.
 package protocol ValueView: Hashable, Sendable {
     var value: Value { get set }
     init(_ value: Value)
 }
 
-/// A whole object of the API, of a kind that is served by itself.
+/// A view of a top-level API object, whose kind is served as a resource.
 package protocol APIObject: ValueView {
     /// Where objects of this kind are served.
     static var resource: GroupVersionResource { get }

@@ -1,7 +1,8 @@
 import API
+import Encoding
 import Simulation
 
-/// `int("1")`, `string(2.5)`, `type(x)` and their like.
+/// Type conversions such as `int("1")`, `string(2.5)` and `type(x)`.
 ///
 /// Source: CEL specification, "Type Conversions".
 extension FunctionTable {
@@ -93,12 +94,10 @@ extension FunctionTable {
 
     private static func bool(_ value: CELValue) throws(CELError) -> CELValue {
         guard case .string(let text) = value else { return value }
-        switch text {
-        case "1", "t", "T", "true", "TRUE", "True": return .bool(true)
-        case "0", "f", "F", "false", "FALSE", "False": return .bool(false)
-        default:
+        guard let truth = GoText.bool(text) else {
             throw CELError("strconv.ParseBool: parsing \(GoText.quoted(text)): invalid syntax")
         }
+        return .bool(truth)
     }
 
     private static func bytes(_ value: CELValue) throws(CELError) -> CELValue {

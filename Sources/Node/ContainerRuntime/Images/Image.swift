@@ -1,6 +1,8 @@
+import Encoding
+package import Machine
 import Simulation
 
-/// What a container starts from: files and how to run them.
+/// A container image: its files and the configuration for running it.
 package struct Image: Sendable {
     package var reference: ImageReference
     /// `sha256:` and 64 hexadecimal digits.
@@ -11,7 +13,7 @@ package struct Image: Sendable {
     /// Shared by all containers of the image; each copies what it changes.
     package var files: FileSystem
 
-    /// What the image says about running it.
+    /// The image's defaults for its containers, such as entrypoint, environment and user.
     package struct Config: Sendable {
         package var environment: Environment
         package var entrypoint: [String]
@@ -23,7 +25,8 @@ package struct Image: Sendable {
         package var stopSignal: Signal
 
         package init(
-            environment: Environment = ["PATH": Machine.defaultPath], entrypoint: [String] = [],
+            environment: Environment = ["PATH": SimulatedMachine.defaultPath],
+            entrypoint: [String] = [],
             command: [String] = [], workingDirectory: String = "", user: String = "",
             labels: [String: String] = [:], stopSignal: Signal = .terminate
         ) {
@@ -40,21 +43,9 @@ package struct Image: Sendable {
         (self.reference, self.sizeBytes) = (reference, sizeBytes)
         (self.config, self.files) = (config, files)
         var generator = SeededGenerator(seed: 0, stream: reference.description)
-        digest = reference.digest ?? "sha256:" + hexText(generator.bytes(32))
+        digest = reference.digest ?? "sha256:" + Hex.text(generator.bytes(32))
     }
 
     /// As a container's status names it: `docker.io/library/busybox@sha256:...`.
     package var repositoryDigest: String { "\(reference.repository)@\(digest)" }
-}
-
-/// `bytes` in lower-case hexadecimal.
-func hexText(_ bytes: [UInt8]) -> String {
-    let digits = Array("0123456789abcdef".utf8)
-    var text: [UInt8] = []
-    text.reserveCapacity(bytes.count * 2)
-    for byte in bytes {
-        text.append(digits[Int(byte >> 4)])
-        text.append(digits[Int(byte & 15)])
-    }
-    return String(decoding: text, as: UTF8.self)
 }

@@ -1,5 +1,7 @@
+import Machine
 import PKI
 import Simulation
+import Userland
 
 /// The images of Kubernetes' own tests, which its tutorials use as well.
 extension StandardImages {
@@ -19,7 +21,9 @@ extension StandardImages {
             config: .init(entrypoint: ["/agnhost"], command: ["pause"]),
             tags: (32...70).flatMap { ["2.\($0)", "2.\($0).0"] }, in: registry)
         let nginx = Image.Config(
-            environment: ["PATH": Machine.defaultPath, "NGINX_VERSION": Self.nginxVersion],
+            environment: [
+                "PATH": SimulatedMachine.defaultPath, "NGINX_VERSION": SiteProgram.nginxVersion,
+            ],
             entrypoint: ["/docker-entrypoint.sh"], command: ["nginx", "-g", "daemon off;"])
         try register(
             nginxImage(), Self.project + "nginx", size: 48_000_000, config: nginx,
@@ -36,7 +40,7 @@ extension StandardImages {
         try registerSmallTestImages(in: registry)
     }
 
-    /// Those that show one thing: who a container runs as, how names are found.
+    /// Single-purpose test images, for example for a container's user or for name resolution.
     private func registerSmallTestImages(in registry: ImageRegistry) throws(FileError) {
         try register(
             bases.busybox, Self.project + "nonroot", size: 17_000_000,

@@ -1,10 +1,10 @@
-/// The images that the labs, a fresh cluster and the usual tutorials use, with files of our own
-/// making.
+package import Machine
+import Userland
+
+/// The images that the labs, a fresh cluster and common tutorials use. Their files are our own.
 ///
-/// Differs: sizes and digests are plausible, not those of the real images.
+/// Differs: image sizes and digests are plausible, but not those of the real images.
 package struct StandardImages {
-    /// What the image says in its environment and its server in each answer.
-    static let nginxVersion = "1.29.3"
 
     let bases: BaseImages
 
@@ -25,7 +25,9 @@ package struct StandardImages {
             curlImage(), "curlimages/curl", size: 9_361_224, config: curl,
             tags: ["8.17.0", "8.16.0", "8.1.2"], in: registry)
         let nginx = Image.Config(
-            environment: ["PATH": Machine.defaultPath, "NGINX_VERSION": Self.nginxVersion],
+            environment: [
+                "PATH": SimulatedMachine.defaultPath, "NGINX_VERSION": SiteProgram.nginxVersion,
+            ],
             entrypoint: ["/docker-entrypoint.sh"], command: ["nginx", "-g", "daemon off;"])
         try register(
             nginxImage(), "nginx", size: 59_772_801, config: nginx,
@@ -70,7 +72,7 @@ package struct StandardImages {
         try files.makeDirectory("/home/curl_user")
         try files.setOwner("/home/curl_user", user: 100, group: 101)
         try files.addProgram("curl", at: "/usr/bin/curl")
-        // The real script runs curl when its first argument is none of its own commands.
+        // The real script runs curl unless its first argument is a command in the image.
         let script =
             "#!/bin/sh\nset -e\nif [ \"${1#-}\" != \"${1}\" ] || [ -z \"$(command -v \"${1}\")\" ]; then\n"
             + "  set -- curl \"$@\"\nfi\nexec \"$@\"\n"

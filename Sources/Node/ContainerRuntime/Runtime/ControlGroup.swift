@@ -1,10 +1,11 @@
+import Machine
 import Simulation
 
 /// The files under `/sys/fs/cgroup` in which a container reads its own limits.
 ///
 /// Upstream: Linux `Documentation/admin-guide/cgroup-v2.rst`; runc's conversion of CPU shares.
 enum ControlGroup {
-    /// Made anew at each read, since limits change while a container runs.
+    /// Generated on each read, since limits can change while a container runs.
     static func files(
         _ simulation: Simulation, _ resources: @escaping @Sendable () -> CRI.Resources
     ) throws(FileError) -> FileSystem {

@@ -1,5 +1,8 @@
+import Encoding
+package import Machine
 package import PodNetwork
 package import Simulation
+import Userland
 
 /// The container runtime of one node: containerd and runc in one.
 ///
@@ -10,22 +13,24 @@ package import Simulation
 /// ```
 ///
 /// **Invariants**
-/// 1. A container's sandbox is known as long as the container is.
-/// 2. What a container writes into its own files is its own; images never change.
-/// 3. It outlives its kubelet: a kubelet that starts anew finds the containers as they are.
+/// 1. A sandbox is never removed before its containers.
+/// 2. A container writes to its own copy of the files; images never change.
+/// 3. The runtime outlives the kubelet: a restarted kubelet finds the containers unchanged.
 package final class NodeRuntime: RuntimeService, Sendable {
-    /// What the node gives its containers.
+    /// The node's resources that the runtime uses, such as registry, programs, network and
+    /// hardware.
     package struct Configuration: Sendable {
         package var registry: ImageRegistry
         package var programs: ProgramCatalog
         package var plugin: any NetworkPlugin
         /// The node's own namespace, for pods on the host network.
         package var host: NetworkNamespace
-        package var hardware: Machine.Hardware
+        package var hardware: SimulatedMachine.Hardware
 
         package init(
             registry: ImageRegistry, programs: ProgramCatalog, plugin: any NetworkPlugin,
-            host: NetworkNamespace, hardware: Machine.Hardware = Machine.Hardware()
+            host: NetworkNamespace,
+            hardware: SimulatedMachine.Hardware = SimulatedMachine.Hardware()
         ) {
             (self.registry, self.programs, self.plugin) = (registry, programs, plugin)
             (self.host, self.hardware) = (host, hardware)
@@ -46,7 +51,7 @@ package final class NodeRuntime: RuntimeService, Sendable {
         var config: CRI.ContainerConfig
         var image: Image
         var console: ContainerConsole
-        var machine: Machine?
+        var machine: SimulatedMachine?
         var environment = Environment()
         var workingDirectory = "/"
         var main: RunningProcess?
@@ -82,7 +87,7 @@ package final class NodeRuntime: RuntimeService, Sendable {
 
     package var networkFailure: String? { configuration.plugin.failure }
 
-    func newID() -> String { hexText(random.bytes(32)) }
+    func newID() -> String { Hex.text(random.bytes(32)) }
 
     // MARK: - Sandboxes
 
@@ -222,7 +227,8 @@ package final class NodeRuntime: RuntimeService, Sendable {
         let program: Executable
         do {
             program = try machine.executable(
-                for: arguments, path: container.environment["PATH", default: Machine.defaultPath],
+                for: arguments,
+                path: container.environment["PATH", default: SimulatedMachine.defaultPath],
                 workingDirectory: container.workingDirectory)
         } catch {
             let failure = CRI.Failure(
@@ -273,11 +279,13 @@ package final class NodeRuntime: RuntimeService, Sendable {
     private func terminationMessage(_ container: Container, exitCode: Int) -> String {
         let path = container.config.terminationMessagePath
         let bytes = path.isEmpty ? nil : try? container.machine?.files.read(path)
-        if let bytes, !bytes.isEmpty { return String(decoding: bytes.prefix(4096), as: UTF8.self) }
+        if let bytes, !bytes.isEmpty {
+            return String(decoding: bytes.prefix(Defaults.terminationMessageBytes), as: UTF8.self)
+        }
         guard container.config.fallsBackToLog, exitCode != 0 else { return "" }
-        // At most 80 lines and 2048 bytes of it.
-        let lines = container.console.log.entries().suffix(80).flatMap(\.bytes)
-        return String(decoding: lines.suffix(2048), as: UTF8.self)
+        let lines = container.console.log.entries().suffix(Defaults.terminationLogLines).flatMap(
+            \.bytes)
+        return String(decoding: lines.suffix(Defaults.terminationLogBytes), as: UTF8.self)
     }
 
     package func stopContainer(_ id: String, gracePeriod: Duration) async {

@@ -1,9 +1,10 @@
 import API
 import ContainerRuntime
+import Encoding
 import PodNetwork
 import Simulation
 
-/// What a kubelet says of its node.
+/// Builds the Node object and the status that a kubelet reports.
 ///
 /// Upstream: kubernetes pkg/kubelet/nodestatus/setters.go, pkg/kubelet/kubelet_node_status.go.
 struct NodeStatusBuilder: Sendable {
@@ -44,7 +45,7 @@ struct NodeStatusBuilder: Sendable {
             ["type": "InternalIP", "address": .string(configuration.address.description)],
             ["type": "Hostname", "address": .string(configuration.nodeName)],
         ]
-        members["daemonEndpoints"] = ["kubeletEndpoint": ["Port": 10250]]
+        members["daemonEndpoints"] = ["kubeletEndpoint": ["Port": .int(Int64(Node.kubeletPort))]]
         members["nodeInfo"] = nodeInfo
         members["features"] = ["supplementalGroupsPolicy": true]
         let images = runtime.images().map { image -> Value in
@@ -81,10 +82,7 @@ struct NodeStatusBuilder: Sendable {
     private static func nodeInfo(_ configuration: KubeletConfiguration) -> Value {
         var generator = SeededGenerator(seed: 0, stream: configuration.nodeName)
         func hex(_ count: Int) -> String {
-            generator.bytes(count).map { byte in
-                let text = String(byte, radix: 16)
-                return text.count == 1 ? "0" + text : text
-            }.joined()
+            Hex.text(generator.bytes(count))
         }
         func uuid() -> String { "\(hex(4))-\(hex(2))-\(hex(2))-\(hex(2))-\(hex(6))" }
         let (machine, system) = (hex(16), uuid())

@@ -1,9 +1,10 @@
 import API
-import ContainerRuntime
+import Encoding
 import PodNetwork
 import Simulation
+import Userland
 
-/// Questions by HTTP, HTTPS and gRPC.
+/// HTTP, HTTPS and gRPC probes.
 ///
 /// Upstream: kubernetes pkg/probe/http/http.go, pkg/probe/grpc/grpc.go.
 extension Prober {
@@ -18,7 +19,7 @@ extension Prober {
         }
         let path = get.path.hasPrefix("/") ? get.path : "/" + get.path
         let url = "\(get.scheme.lowercased())://\(target)\(path)"
-        var headers = ContainerRuntime.HTTPHeaders([
+        var headers = HTTPHeaders([
             ("User-Agent", "kube-probe/1.36"), ("Accept", "*/*"),
         ])
         for header in get.httpHeaders { headers[header.name] = header.content }
@@ -101,7 +102,7 @@ extension Prober {
     /// Why there was no answer, in Go's words.
     private struct ProbeFailure: Error { var text: String }
 
-    /// One exchange; certificates are not judged, as upstream does not.
+    /// Sends one request; like upstream, does not verify certificates.
     private func send(
         _ request: HTTPRequest, to target: SocketAddress, isSecure: Bool
     ) async throws(ProbeFailure) -> HTTPResponse {

@@ -4,7 +4,7 @@ import NIOPosix
 import NIOSSL
 package import Simulation
 
-/// A real etcd cluster, asked by gRPC from inside the simulation.
+/// A gRPC client for a real etcd cluster, used from inside the simulation.
 ///
 /// ```
 ///   API server ──▶ RemoteEtcd ──▶ Simulation.outside ──▶ EtcdEndpoints ──TLS──▶ etcd
@@ -14,7 +14,7 @@ package import Simulation
 /// The cluster's time stands still while an answer is under way, and after a write until the own
 /// watches show it (`OwnWrites`), so that the cluster sees a store without latency at any pace.
 ///
-/// Differs: leases end by the real clock, whatever the cluster's says.
+/// Differs: leases in a real etcd expire by the wall clock, not by the cluster's clock.
 package final class RemoteEtcd: EtcdService {
     let simulation: Simulation
     let endpoints: EtcdEndpoints
@@ -38,10 +38,10 @@ package final class RemoteEtcd: EtcdService {
     /// **Throws** a sentence if the credentials cannot be used.
     package convenience init(
         simulation: Simulation, addresses: [EtcdAddress], credentials: EtcdCredentials = .none,
-        patience: EtcdPatience = .ofServer, lock: EtcdLock? = nil
+        timeouts: EtcdTimeouts = .ofServer, lock: EtcdLock? = nil
     ) throws(EtcdGRPCError) {
         self.init(
-            simulation, try EtcdEndpoints(addresses, credentials, patience), [:],
+            simulation, try EtcdEndpoints(addresses, credentials, timeouts), [:],
             OwnWrites(simulation), lock)
     }
 
@@ -254,7 +254,7 @@ package final class RemoteEtcd: EtcdService {
 extension EtcdEndpoints {
     /// **Throws** a sentence if the credentials cannot be used.
     init(
-        _ addresses: [EtcdAddress], _ credentials: EtcdCredentials, _ patience: EtcdPatience
+        _ addresses: [EtcdAddress], _ credentials: EtcdCredentials, _ timeouts: EtcdTimeouts
     ) throws(EtcdGRPCError) {
         let tls: NIOSSLContext?
         do {
@@ -264,7 +264,7 @@ extension EtcdEndpoints {
             throw EtcdGRPCError("cannot use the client certificate with its key: \(error)")
         }
         self.init(
-            addresses, tls: tls, patience, on: MultiThreadedEventLoopGroup.singleton.next())
+            addresses, tls: tls, timeouts, on: MultiThreadedEventLoopGroup.singleton.next())
     }
 
     /// The pieces of a snapshot, put together.

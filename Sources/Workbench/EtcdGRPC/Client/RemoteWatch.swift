@@ -38,7 +38,7 @@ final class RemoteWatch: KeyValueWatch {
 
     /// Opens the watch, and returns when etcd has confirmed it.
     ///
-    /// **Throws** why there is none: no permission, nobody to ask.
+    /// **Throws** if permission is denied or no member can be reached.
     func open() async throws(EtcdError) {
         let (confirmations, confirmation) = AsyncStream.makeStream(of: EtcdError?.self)
         let pump = Task.detached(executorPreference: etcd.endpoints.executor) { [self] in
@@ -102,18 +102,18 @@ final class RemoteWatch: KeyValueWatch {
         while !Task.isCancelled {
             attempts += 1
             let failure = await readOnce(entrance, position, confirmation)
-            // Whoever asked to hear that nobody leads decides where to go on.
+            // A caller that required a leader gets the error and decides where to continue.
             let isConfirmed = await position.isConfirmed
             let isOrphan = failure == .unavailable && request.requiresLeader && isConfirmed
             guard failure.isOfTheConnection, !isOrphan else {
                 confirmation.yield(failure)
                 return await conclude(failure, entrance)
             }
-            // What was confirmed once is worth some patience; before, each member is asked once, and
+            // What was confirmed once is worth some timeouts; before, each member is asked once, and
             // once more the one whose old connection may just have ended.
             let now = ContinuousClock.now
             if await position.takeProgress() || failingSince == nil { failingSince = now }
-            let isLost = failingSince.map { now - $0 > etcd.endpoints.patience.watch } ?? false
+            let isLost = failingSince.map { now - $0 > etcd.endpoints.timeouts.watch } ?? false
             let isTriedEverywhere = attempts > etcd.endpoints.count
             if isLost || (!isConfirmed && isTriedEverywhere) {
                 confirmation.yield(failure)
@@ -174,7 +174,7 @@ final class RemoteWatch: KeyValueWatch {
     }
 }
 
-/// How far a watch has come, and so where it has to go on.
+/// The position of a watch, from which it resumes after a reconnect.
 private actor WatchPosition {
     private(set) var request: WatchRequest
     private(set) var isConfirmed = false

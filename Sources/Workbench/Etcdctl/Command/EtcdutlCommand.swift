@@ -1,4 +1,6 @@
+import Encoding
 package import Etcd
+import GoCommandLine
 package import Simulation
 
 /// etcdutl 3.6: what can be done with etcd's files while no etcd serves them.
@@ -7,7 +9,7 @@ package import Simulation
 ///
 /// Upstream: etcd etcdutl/etcdutl/snapshot_command.go, defrag_command.go.
 ///
-/// Differs: `backup`, `hashkv`, `migrate` and `version` have no use here and are not there.
+/// Differs: etcdutl has no `backup`, `hashkv`, `migrate` or `version`, which have no use here.
 package enum EtcdutlCommand {
     /// Directories with the data of an etcd, where they are real.
     package protocol Directories: Sendable {
@@ -88,7 +90,7 @@ package enum EtcdutlCommand {
                 + "  etcdutl defrag --data-dir <directory>\n"
         case let word?:
             throw Exit(
-                .error, lines: "Error: unknown command \(goQuoted(word)) for \"etcdutl\"\n")
+                .error, lines: "Error: unknown command \(GoText.quoted(word)) for \"etcdutl\"\n")
         }
     }
 
@@ -118,7 +120,7 @@ package enum EtcdutlCommand {
         do { status = try SnapshotStatus(of: file) } catch {
             throw Exit(.error, error.description)
         }
-        let hash = hexadecimal(UInt64(status.hash), width: 1)
+        let hash = Hex.text(UInt64(status.hash), width: 1)
         let size = humanBytes(status.totalSize)
         switch format {
         case "simple":
@@ -138,7 +140,7 @@ package enum EtcdutlCommand {
         case "fields":
             return "\"Hash\" : \(status.hash)\n\"Revision\" : \(status.revision)\n"
                 + "\"Keys\" : \(status.totalKeys)\n\"Size\" : \(status.totalSize)\n"
-                + "\"Version\" : \(goQuoted(status.version))\n"
+                + "\"Version\" : \(GoText.quoted(status.version))\n"
         default: throw Exit(.badFeature, "unsupported output format")
         }
     }

@@ -1,3 +1,4 @@
+import Encoding
 import Etcd
 import Simulation
 
@@ -100,7 +101,7 @@ extension Session {
     }
 
     func lastError(_ reason: String) -> String {
-        "latest balancer error: connection error: desc = \(goQuoted(reason))"
+        "latest balancer error: connection error: desc = \(GoText.quoted(reason))"
     }
 
     /// The same service with the token that the user's password is good for.
@@ -115,7 +116,7 @@ extension Session {
             }
             return store.acting(as: EtcdCaller(token: token))
         } catch .authNotEnabled {
-            // Nobody is asked who they are.
+            // Authentication is not enabled.
             return store
         } catch {
             let line = warning(

@@ -1,7 +1,8 @@
+import Encoding
 import Etcd
 import Simulation
 
-/// How much `etcdctl check perf` asks of etcd.
+/// The load that `etcdctl check perf` puts on etcd.
 ///
 /// Upstream: etcd etcdctl/ctlv3/command/check.go `checkPerfCfgMap`.
 private struct Workload: Sendable {
@@ -18,7 +19,7 @@ private struct Workload: Sendable {
     ]
     private static let longNames = ["small": "s", "medium": "m", "large": "l", "xLarge": "xl"]
 
-    /// Nil for what is no name of a workload.
+    /// Nil for an unknown workload name.
     init?(_ name: String) {
         guard let found = Self.all[Self.longNames[name] ?? name] else { return nil }
         self = found
@@ -55,7 +56,7 @@ private func checkIsEmpty(_ prefix: String, _ store: any EtcdService) async thro
     guard found.keyValues.isEmpty else {
         throw Exit(
             .invalidInput,
-            "prefix \(goQuoted(prefix)) has keys. Delete with `etcdctl del --prefix \(prefix)` "
+            "prefix \(GoText.quoted(prefix)) has keys. Delete with `etcdctl del --prefix \(prefix)` "
                 + "first")
     }
 }
@@ -179,9 +180,9 @@ private func cleanUp(
     }
     if session.flags.bool("auto-defrag") {
         for endpoint in session.endpoints {
-            try? await session.print("Defragmenting \(goQuoted(endpoint.address))")
+            try? await session.print("Defragmenting \(GoText.quoted(endpoint.address))")
             try await store.defragment()
-            try? await session.print("Defragmented \(goQuoted(endpoint.address))")
+            try? await session.print("Defragmented \(GoText.quoted(endpoint.address))")
         }
     }
 }

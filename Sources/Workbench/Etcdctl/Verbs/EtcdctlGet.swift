@@ -1,3 +1,4 @@
+import Encoding
 import Etcd
 
 /// `etcdctl get`. Upstream: etcd etcdctl/ctlv3/command/get_command.go.
@@ -35,7 +36,7 @@ func getRequest(_ flags: ParsedFlags) throws(Exit) -> RangeRequest {
     switch flags.string("consistency") {
     case "l": break
     case "s": request.isSerializable = true
-    case let other: throw Exit(.badFeature, "unknown consistency flag \(goQuoted(other))")
+    case let other: throw Exit(.badFeature, "unknown consistency flag \(GoText.quoted(other))")
     }
     request.revision = flags.integer("rev")
     request.limit = Int(flags.integer("limit"))

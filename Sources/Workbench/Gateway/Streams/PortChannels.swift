@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// Ports of a pod over a WebSocket in the older way: two streams for each port that the query names.
@@ -17,7 +18,7 @@ struct PortChannels: Sendable {
     let numbers: [Int]
     let ports: any PodPorts
 
-    /// The ports that a request names. **Throws** 400 for what is no port.
+    /// The ports that a request names. **Throws** 400 for an invalid port.
     static func numbers(_ request: APIRequest) throws(Status) -> [Int] {
         let words = request.parameters("ports").flatMap { $0.split(separator: ",") }
         guard !words.isEmpty else {

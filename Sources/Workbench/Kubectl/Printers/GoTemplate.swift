@@ -1,10 +1,12 @@
 import API
+import Encoding
 
 /// The part of Go's templates that people use with `-o go-template`.
 ///
 /// `{{.a.b}}`, `{{range .items}}...{{else}}...{{end}}`, `{{if .x}}...{{else}}...{{end}}`,
 /// `{{index .m "key" 0}}`, `{{"text"}}`, `{{.}}`, `{{len .items}}`, `{{- ... -}}`.
-/// Differs: variables, pipelines and other functions are refused by name.
+/// Differs: `-o go-template` refuses variables, pipelines and functions other than `index` and
+/// `len` by name.
 struct GoTemplate: Sendable {
     private indirect enum Node: Sendable {
         case text(String)
@@ -201,14 +203,5 @@ private enum Words {
         guard word.hasPrefix("\"") else { return body }
         return body.replacing("\\n", with: "\n").replacing("\\t", with: "\t").replacing(
             "\\\"", with: "\"")
-    }
-}
-
-extension StringProtocol {
-    /// Without white space at either end.
-    var trimmed: String {
-        var body = self[...].drop(while: \.isWhitespace)
-        while body.last?.isWhitespace == true { body = body.dropLast() }
-        return String(body)
     }
 }

@@ -1,7 +1,7 @@
-import ContainerRuntime
+import Machine
 import Simulation
 
-/// The session words about an etcd cluster's misfortunes.
+/// The session commands for injecting faults into an etcd cluster.
 enum FaultPrograms {
     /// By name; each says what it did, which a lab may expect like any output.
     static func programs(_ faults: any EtcdFaults, secondsFromUTC: Int) -> [String: any Program] {
@@ -15,7 +15,7 @@ enum FaultPrograms {
     }
 }
 
-/// What one word does.
+/// One fault command.
 private protocol FaultWord: Sendable {
     var name: String { get }
     var usage: String { get }
@@ -33,12 +33,12 @@ extension FaultWord {
     }
 }
 
-/// Why a word does nothing; a sentence.
+/// Why a fault command is refused, with a message for the user.
 private struct FaultRefusal: Error {
     var text: String
 }
 
-/// A word as a program of the master.
+/// A fault command as a program on the master.
 private struct FaultProgram: Program {
     let word: any FaultWord
     let faults: any EtcdFaults
@@ -95,7 +95,7 @@ extension EtcdFaults {
     }
 }
 
-/// `partition etcd1,etcd2 etcd3,etcd4`: whoever is not named is a group together.
+/// `partition etcd1,etcd2 etcd3,etcd4`: the members that are not named form one more group.
 ///
 /// A `|` between the groups would be the shell's own.
 private struct PartitionWord: FaultWord {
@@ -109,7 +109,7 @@ private struct PartitionWord: FaultWord {
                 try faults.member(arguments[1]), try faults.member(arguments[2])
             )
             faults.cut(from: source, to: target)
-            return "nothing of \(source) reaches \(target)\n"
+            return "traffic from \(source) to \(target) is blocked\n"
         }
         var groups: [[String]] = []
         for text in arguments { groups.append(try faults.group(text)) }
@@ -121,7 +121,7 @@ private struct PartitionWord: FaultWord {
         let rest = faults.members.filter { !named.contains($0) }
         if !rest.isEmpty { groups.append(rest) }
         guard groups.count > 1 else {
-            throw FaultRefusal(text: "one group of all members is no partition; see: heal")
+            throw FaultRefusal(text: "a partition needs at least two groups; see: heal")
         }
         faults.partition(groups)
         let order = faults.members

@@ -1,15 +1,16 @@
 import API
 import CEL
+import Kinds
 
-/// Tells in a policy's status which of its expressions do not fit the kinds that it is about.
+/// Type-checks a policy's expressions against the kinds it matches; warnings go to its status.
 ///
 /// A policy is stored whatever its expressions assume of an object; this looks a second time, with
 /// the types of the objects that its rules name.
 ///
-/// Differs: upstream's controller manager does it.
+/// Differs: the API server type-checks admission policies; upstream's controller manager does.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/validating/typechecking.go.
-final class PolicyTypeChecking: Sendable {
+final class PolicyTypeChecking: ServerController {
     private let registry: Registry
     private let follower: Follower
 
@@ -26,7 +27,7 @@ final class PolicyTypeChecking: Sendable {
 
     /// Follows the policies; call it once the built-in resources are registered.
     func follow() {
-        registry.store(Self.resource)?.cache.onChange { [follower] _ in follower.poke() }
+        registry.store(Self.resource)?.cache.onChange { [follower] _ in follower.wake() }
     }
 
     func run() async {
@@ -64,8 +65,8 @@ final class PolicyTypeChecking: Sendable {
         }
         return expressions.compactMap { place, source in
             let found = kinds.compactMap { kind -> String? in
-                let (declared, _) = CompiledPolicy.variables(
-                    policy["spec"], object: type(of: kind),
+                let (declared, _) = AdmissionExpressions.variables(
+                    ofPolicy: policy["spec"], object: type(of: kind),
                     parameter: parameter.map(type) ?? .dyn)
                 do throws(CompileIssues) {
                     _ = try Program(

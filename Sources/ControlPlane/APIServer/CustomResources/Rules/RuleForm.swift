@@ -1,12 +1,12 @@
 import API
+import Encoding
+import Kinds
 
-/// Whether the rules of a schema say all that they must, before anybody compiles them.
+/// Validates the fields of a schema's CEL rules before they are compiled.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
 enum RuleForm {
-    private static let reasons = [
-        "FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired",
-    ]
+    private static let reasons = Allowed.ValidationRule.reason
 
     static func problems(_ schema: Value, at path: FieldPath) -> [FieldError] {
         Field(schema, path)["x-kubernetes-validations"].items.flatMap { problems($0, of: schema) }

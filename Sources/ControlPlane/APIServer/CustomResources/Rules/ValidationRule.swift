@@ -1,5 +1,6 @@
 import API
 import CEL
+import Encoding
 
 /// One entry of `x-kubernetes-validations`: an expression over `self`, and on updates `oldSelf`,
 /// which must be true.
@@ -37,7 +38,8 @@ struct ValidationRule: Sendable {
     /// The message, or what the rule says if it has none.
     var shownRule: String { (message.isEmpty ? rule : message).trimmed }
 
-    /// What `value` at `path` did to the rule. Lists and objects are too large to be shown.
+    /// The error for a `value` at `path` that fails the rule. Lists and objects are too large to
+    /// show.
     func failure(_ detail: String, at path: FieldPath, _ value: Value) -> FieldError {
         let place = FieldPath(
             path.description + (path.description.isEmpty ? fieldPath.dropFirst() : fieldPath[...]))
@@ -48,14 +50,5 @@ struct ValidationRule: Sendable {
         case "FieldValueDuplicate": .duplicate(place, value)
         default: FieldError(.invalid, place, value: isShown ? value : nil, detail: detail)
         }
-    }
-}
-
-extension String {
-    /// Without white space at both ends.
-    var trimmed: String {
-        let start = drop(while: \.isWhitespace)
-        guard let last = start.lastIndex(where: { !$0.isWhitespace }) else { return "" }
-        return String(start[...last])
     }
 }

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// `proxy` of pods, services and nodes: passes a request on to a server inside the cluster.
@@ -8,7 +9,7 @@ import Simulation
 ///                                       scheme name port      path and query, as they are
 /// ```
 /// Links in the answers are made to lead through the proxy, too (`ProxiedLinks`).
-/// Differs: a WebSocket is not passed on.
+/// Differs: the `proxy` subresource does not forward WebSockets.
 /// Upstream: kubernetes apimachinery/pkg/util/proxy, pkg/registry/core/{pod,service,node}/rest.
 struct ProxyHandler: Sendable {
     let registry: Registry
@@ -63,14 +64,15 @@ struct ProxyHandler: Sendable {
         let isKubelet = port == nil || port == kubelet
         var backend = ProxyBackend(
             isSecure: name.isSecure || isKubelet, address: address,
-            port: port ?? kubelet ?? APIServerDefaults.kubeletPort)
+            port: port ?? kubelet ?? Node.kubeletPort)
         if isKubelet { backend.identity = .kubeletClient }
         return backend
     }
 
     /// One of the addresses behind a service, by the number or the name of the service's port.
     ///
-    /// Differs: always the first that is ready; upstream draws one.
+    /// Differs: the Service proxy always uses the first ready endpoint; upstream picks one at
+    /// random.
     private func service(
         _ name: ProxyName, _ target: ResourceHandler.Target
     ) async throws(Status) -> ProxyBackend {
@@ -164,7 +166,7 @@ struct ProxyName: Sendable {
 
     /// The port if it is a number; nil if there is none.
     ///
-    /// **Throws** 400 if it is no port's number.
+    /// **Throws** 400 if it is not a valid port number.
     var number: Int? {
         get throws(Status) {
             if port.isEmpty { return nil }

@@ -1,7 +1,8 @@
 import API
+import Kinds
 import Simulation
 
-/// Requests for a part of an object other than its status: each kind of part has a file.
+/// Dispatches requests for subresources other than `status`; each handler has its own file.
 struct SubresourceHandler: Sendable {
     let registry: Registry
     let writer: ResponseWriter
@@ -93,7 +94,7 @@ struct SubresourceHandler: Sendable {
             body: body, old: old, options: options)
         let finalizers = body["spec"]["finalizers"]
         try target.store.throwIfInvalid(
-            NamespaceStrategy.finalizerProblems(Field(body)["spec"]["finalizers"]),
+            BuiltInKinds.finalizeProblems(body),
             body)
         let version = body["metadata"]["resourceVersion"]
         let result = try await target.store.modify(

@@ -1,4 +1,4 @@
-// Written by Scripts/make-schema.py. Do not edit.
+// Written by `make generate`. Do not edit.
 extension SchemaData {
     /// The types of rbac/v1; `SchemaText` tells the format.
     static let rbacV1 = #"""
@@ -54,7 +54,7 @@ extension SchemaData {
          metadata 1 meta/v1.ListMeta zero
          items 2 []Role !
         RoleRef whole
-         apiGroup 1 string omit
+         apiGroup 1 string omit default:"rbac.authorization.k8s.io"
          kind 2 string zero !
          name 3 string zero !
         Subject whole

@@ -1,0 +1,79 @@
+import API
+import Client
+import Simulation
+
+/// The pod garbage collector: deletes pods whose node is gone, terminating pods that never got a
+/// node, and the oldest finished pods when there are too many.
+///
+/// Upstream: kubernetes pkg/controller/podgc/gc_controller.go.
+struct PodGarbageCollector: Sendable {
+    let informers: Informers
+    let client: KubeClient
+
+    static func start(
+        _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
+    ) {
+        let collector = Self(informers: informers, client: client)
+        group.addTask { await collector.run() }
+    }
+
+    private func run() async {
+        // A node must be missing for two rounds, so that one seen late is not taken for gone.
+        var suspects: Set<String> = []
+        while (try? await client.simulation.sleep(for: Defaults.podCollectionPeriod)) != nil {
+            let pods = informers.pods.list()
+            for pod in Self.surplus(of: pods) { await remove(pod) }
+            var missing: Set<String> = []
+            for pod in pods {
+                guard let node = pod.spec.nodeName else {
+                    if pod.metadata.isBeingDeleted { await remove(pod) }
+                    continue
+                }
+                guard informers.nodes.get(name: node) == nil else { continue }
+                missing.insert(node)
+                if suspects.contains(node) { await remove(await fail(pod)) }
+            }
+            suspects = missing
+        }
+    }
+
+    /// The ended pods beyond `threshold`: evicted ones first, then by age.
+    static func surplus(
+        of pods: [Pod], threshold: Int = Defaults.terminatedPodThreshold
+    ) -> [Pod] {
+        let ended = pods.filter(\.isTerminal)
+        guard ended.count > threshold else { return [] }
+        func rank(_ pod: Pod) -> (Int, String, String) {
+            (pod.status.reason == "Evicted" ? 0 : 1, pod.creation, pod.metadata.name)
+        }
+        return Array(ended.sorted { rank($0) < rank($1) }.prefix(ended.count - threshold))
+    }
+
+    /// Marks the pod Failed for clients that wait for it to end, since no kubelet will do so.
+    private func fail(_ pod: Pod) async -> Pod {
+        if pod.isTerminal { return pod }
+        var patch = Disruption.collection.patch(of: pod, at: client.simulation.now)
+        patch["status"]["phase"] = "Failed"
+        let name = pod.namespacedName
+        do {
+            return try await client.patch(
+                Pod.self, namespace: name.namespace, name: name.name, subresource: "status",
+                patch)
+        } catch {
+            client.simulation.note("podgc", "\(name): \(error.message)")
+            return pod
+        }
+    }
+
+    private func remove(_ pod: Pod) async {
+        let name = pod.namespacedName
+        do {
+            try await client.delete(
+                Pod.self, namespace: name.namespace, name: name.name,
+                options: [
+                    "kind": "DeleteOptions", "apiVersion": "v1", "gracePeriodSeconds": 0,
+                    "preconditions": ["uid": .string(pod.metadata.uid)],
+                ])
+        } catch { client.simulation.note("podgc", "\(name): \(error.message)") }
+    }
+}

@@ -1,0 +1,238 @@
+package import API
+
+/// The checks that many kinds have in common, each giving upstream's texts.
+///
+/// Upstream: kubernetes apimachinery/pkg/api/validation, pkg/util/validation and
+/// pkg/apis/core/validation/validation.go.
+extension Field {
+    func mustBeSet(_ detail: String = "") -> [FieldError] { isEmpty ? [required(detail)] : [] }
+
+    /// `rule` is one of `Names`; an empty text is judged, too.
+    package func mustObey(_ rule: (String) -> [String]) -> [FieldError] {
+        rule(text).map { .invalid(path, .string(text), $0) }
+    }
+
+    /// A text that may be missing or empty, but must not be wrong.
+    func mayObey(_ rule: (String) -> [String]) -> [FieldError] { isEmpty ? [] : mustObey(rule) }
+
+    /// A text that may be missing; one that is given is judged, an empty one too.
+    func mustObeyIfSet(_ rule: (String) -> [String]) -> [FieldError] {
+        isSet ? mustObey(rule) : []
+    }
+
+    /// A name that is wanted: a missing one is told as such.
+    func mustBeSetAndObey(_ rule: (String) -> [String]) -> [FieldError] {
+        isEmpty ? [required()] : mustObey(rule)
+    }
+
+    // MARK: - Closed sets
+
+    /// One of the texts; a missing one is required, one that is not known is not supported.
+    package func mustBeOneOf(_ supported: String...) -> [FieldError] { mustBeOneOf(supported) }
+
+    func mustBeOneOf(_ supported: [String]) -> [FieldError] {
+        isEmpty ? [required()] : mayBeOneOf(supported)
+    }
+
+    /// The same where Go has a pointer: an empty text is given, and wrong.
+    func mustBeSetToOneOf(_ supported: [String]) -> [FieldError] {
+        isSet ? mayBeOneOf(supported) : [required()]
+    }
+
+    /// Nothing, or one of the texts.
+    package func mayBeOneOf(_ supported: String...) -> [FieldError] { mayBeOneOf(supported) }
+
+    package func mayBeOneOf(_ supported: [String]) -> [FieldError] {
+        guard isSet, !supported.contains(text) else { return [] }
+        return [notSupported(supported)]
+    }
+
+    // MARK: - Numbers
+
+    package func mustNotBeNegative() -> [FieldError] {
+        guard let number, number < 0 else { return [] }
+        return [invalid("must be greater than or equal to 0")]
+    }
+
+    /// A missing number is fine; one outside of the range is not.
+    func mustBeWithin(_ range: ClosedRange<Int>) -> [FieldError] {
+        guard let number, !range.contains(number) else { return [] }
+        return [invalid("must be between \(range.lowerBound) and \(range.upperBound), inclusive")]
+    }
+
+    /// The number of a user or group.
+    func mustBeID() -> [FieldError] { mustBeWithin(0...Int(Int32.max)) }
+
+    /// A missing number counts as 0, which is not a valid port.
+    func mustBePortNumber() -> [FieldError] {
+        Names.portNumber(number ?? 0).map { invalid($0, showing: .int(Int64(number ?? 0))) }
+    }
+
+    /// A port by number or by name.
+    func mustBePort() -> [FieldError] {
+        isSet && number == nil ? mustObey(Names.portName) : mustBePortNumber()
+    }
+
+    // MARK: - Quantities
+
+    /// An amount that is not below zero, whole where the resource is counted in pieces.
+    func mustBeAmount(of resource: String = "") -> [FieldError] {
+        guard let quantity else { return [] }
+        var errors: [FieldError] = []
+        if quantity < .zero {
+            errors.append(
+                invalid(
+                    "must be greater than or equal to 0", showing: .string(quantity.description)))
+        }
+        if Resources.isCounted(resource), quantity.milliValue % 1000 != 0 {
+            errors.append(invalid("must be an integer"))
+        }
+        return errors
+    }
+
+    func mustBePositive() -> [FieldError] {
+        (quantity ?? .zero) <= .zero ? [invalid("must be greater than zero")] : []
+    }
+
+    // MARK: - Labels
+
+    /// The keys and values of labels, all told at the map's path.
+    package func mustBeLabels() -> [FieldError] {
+        keys.flatMap { key -> [FieldError] in
+            let label = entry(key).text
+            return Names.qualifiedName(key).map { invalid($0, showing: .string(key)) }
+                + Names.labelValue(label).map { invalid($0, showing: .string(label)) }
+        }
+    }
+
+    /// **Unit**: bytes, of all annotations together. Source: `TotalAnnotationSizeLimitB`.
+    private static let annotationBytesMax = 256 * 1024
+
+    @Findings
+    package func mustBeAnnotations() -> [FieldError] {
+        // Upstream is case-insensitive here only.
+        for key in keys {
+            for problem in Names.qualifiedName(key.lowercased()) {
+                invalid(problem, showing: .string(key))
+            }
+        }
+        if keys.reduce(0, { $0 + $1.utf8.count + entry($1).text.utf8.count })
+            > Self.annotationBytesMax
+        {
+            .tooLong(path, limit: Self.annotationBytesMax)
+        }
+    }
+
+    /// A label selector: operators, values, keys.
+    @Findings
+    func mustBeSelector() -> [FieldError] {
+        self["matchLabels"].mustBeLabels()
+        for item in self["matchExpressions"].items {
+            let wanted = item["operator"]
+            item.mustHaveValuesOfOperator()
+            if !["In", "NotIn", "Exists", "DoesNotExist"].contains(wanted.text) {
+                wanted.invalid("not a valid selector operator", showing: .string(wanted.text))
+            }
+            item["key"].mustObey(Names.qualifiedName)
+            for value in item["values"].items { value.mustObey(Names.labelValue) }
+        }
+    }
+
+    /// A selector's requirement: values for `In` and `NotIn`, none for `Exists` and `DoesNotExist`.
+    @Findings
+    func mustHaveValuesOfOperator() -> [FieldError] {
+        let values = self["values"]
+        switch self["operator"].text {
+        case "In", "NotIn":
+            if values.isEmpty {
+                values.required("must be specified when `operator` is 'In' or 'NotIn'")
+            }
+        case "Exists", "DoesNotExist":
+            if !values.isEmpty {
+                values.forbidden(
+                    "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")
+            }
+        default: []
+        }
+    }
+
+    // MARK: - Finalizers
+
+    private static let standardFinalizers: Set<String> = [
+        "kubernetes", "orphan", "foregroundDeletion",
+    ]
+
+    /// A finalizer's name needs a domain prefix, unless it is one of Kubernetes' own.
+    ///
+    /// Upstream: kubernetes pkg/apis/core/validation/validation.go validateKubeFinalizerName.
+    package func mustBeFinalizer() -> [FieldError] {
+        text.contains("/") || Self.standardFinalizers.contains(text)
+            ? []
+            : [invalid("name is neither a standard finalizer name nor is it fully qualified")]
+    }
+
+    // MARK: - Changes
+
+    /// `old` is the value of the same field before the update. The message shows the new one, as Go
+    /// prints a struct of the type `name` if one is given.
+    package func mustNotChange(from old: Value?, shownAs name: String? = nil) -> [FieldError] {
+        if value == old { return [] }
+        return [invalid("field is immutable", showing: name.map { GoStruct.shown(value, as: $0) })]
+    }
+}
+
+/// Classifies and validates resource names: `cpu`, `hugepages-2Mi`, `example.com/gpu`.
+///
+/// Upstream: kubernetes pkg/apis/core/helper/helpers.go.
+enum Resources {
+    private static let counted: Set<String> = [
+        "pods", "resourcequotas", "services", "replicationcontrollers", "secrets", "configmaps",
+        "persistentvolumeclaims", "services.nodeports", "services.loadbalancers",
+    ]
+    private static let standard: Set<String> = counted.union([
+        "cpu", "memory", "ephemeral-storage", "storage", "requests.cpu", "requests.memory",
+        "requests.storage", "requests.ephemeral-storage", "limits.cpu", "limits.memory",
+        "limits.ephemeral-storage",
+    ])
+    private static let ofContainers: Set<String> = ["cpu", "memory", "ephemeral-storage"]
+
+    static func isHugePages(_ name: String) -> Bool { name.hasPrefix("hugepages-") }
+
+    /// Whether Kubernetes itself gives it: names of others have a domain.
+    static func isNative(_ name: String) -> Bool {
+        !name.contains("/") || name.contains("kubernetes.io/")
+    }
+
+    /// Extended resources, such as those that a device plugin advertises.
+    static func isExtended(_ name: String) -> Bool {
+        !isNative(name) && !name.hasPrefix("requests.")
+            && Names.qualifiedName("requests." + name).isEmpty
+    }
+
+    /// Resources counted in whole units.
+    static func isCounted(_ name: String) -> Bool { counted.contains(name) || isExtended(name) }
+
+    /// Whether more may be used than was asked for.
+    static func allowsOvercommit(_ name: String) -> Bool { isNative(name) && !isHugePages(name) }
+
+    /// Validates a resource name, wherever it is used.
+    static func problems(of name: String) -> [String] {
+        let problems = Names.qualifiedName(name)
+        if !problems.isEmpty || name.contains("/") { return problems }
+        return standard.contains(name) || isHugePages(name)
+            ? [] : ["must be a standard resource type or fully qualified"]
+    }
+
+    /// What is wrong with the name of a resource that a container asks for.
+    static func problems(ofContainers name: String) -> [String] {
+        var errors = problems(of: name)
+        if name.contains("/") {
+            if !isNative(name), !isExtended(name) {
+                errors.append("doesn't follow extended resource name standard")
+            }
+        } else if !ofContainers.contains(name), !isHugePages(name) {
+            errors.append("must be a standard resource for containers")
+        }
+        return errors
+    }
+}

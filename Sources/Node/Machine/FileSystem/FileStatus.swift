@@ -1,0 +1,61 @@
+package import Simulation
+
+/// The metadata of a file, as `stat` returns it.
+package struct FileStatus: Sendable {
+    package enum Kind: Sendable { case file, directory, link, device }
+    package var kind: Kind
+    /// The twelve permission bits.
+    package var mode: UInt16
+    /// **Unit**: bytes; of a directory those of its list of names.
+    package var size: Int
+    /// What it takes of the disk, in whole blocks of 4 KiB.
+    package var diskKiB: Int
+    package var modified: SimulatedInstant
+    package var user: Int
+    package var group: Int
+    package var inode: UInt64
+    package var links: Int
+
+    package init(
+        kind: Kind, mode: UInt16, size: Int, diskKiB: Int = 0, modified: SimulatedInstant,
+        user: Int, group: Int, inode: UInt64, links: Int
+    ) {
+        (self.kind, self.mode, self.size, self.diskKiB) = (kind, mode, size, diskKiB)
+        (self.modified, self.user, self.group) = (modified, user, group)
+        (self.inode, self.links) = (inode, links)
+    }
+}
+
+/// The Linux error (errno) of a failed file operation.
+package enum FileError: Error, Hashable, Sendable {
+    case notFound
+    case exists
+    case isDirectory
+    case notDirectory
+    case notEmpty
+    case permissionDenied
+    case readOnly
+    case tooManyLinks
+    case nameTooLong
+    case busy
+    case invalid
+    case noSpace
+
+    /// `strerror`'s text.
+    package var text: String {
+        switch self {
+        case .notFound: "No such file or directory"
+        case .exists: "File exists"
+        case .isDirectory: "Is a directory"
+        case .notDirectory: "Not a directory"
+        case .notEmpty: "Directory not empty"
+        case .permissionDenied: "Permission denied"
+        case .readOnly: "Read-only file system"
+        case .tooManyLinks: "Too many levels of symbolic links"
+        case .nameTooLong: "File name too long"
+        case .busy: "Device or resource busy"
+        case .invalid: "Invalid argument"
+        case .noSpace: "No space left on device"
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package import Simulation
+
+/// Counts the memory of all processes of a container, like a memory cgroup.
+///
+/// Actual memory use is not measured. Programs that are meant to use a lot declare it with
+/// `Process.allocate`.
+package final class MemoryGroup: Sendable {
+    private struct State {
+        /// By the numbers of processes. **Unit**: bytes.
+        var held: [Int: Int] = [:]
+        var hasRunOut = false
+    }
+    /// **Unit**: bytes.
+    private let limit: @Sendable () -> Int
+    private let state: Confined<State>
+
+    /// `limit` is asked each time: a container can be resized.
+    package init(_ simulation: Simulation, limit: @escaping @Sendable () -> Int) {
+        self.limit = limit
+        state = Confined(simulation, State())
+    }
+
+    /// Whether the limit was exceeded, causing an OOM kill.
+    package var hasRunOut: Bool { state.value.hasRunOut }
+
+    /// False if the limit does not allow it.
+    fileprivate func hold(_ bytes: Int, for process: Int) -> Bool {
+        if bytes > limit() - state.value.held.values.reduce(0, +) {
+            state.value.hasRunOut = true
+            return false
+        }
+        state.value.held[process, default: 0] += bytes
+        return true
+    }
+
+    fileprivate func release(_ process: Int) { state.value.held[process] = nil }
+}
+
+extension Process {
+    /// Allocates memory, which is held until the process ends.
+    ///
+    /// **Throws** if this exceeds the container's limit; all its processes are then killed.
+    package func allocate(_ bytes: Int) throws(CancellationError) {
+        guard let memory = machine.memory, !memory.hold(bytes, for: id) else { return }
+        machine.processes.killAll(of: machine)
+        throw CancellationError()
+    }
+
+    func releaseMemory() { machine.memory?.release(id) }
+}

@@ -1,0 +1,65 @@
+import Simulation
+
+/// Accounts for the CPU time of one process by letting simulated time pass.
+///
+/// The clock stands still while code runs. A program that never waits, such as `cat /dev/zero`,
+/// would freeze the cluster and never receive Ctrl-C. Therefore all output of a process goes
+/// through `WorkingSink`, and long computations call `count` themselves. After each slice of work a
+/// little time passes, and a process that was killed meanwhile ends there.
+package final class Work: Sendable {
+    private let simulation: Simulation
+    /// Nobody waits for it: the main process of a container, a job with `&`.
+    let isInBackground: Bool
+    /// What was done since time last passed. **Unit**: bytes moved.
+    private let pending: Confined<Int>
+
+    init(_ simulation: Simulation, isInBackground: Bool) {
+        (self.simulation, self.isInBackground) = (simulation, isInBackground)
+        pending = Confined(simulation, 0)
+    }
+
+    /// Lets time pass at once.
+    package func pass(_ duration: Duration) async throws(CancellationError) {
+        if isInBackground {
+            try await simulation.sleep(for: duration)
+        } else {
+            try await simulation.work(for: duration)
+        }
+    }
+
+    /// Counts bytes that were moved; time passes once they make up a slice.
+    package func count(bytes: Int) async throws(CancellationError) {
+        pending.value += max(1, bytes)
+        guard pending.value >= Defaults.workSliceBytes else { return }
+        pending.value = 0
+        try await pass(Defaults.workSlice)
+    }
+
+    /// Counts steps of a computation, each as long as moving `Defaults.stepBytes`.
+    package func count(steps: Int) async throws(CancellationError) {
+        try await count(bytes: steps * Defaults.stepBytes)
+    }
+}
+
+/// Wraps a process's output: splits large writes into slices and counts each slice as work.
+struct WorkingSink: ByteSink {
+    private let sink: any ByteSink
+    private let work: Work
+
+    /// A sink that a parent has handed on counts for the new process only.
+    init(_ sink: any ByteSink, _ work: Work) {
+        (self.sink, self.work) = ((sink as? WorkingSink)?.sink ?? sink, work)
+    }
+
+    func write(_ bytes: [UInt8]) async throws(WriteError) {
+        var rest = bytes[...]
+        repeat {
+            let slice = rest.prefix(Defaults.workSliceBytes)
+            rest = rest.dropFirst(slice.count)
+            try await sink.write(slice.count == bytes.count ? bytes : Array(slice))
+            do { try await work.count(bytes: slice.count) } catch { throw .cancelled }
+        } while !rest.isEmpty
+    }
+
+    func closeWriting() { sink.closeWriting() }
+}

@@ -1,0 +1,18 @@
+package import PKI
+import Simulation
+
+/// The certificate authority (CA) for servers outside the cluster; hosts and images trust it.
+///
+/// It is separate from the cluster's CA: a client that trusts only this one rejects the API
+/// server's certificate.
+package enum PublicAuthority {
+    /// The path of the CA bundle on hosts of the CentOS family.
+    package static let hostBundle = "/etc/pki/tls/certs/ca-bundle.crt"
+
+    /// The authority, the same for every cluster.
+    package static func make() throws(PKIError) -> CertificateAuthority {
+        // A separate simulation generates the key, so the cluster's random numbers are not used.
+        try CertificateAuthority(
+            commonName: "Public Example Root X1", simulation: Simulation(seed: 1))
+    }
+}

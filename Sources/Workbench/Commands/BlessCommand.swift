@@ -1,0 +1,67 @@
+import ArgumentParser
+import Encoding
+import Foundation
+import Labs
+import Transcript
+
+/// `kubarium bless N`: updates a lab's transcript to match the current output.
+struct BlessCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "bless", abstract: "Rewrite what no longer matches in lab N's transcript.",
+        discussion: "Shows the changes; --write applies them. Holes that still fit stay.")
+
+    @Argument(help: "The lab's number.")
+    var lab: String
+    @Flag(help: "Write the transcript rather than only show what would change.")
+    var write = false
+    @OptionGroup var language: LanguageOptions
+
+    func run() throws {
+        let library = try language.library()
+        do {
+            let lab = try library.lab(lab)
+            guard let data = FileManager.default.contents(atPath: lab.transcriptFile) else {
+                throw Failure("\(lab.transcriptFile) cannot be read")
+            }
+            let text = SavedText.lines(SavedText.text(Array(data))).map { $0 + "\n" }.joined()
+            let workbench = LabWorkbench(library: library, texts: language.texts)
+            let new = try LabBless(lab, transcriptText: text).blessed { way in
+                try workbench.console(for: way)
+            }
+            try show(text, new, lab)
+        } catch let failure as Failure {
+            throw failure
+        } catch { throw Failure("\(error)") }
+    }
+
+    private func show(_ old: String, _ new: String, _ lab: Lab) throws {
+        let variables = ProcessInfo.processInfo.environment
+        let isColored =
+            isatty(STDOUT_FILENO) == 1 && variables["NO_COLOR"]?.isEmpty != false
+            && variables["TERM"] != "dumb"
+        let name = "transcripts/\(lab.name).txt"
+        let diff = UnifiedDiff(from: old, to: new)
+        if !diff.isEmpty {
+            let text = "--- a/\(name)\n+++ b/\(name)\n" + diff.text
+            print(isColored ? Self.colored(text) : text, terminator: "")
+        }
+        if write, old != new {
+            try Data(new.utf8).write(to: URL(fileURLWithPath: lab.transcriptFile))
+        }
+    }
+
+    /// As git colors a difference: what went red, what came green.
+    private static func colored(_ diff: String) -> String {
+        diff.split(separator: "\n").map { line in
+            let code =
+                switch line.first {
+                case _ where line.hasPrefix("--- ") || line.hasPrefix("+++ "): "1"
+                case "@": "36"
+                case "-": "31"
+                case "+": "32"
+                default: "0"
+                }
+            return "\u{1B}[\(code)m\(line)\u{1B}[0m\n"
+        }.joined()
+    }
+}

@@ -1,0 +1,69 @@
+package import ArgumentParser
+import Session
+
+/// The executable: arguments in, a session or a verdict out.
+///
+/// Exit codes: 0 passed, 1 failed, 2 wrong usage or a setting that cannot work.
+package struct Kubarium: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "kubarium",
+        abstract: "A whole simulated Kubernetes cluster, at a prompt.",
+        version: "\(Session.Defaults.release).0.0",
+        subcommands: [
+            PromptCommand.self, RunCommand.self, LabsCommand.self, ProgressCommand.self,
+            SubmitCommand.self, VerifyCommand.self, DemoCommand.self, GradeCommand.self,
+            RecordCommand.self,
+            LintCommand.self, BlessCommand.self, ServeCommand.self, EtcdctlSubcommand.self,
+            EtcdutlSubcommand.self,
+            BenchCommand.self, SoakCommand.self,
+        ],
+        defaultSubcommand: PromptCommand.self)
+
+    package init() {}
+
+    /// Runs the command line. Without `server`, commands that need it go to `kubarium-server`.
+    package static func main(server: (any ServerCommands)?) {
+        ServerProgram.$linked.withValue(server) { runCommandLine() }
+    }
+
+    /// The arguments, with `kubarium 3` and `kubarium lab 3` read as `kubarium run 3`.
+    private static var arguments: [String] {
+        let words = Array(CommandLine.arguments.dropFirst())
+        guard let first = words.first else { return words }
+        return first == "lab"
+            ? ["run"] + words.dropFirst() : UInt(first) != nil ? ["run"] + words : words
+    }
+
+    private static func runCommandLine() {
+        do {
+            var command = try parseAsRoot(arguments)
+            do { try command.run() } catch let code as ExitCode {
+                try StandardOutput.finish()
+                throw code
+            }
+            try StandardOutput.finish()
+        } catch let code as ExitCode {
+            exit(withError: code)
+        } catch let failure as Failure {
+            StandardError.write("kubarium: \(failure.message)\n")
+            exit(withError: ExitCode(failure.code))
+        } catch {
+            // Help and versions go to standard output with 0; everything else is wrong usage.
+            let text = fullMessage(for: error)
+            if exitCode(for: error) == .success {
+                print(text)
+                exit(withError: ExitCode.success)
+            }
+            StandardError.write(text + "\n")
+            exit(withError: ExitCode(2))
+        }
+    }
+}
+
+/// An error that ends a command, with a message for the user.
+package struct Failure: Error {
+    var message: String
+    var code: Int32
+
+    package init(_ message: String, code: Int32 = 2) { (self.message, self.code) = (message, code) }
+}

@@ -1,0 +1,120 @@
+import ArgumentParser
+import Cluster
+import Foundation
+import Labs
+import Session
+import Transcript
+
+/// `kubarium labs`: lists the labs.
+struct LabsCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "labs", abstract: "List the labs.")
+
+    @OptionGroup var state: StateOptions
+    @OptionGroup var language: LanguageOptions
+
+    func run() throws {
+        let library = try language.library()
+        let (book, warning) = state.store?.load() ?? (ProgressBook(), nil)
+        if let warning { StandardError.write("kubarium: \(warning)\n") }
+        print(LabList.text(library.usableLabs(), book: book), terminator: "")
+    }
+}
+
+extension LabLibrary {
+    /// The labs that can be used. The others are named on standard error, and `onFault` is told.
+    func usableLabs(onFault: () -> Void = {}) -> [Lab] {
+        let all = readableLabs()
+        for fault in all.faults {
+            StandardError.write("kubarium: \(fault.error)\n")
+            onFault()
+        }
+        return all.labs
+    }
+}
+
+/// `kubarium verify`: replays labs, or judges what a learner's console showed.
+struct VerifyCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "verify",
+        abstract: "Replay a lab, or judge a learner's console text for it.",
+        discussion: """
+            FILE is the text of the learner's console, or a proof (run N --proof FILE, or save FILE \
+            at the prompt); - is standard input.
+            """)
+
+    @Argument(help: "The lab's number.")
+    var lab: String?
+    @Argument(help: "The learner's console text.")
+    var file: String?
+    @Flag(help: "Replay every lab.")
+    var all = false
+    @Option(help: "Replay with this seed rather than the lab's own.")
+    var seed: UInt64?
+    @Option(help: "The processor seconds that judging FILE may take.")
+    var seconds = Grader.secondsPerFile
+    @OptionGroup var language: LanguageOptions
+
+    func validate() throws {
+        if all != (lab == nil) { throw ValidationError("name a lab, or say --all") }
+        guard (1...3600).contains(seconds) else {
+            throw ValidationError("--seconds is a number from 1 to 3600")
+        }
+    }
+
+    func run() throws {
+        let library = try language.library()
+        var hasFailed = false
+        let labs: [Lab]
+        do {
+            labs =
+                try lab.map { [try library.lab($0)] }
+                ?? library.usableLabs { hasFailed = true }
+        } catch { throw Failure("\(error)") }
+        var bar = ProgressBar("verify", of: labs.count)
+        for (done, lab) in labs.enumerated() {
+            var lab = lab
+            if let seed { lab.seed = seed }
+            bar.show(done)
+            let outcome = try judge(lab, library)
+            hasFailed = hasFailed || outcome.finding != nil
+            bar.clear()
+            show(outcome, lab)
+        }
+        if hasFailed { throw ExitCode(1) }
+    }
+
+    private func judge(
+        _ lab: Lab, _ library: LabLibrary
+    ) throws(Failure) -> FileJudge.Outcome {
+        let text = try file.map { path throws(Failure) in try UserFile.text(path) }
+        let workbench = LabWorkbench(library: library, texts: language.texts)
+        do {
+            guard let text else {
+                return FileJudge.Outcome(finding: try proof(of: lab, workbench), points: lab.points)
+            }
+            return try FileJudge(lab, workbench, seconds: seconds).judge(text)
+        } catch { throw Failure("\(error)") }
+    }
+
+    /// Types the lab, then each of its other ways.
+    private func proof(of lab: Lab, _ workbench: LabWorkbench) throws(ClusterError) -> Finding? {
+        for way in [lab] + lab.routes.map({ lab.on(route: $0) }) {
+            let console = try workbench.console(for: way)
+            let finding = LabRunner(way, on: console, texts: language.texts).run()
+            if let finding { return finding }
+        }
+        return nil
+    }
+
+    private func show(_ outcome: FileJudge.Outcome, _ lab: Lab) {
+        let texts = language.texts
+        guard let finding = outcome.finding else {
+            print(texts.passed(lab.name, points: outcome.points))
+            if let note = outcome.note { print("  " + note) }
+            return
+        }
+        print(texts.failed(lab.name))
+        print(finding.rendered(texts), terminator: "")
+    }
+}

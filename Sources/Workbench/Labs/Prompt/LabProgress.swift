@@ -1,0 +1,237 @@
+package import Session
+package import Simulation
+package import Transcript
+
+/// The lab that is open in a session, and how far the learner is: shared by the prompt, which
+/// reports commands, and the commands `lab` and `check`, which show it.
+package final class LabProgress: Sendable {
+    private struct State {
+        var matcher: StepFollower?
+        var book = ProgressBook()
+        /// Steps whose solution was shown: `03-downward-env/create`.
+        var spent: Set<String>
+        var requests: [PromptRequest] = []
+        /// The place of the last hint in the open step's ladder.
+        var lastHint: Int?
+        /// How many goals of the open step had been reached when that was last said; nil if it has
+        /// just been opened.
+        var reached: Int? = 0
+        /// Whether the last step was finished since somebody asked.
+        var hasJustEnded = false
+    }
+    private let state: Confined<State>
+
+    /// `spent`: steps that bring no points any more, as in a recording.
+    package init(_ simulation: Simulation, spent: [String] = []) {
+        state = Confined(simulation, State(spent: Set(spent)))
+    }
+
+    package var lab: Lab? { state.value.matcher?.lab }
+    package var step: Lab.Step? { state.value.matcher?.step }
+    /// The place of the open step among the lab's; their number once all are done.
+    package var stepIndex: Int { state.value.matcher?.stepIndex ?? 0 }
+    /// What has been done in this session.
+    package var book: ProgressBook { state.value.book }
+    /// **Order**: sorted.
+    package var spent: [String] { state.value.spent.sorted() }
+
+    package func open(_ lab: Lab) {
+        state.value.matcher = StepFollower(lab)
+        state.value.lastHint = nil
+        state.value.reached = 0
+    }
+
+    /// The open step's solution is known from now on: it brings no points any more.
+    func spend() {
+        guard let lab, let step else { return }
+        state.value.spent.insert("\(lab.name)/\(step.name)")
+    }
+
+    /// What is expected next in the open step, counted in its section of the transcript.
+    var commandIndex: Int { state.value.matcher?.commandIndex ?? 0 }
+
+    /// What is shown when a lab is opened: its title and what stands before its first step.
+    package func introduction(_ texts: Texts) -> String {
+        guard let lab else { return "" }
+        return Self.quoted("\(lab.name): \(lab.title)\n\n" + lab.prose(before: 0))
+            + task(texts)
+    }
+
+    /// Our own words on a console are marked, so that they are never taken for a program's output.
+    static func quoted(_ text: String) -> String {
+        if text.isEmpty { return "" }
+        return TextWidth.paragraphs(text).map { "## \($0)\n" }.joined()
+    }
+
+    /// Takes a command that was typed, with what was written into files meanwhile; gives the lines
+    /// to show, each with its newline.
+    package func take(
+        _ command: Transcript.Command, _ result: ConsoleResult, _ texts: Texts,
+        files: @escaping (String) -> String? = { _ in nil }, written: [String] = [],
+        in view: any ClusterView
+    ) -> String {
+        guard var matcher = state.value.matcher else { return "" }
+        var attempt = Attempt(
+            expected: matcher.nextCommand ?? command, typed: command, output: result.output,
+            labFiles: matcher.lab.textFiles, file: files)
+        let event = matcher.take(
+            command, output: result.output.droppingEmptyEnd, exitCode: result.exitCode,
+            written: written, in: view)
+        state.value.matcher = matcher
+        switch event {
+        case .differs(let difference):
+            attempt.difference = difference
+            return "## \(texts.labDiffers)\n" + explanation(of: attempt, texts)
+        case .other:
+            let typed = matcher.wasTyped ? "## \(texts.typedYourself)\n" : ""
+            return Self.sentences(ErrorReader(attempt).reasons, texts) + typed
+                + settle(texts, in: view)
+        case .matched, .stepTyped: return settle(texts, in: view)
+        }
+    }
+
+    /// Finishes the steps of which only checks are left and hold; gives the lines to show.
+    package func settle(_ texts: Texts, in view: any ClusterView) -> String {
+        var text = ""
+        while let matcher = state.value.matcher, matcher.onlyStatesAreLeft, let step = matcher.step
+        {
+            for condition in step.states {
+                if case .differs = view.holds(condition) { return text + news(texts, in: view) }
+            }
+            let isSpent = state.value.spent.contains("\(matcher.lab.name)/\(step.name)")
+            state.value.book.note(isSpent ? .shown : .done, step.name, of: matcher.lab.name)
+            state.value.matcher?.finishStep(in: view)
+            state.value.lastHint = nil
+            state.value.reached = nil
+            let number = matcher.stepIndex + 1
+            text += texts.stepDone(step.name, number, of: matcher.lab.steps.count) + "\n"
+            text += Self.quoted(matcher.lab.prose(before: number))
+            text += task(texts)
+            if number == matcher.lab.steps.count {
+                text += doneText(matcher.lab, texts)
+                state.value.hasJustEnded = true
+            }
+        }
+        return text + news(texts, in: view)
+    }
+
+    /// How many goals of the open step are reached, if there are more than when it was last said.
+    private func news(_ texts: Texts, in view: any ClusterView) -> String {
+        guard let matcher = state.value.matcher, matcher.lab.format > 1, let step = matcher.step
+        else { return "" }
+        let goals = openGoals(matcher, step, texts, in: view)
+        let reached = goals.count - goals.sentences.count
+        defer { state.value.reached = reached }
+        guard let before = state.value.reached, reached > before, reached < goals.count else {
+            return ""
+        }
+        return "## \(texts.goalsReached(reached, of: goals.count))\n"
+    }
+
+    private func openGoals(
+        _ matcher: StepFollower, _ step: Lab.Step, _ texts: Texts, in view: any ClusterView
+    ) -> OpenGoals {
+        OpenGoals(
+            step, facts: matcher.openFacts, allFacts: matcher.lab.facts(of: step).count, in: view,
+            texts)
+    }
+
+    private func doneText(_ lab: Lab, _ texts: Texts) -> String {
+        texts.labDone(lab, points: book.points(of: lab)) + "\n"
+    }
+
+    /// Whether the lab has been finished since this was asked last.
+    var hasJustEnded: Bool {
+        defer { state.value.hasJustEnded = false }
+        return state.value.hasJustEnded
+    }
+
+    /// Whether only states of the cluster are missing from the open step of a lab with goals.
+    var waitsForStates: Bool {
+        guard let matcher = state.value.matcher, matcher.lab.format > 1 else { return false }
+        return matcher.onlyStatesAreLeft
+    }
+
+    /// Whether those states have come true.
+    func isReached(in view: any ClusterView) -> Bool {
+        step?.states.allSatisfy { view.holds($0) == .holds } ?? false
+    }
+
+    /// What to do now: title, place in the lab, the text of the open step, and how much is done.
+    func taskText(_ texts: Texts, in view: any ClusterView) -> String {
+        guard let matcher = state.value.matcher else { return "" }
+        let (lab, index) = (matcher.lab, matcher.stepIndex)
+        guard let step = matcher.step else { return doneText(lab, texts) }
+        let place = texts.place(index + 1, of: lab.steps.count)
+        var text = Self.quoted(
+            "\(lab.name): \(lab.title) (\(place))\n\n" + lab.prose(before: index))
+        text += task(texts)
+        guard lab.format > 1 else { return text }
+        let goals = openGoals(matcher, step, texts, in: view)
+        let reached = goals.count - goals.sentences.count
+        return reached == 0
+            ? text : text + "## \(texts.goalsReached(reached, of: goals.count))\n"
+    }
+
+    /// The line that says what to do in the open step.
+    func task(_ texts: Texts) -> String {
+        guard let task = step?.task, !task.isEmpty else { return "" }
+        return Self.quoted(texts.task(task))
+    }
+
+    /// What `check` shows: what is done, what differs, what to type next; `news` has just been said.
+    package func report(
+        _ texts: Texts, after news: String = "", files: (String) -> String? = { _ in nil },
+        in view: any ClusterView
+    ) -> String {
+        let settled = settle(texts, in: view)
+        guard let matcher = state.value.matcher else { return "## \(texts.noLab)\n" }
+        guard let step = matcher.step else {
+            // What has just been finished says so already.
+            return (news + settled).isEmpty ? doneText(matcher.lab, texts) : settled
+        }
+        var text = settled + texts.stepOpen(step.name) + "\n"
+        if matcher.lab.format > 1 {
+            let goals = openGoals(matcher, step, texts, in: view)
+            text += goals.sentences.map { "## \($0)\n" }.joined()
+            return text + manifestExplanation(texts, files: files)
+        }
+        if let difference = matcher.lastDifference {
+            text += "## \(texts.expected) \(difference.expected ?? texts.nothing)\n"
+            text += "## \(texts.found) \(difference.found ?? texts.nothing)\n"
+        }
+        if let command = matcher.nextCommand {
+            text += "## " + texts.next(command.input.joined(separator: "\n")) + "\n"
+        } else {
+            for condition in step.states {
+                if case .differs(let reason) = view.holds(condition) {
+                    text += "## " + texts.notSo(reason) + "\n"
+                }
+            }
+            text += manifestExplanation(texts, files: files)
+        }
+        return text
+    }
+
+    /// The open step's next hint that fits the current state; repeats the last hint at the end.
+    package func nextHint(_ texts: Texts, in view: any ClusterView) -> String {
+        guard lab != nil else { return "## \(texts.noLab)\n" }
+        guard let hints = step?.hints, !hints.isEmpty else { return "## \(texts.noHint)\n" }
+        let last = state.value.lastHint ?? -1
+        func fits(_ index: Int) -> Bool { hints[index].condition?.fits(view.holds) ?? true }
+        let next =
+            hints.indices.first { $0 > last && fits($0) }
+            ?? hints.indices.last { $0 <= last && fits($0) }
+        guard let next else { return "## \(texts.noHint)\n" }
+        state.value.lastHint = next
+        return "## " + texts.hint(hints[next].text) + "\n"
+    }
+
+    /// Asks something of the prompt, to be done when the command has ended.
+    package func request(_ request: PromptRequest) { state.value.requests.append(request) }
+
+    package func takeRequests() -> [PromptRequest] {
+        defer { state.value.requests = [] }
+        return state.value.requests
+    }
+}

@@ -1,0 +1,69 @@
+import Cluster
+import Session
+
+/// The implementation of Kubarium's own prompt commands.
+extension LabSession {
+    /// Carries out a request; `news` is the lab message that was just shown.
+    ///
+    /// In a replay, requests that change the session do nothing: their effects are in the
+    /// recording.
+    func grant(_ request: PromptRequest, after news: String) {
+        let console = SessionConsole(session)
+        let argument = request.arguments.first
+        switch (request.word, argument) {
+        case ("help", nil): say(texts.help)
+        case ("labs", nil): say(labList)
+        case ("images", let part): say(ImageList(session.cluster.images, part: part).text(texts))
+        case ("lab", let word?): open(word)
+        case ("start", nil), ("tutorial", nil): open("0")
+        case ("next", nil): if !isReplaying { openNext() }
+        case ("lab", nil), ("task", nil): showTask()
+        case ("check", nil):
+            let terminal = session.terminal(session.control.terminal)
+            say(
+                progress.report(
+                    texts, after: news, files: { terminal.text(ofFile: $0) }, in: console))
+        case ("hint", nil), ("check", "hint"):
+            say(progress.nextHint(texts, in: console))
+        case ("progress", nil): say(progressText)
+        case ("solution", nil): showSolution()
+        case ("skip", nil): skip()
+        case ("undo", nil): if !isReplaying { undo() }
+        case ("reset", nil): if !isReplaying { reset(toLab: false) }
+        case ("reset", "lab"): if !isReplaying { reset(toLab: true) }
+        case ("save", let file?): if !isReplaying { save(file) }
+        default: say("## " + texts.usage(Self.usage[request.word] ?? request.word) + "\n")
+        }
+    }
+
+    private static let usage = [
+        "check": "check [hint]", "reset": "reset [lab]", "save": "save FILE",
+    ]
+
+    /// What has been done, in this session and before.
+    var book: ProgressBook {
+        var book = isReplaying ? ProgressBook() : store?.load().book ?? ProgressBook()
+        book.merge(progress.book)
+        return book
+    }
+
+    private var labs: [Lab] { isReplaying ? [] : workbench.library?.readableLabs().labs ?? [] }
+
+    private var labList: String {
+        guard !isReplaying, let all = workbench.library?.readableLabs() else { return "" }
+        return LabList.text(all.labs, book: book)
+            + all.faults.map { "## labs: \($0.error)\n" }.joined()
+    }
+
+    private var progressText: String {
+        let report = ProgressReport(labs, book: book, texts: texts)
+        return report.lines(open: progress.lab, spent: progress.spent)
+            .map { "## \($0)\n" }.joined()
+    }
+
+    private func save(_ file: String) {
+        guard let workspace else { return say("## \(texts.noWorkspace)\n") }
+        let problem = workspace.save(Array(proof.rendered.utf8), as: file)
+        say("## " + (problem ?? texts.saved(file)) + "\n")
+    }
+}

@@ -1,0 +1,73 @@
+import Machine
+import Simulation
+import Transcript
+
+/// Kubarium's own prompt commands. They concern the session and do not change the cluster.
+///
+/// Such a command only queues a request, which `LabSession` carries out after the command has ended.
+/// Its output therefore cannot be confused with a program's.
+package enum PromptCommands {
+    /// **Order**: sorted.
+    package static let names = [
+        "check", "help", "hint", "images", "lab", "labs", "next", "progress", "reset",
+        "save", "skip", "solution", "start", "task", "tutorial", "undo",
+    ]
+
+    /// Those that are words in a container's shell, too, where no program has such a name.
+    package static let everywhere: Set<String> = [
+        "check", "hint", "lab", "labs", "next", "progress", "reset", "skip", "solution", "task",
+        "undo",
+    ]
+
+    /// The request that a line is, typed behind `prompt` of a container's shell; nil for other lines.
+    static func request(in line: String, behind prompt: String) -> PromptRequest? {
+        let words = line.split(separator: " ").map(String.init)
+        guard let word = words.first, everywhere.contains(word), words.count <= 2,
+            let place = Prompt.split(prompt)?.prompt, !place.isHost
+        else { return nil }
+        return PromptRequest(word: word, arguments: Array(words.dropFirst()))
+    }
+
+    /// Whether `line`, typed at `prompt`, is one of these words or of `others`.
+    ///
+    /// In a container's shell only some of them are (`request(in:behind:)`).
+    static func areTyped(
+        in line: String?, at prompt: Prompt, besides others: [String] = []
+    ) -> Bool {
+        guard prompt.isHost, let word = line.flatMap(word) else { return false }
+        return names.contains(word) || others.contains(word)
+    }
+
+    /// The first word of a line.
+    static func word(of line: String) -> String? {
+        line.split(separator: " ").first.map(String.init)
+    }
+
+    /// By name, for a session's master.
+    static func programs(_ progress: LabProgress) -> [String: any Program] {
+        var programs: [String: any Program] = [:]
+        for name in names { programs[name] = OwnWord(name: name, progress: progress) }
+        return programs
+    }
+}
+
+/// A request to the prompt: one of Kubarium's own commands with its arguments.
+package struct PromptRequest: Sendable, Hashable {
+    package var word: String
+    package var arguments: [String]
+}
+
+private struct OwnWord: Program {
+    let name: String
+    let progress: LabProgress
+
+    func run(_ process: Process) async -> Int32 {
+        let arguments = Array(process.arguments.dropFirst())
+        guard arguments.count <= 1 else {
+            try? await process.error.write("\(name): one word at most; see: help\n")
+            return 2
+        }
+        progress.request(PromptRequest(word: name, arguments: arguments))
+        return 0
+    }
+}

@@ -1,0 +1,194 @@
+/// The messages of Kubarium's own prompt commands.
+extension Texts {
+    package var noHint: String {
+        pick("there is no hint for the current step", "当前没有可用的提示")
+    }
+    package var nothingOpen: String {
+        pick("no step is open", "当前没有未完成的步骤")
+    }
+    package var nothingToUndo: String {
+        pick("there is no command to take back", "没有可以撤销的命令")
+    }
+    package var keptOnDisk: String {
+        pick(
+            "this cluster is kept on disk (--data-dir), so what was done cannot be taken back",
+            "此集群保存在磁盘上 (--data-dir), 已执行的操作无法撤销")
+    }
+    /// `TakenBack` parses the number in brackets when a console text is judged.
+    package func tookBack(_ count: Int, _ what: String) -> String {
+        pick("taken back (\(count)): \(what)", "已撤销 (\(count)): \(what)")
+    }
+    package func backAtStep(_ step: String) -> String {
+        pick("back at the start of step \(step)", "回到步骤 \(step) 的开始")
+    }
+    package func backAtLab(_ lab: String) -> String {
+        pick("back at the start of lab \(lab)", "回到实验 \(lab) 的开始")
+    }
+    package func cannotRebuild(_ reason: String) -> String {
+        pick("the session cannot be rebuilt: \(reason)", "无法重建会话: \(reason)")
+    }
+    package var noSolution: String {
+        pick("there is no solution for the open step", "当前步骤没有参考解答")
+    }
+    package func solution(_ step: String, points: Int) -> String {
+        pick(
+            "solution of step \(step); it earns no points now (\(points))",
+            "步骤 \(step) 的参考解答; 该步骤不再计分 (\(points) 分)")
+    }
+    package func skipping(_ step: String, points: Int) -> String {
+        pick(
+            "step \(step) is done for you; it earns no points (\(points))",
+            "代为完成步骤 \(step); 该步骤不计分 (\(points) 分)")
+    }
+    package func skipFailed(_ step: String) -> String {
+        pick(
+            "step \(step) is still open: something is in the way; try: reset, then skip",
+            "步骤 \(step) 仍未完成: 受到之前操作的影响; 请先 reset 再 skip")
+    }
+    package func noSuchImage(_ name: String) -> String {
+        pick(
+            "no registry of this cluster has \(name); images lists what pods can run",
+            "此集群的镜像仓库中没有 \(name); images 列出可用的镜像")
+    }
+    /// Asked before a kept session of a lab is replaced.
+    package var goOn: String {
+        pick(
+            "You have an unfinished session of this lab. Go on where you were? [Y/n] ",
+            "此实验有未完成的会话。从上次的位置继续吗？[Y/n] ")
+    }
+    package func handIn(_ file: String) -> String {
+        pick("\(file) is what you hand in", "请提交文件 \(file)")
+    }
+    var ownClusterAgain: String {
+        pick("this is your own cluster again, as you left it", "已回到你自己的集群，状态与离开时相同")
+    }
+    var exitBringsBack: String {
+        pick("exit brings back your own cluster", "exit 可回到你自己的集群")
+    }
+    func nextLab(_ lab: Lab) -> String {
+        pick(
+            "next: lab \(lab.number), \(lab.title) (type: next)",
+            "下一个：实验 \(lab.number)，\(lab.title)（输入 next）")
+    }
+    var noNextLab: String { pick("this was the last lab", "这是最后一个实验") }
+    func place(_ step: Int, of count: Int) -> String {
+        pick("step \(step) of \(count)", "第 \(step) 步，共 \(count) 步")
+    }
+    package func usage(_ text: String) -> String { pick("usage: \(text)", "用法: \(text)") }
+    package func saved(_ file: String) -> String { pick("saved: \(file)", "已保存: \(file)") }
+    package var noWorkspace: String {
+        pick(
+            "there is no workspace folder; start with --workspace FOLDER, or with --proof FILE",
+            "没有工作目录; 请用 --workspace 目录 或 --proof 文件 启动")
+    }
+    package func points(_ points: Int, of all: Int) -> String {
+        pick("\(points)/\(all) points", "\(points)/\(all) 分")
+    }
+    package func steps(_ done: Int, of all: Int) -> String {
+        pick("\(done)/\(all) steps", "\(done)/\(all) 步")
+    }
+    package var stepIsDone: String { pick("done", "完成") }
+    package var stepIsShown: String { pick("with solution", "看过解答") }
+    package var stepIsOpen: String { pick("open", "未完成") }
+    package var stepIsSpent: String { pick("open, solution seen", "未完成, 看过解答") }
+    /// The first lines of a prompt without a lab.
+    package var welcome: String {
+        pick(
+            """
+            ## This is a Kubernetes cluster of your own; everything in it is simulated.
+            ## New to Kubernetes? Type: lab 0
+            ## labs lists what there is to learn, help what you can type.
+            """,
+            """
+            ## 这是你自己的 Kubernetes 集群，其中的一切都是模拟的。
+            ## 第一次接触 Kubernetes？请输入：lab 0
+            ## labs 列出所有实验，help 列出可用的命令。
+            """)
+    }
+    package func wentOn(_ commands: Int) -> String {
+        pick("going on after \(commands) commands", "已恢复 \(commands) 条命令")
+    }
+
+    package func otherSeed(_ seed: UInt64) -> String {
+        pick(
+            "this is not a session of the lab's cluster; its seed is \(seed)",
+            "这不是该实验集群的会话; 该实验的种子为 \(seed)")
+    }
+    /// Of a proof whose digests are not those of today's texts.
+    func earlierRelease(_ release: Int) -> String {
+        pick(
+            "made with release \(release); some texts have been corrected since, so it is judged by "
+                + "what was typed",
+            "由第 \(release) 版生成；此后部分输出已更正，因此按输入的命令评判")
+    }
+    package func otherCluster(_ nodes: Int) -> String {
+        pick("the lab's cluster has \(nodes) nodes", "该实验的集群有 \(nodes) 个节点")
+    }
+    package func otherEtcd(_ lab: Lab) -> String {
+        let count = lab.etcdMembers
+        return pick(
+            "this lab needs a cluster with \(count) etcd \(count == 1 ? "member" : "members"): "
+                + "kubarium run \(lab.number)",
+            "此实验需要 etcd 成员数为 \(count) 的集群: kubarium run \(lab.number)")
+    }
+    package func departs(_ command: String) -> String {
+        pick(
+            "the replay differs from the proof here: \(command)",
+            "重放结果从此处起与证明不符: \(command)")
+    }
+    package var headDeparts: String {
+        pick("the proof was changed after it was written", "证明文件被改动过")
+    }
+
+    package var help: String { pick(Self.englishHelp, Self.chineseHelp) }
+
+    private static let englishHelp = """
+        labs              the labs, and which are done
+        lab N             open lab N on a fresh cluster; exit brings yours back
+        next              open the next lab
+        task              show again what to do now
+        check             what is missing from the open step
+        hint              a hint for the open step; again, a clearer one
+        solution          what to type in the open step; it earns no points then
+        skip              do the open step for me; it earns no points then
+        undo              take back the last command, cluster included; again, the one before
+        reset             back to the start of the step; reset lab: of the lab
+        progress          labs, steps and points
+        save FILE         write a proof of this session into the workspace folder
+        clock             the cluster's time; clock pace instant|real|step; clock advance 1h
+        partition A,B C   cut the network between groups of etcd members; heal joins it again
+        crash M           kill etcd member M; restart M starts it (kubarium --etcd-members 5)
+        timeline          the history of each etcd member; timeline --svg FILE as a picture
+        images            what pods can run; images redis for the tags of one
+        terminal NAME     go to another terminal; without NAME, back to the first
+        vi FILE           edit a file on the master
+        exit, Ctrl-D      leave a shell; in the last one, quit Kubarium
+        Everything else runs on the master: kubectl, etcdctl, curl, and a shell with its tools.
+
+        """
+
+    private static let chineseHelp = """
+        labs              列出所有实验及完成情况
+        lab N             在新集群上打开实验 N; exit 回到你自己的集群
+        next              打开下一个实验
+        task              再次显示当前任务
+        check             当前步骤还缺少什么
+        hint              当前步骤的提示; 再次输入得到更具体的提示
+        solution          显示当前步骤的参考解答; 该步骤不再计分
+        skip              代为完成当前步骤; 该步骤不计分
+        undo              撤销上一条命令 (包括集群状态); 可重复使用
+        reset             回到步骤开始; reset lab 回到实验开始
+        progress          实验, 步骤和得分
+        save FILE         把本次会话的证明写入工作目录
+        clock             集群时间; clock pace instant|real|step; clock advance 1h
+        partition A,B C   切断 etcd 成员组之间的网络; heal 恢复网络
+        crash M           终止 etcd 成员 M; restart M 重新启动 (kubarium --etcd-members 5)
+        timeline          etcd 各成员的变化过程; timeline --svg FILE 输出为图片
+        images            列出 pod 可用的镜像; images redis 显示其标签
+        terminal NAME     切换到另一个终端; 不带 NAME 时回到第一个
+        vi FILE           编辑主节点上的文件
+        exit, Ctrl-D      离开当前 shell, 最后退出 Kubarium
+        其余都是主节点自己的命令: kubectl, etcdctl, curl, 以及 shell 和常用工具。
+
+        """
+}

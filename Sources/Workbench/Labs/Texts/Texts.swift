@@ -1,0 +1,132 @@
+import Session
+import Transcript
+
+/// The languages of labs and of what Kubarium says itself.
+package enum Language: String, Sendable, CaseIterable {
+    case english = "en"
+    case chinese = "zh"
+}
+
+/// Kubarium's own sentences. What the cluster says is never translated.
+package struct Texts: Sendable {
+    package let language: Language
+
+    package init(_ language: Language) { self.language = language }
+
+    func pick(_ english: String, _ chinese: String) -> String {
+        language == .chinese ? chinese : english
+    }
+
+    package var expected: String { pick("expected:", "应为:") }
+    package var found: String { pick("found:   ", "实际:") }
+    package var nothing: String { pick("(nothing more)", "(没有更多内容)") }
+
+    package func next(_ command: String) -> String {
+        pick("type next: \(command)", "接下来输入: \(command)")
+    }
+    package func line(_ number: Int) -> String { pick("line \(number): ", "第 \(number) 行: ") }
+    package func passed(_ lab: String, points: Int) -> String {
+        pick("\(lab): passed (\(points) points)", "\(lab): 通过 (\(points) 分)")
+    }
+    package func failed(_ lab: String) -> String { pick("\(lab): failed", "\(lab): 未通过") }
+    package func stepDone(_ step: String, _ number: Int, of count: Int) -> String {
+        pick(
+            "## step \(step) done (\(number) of \(count))", "## 步骤 \(step) 完成 (\(number)/\(count))")
+    }
+    package func labDone(_ lab: Lab, points: Int) -> String {
+        pick("## lab \(lab.name) is done", "## 实验 \(lab.name) 已完成")
+            + pick(": ", "：") + self.points(points, of: lab.points)
+    }
+    package func stepOpen(_ step: String) -> String {
+        pick("## step \(step) is not done yet", "## 步骤 \(step) 尚未完成")
+    }
+    package var replayDiffers: String {
+        pick(
+            "this is not what the command shows when it is typed again",
+            "重新执行该命令得到的输出与此不同")
+    }
+    package var contradicts: String {
+        pick(
+            "this contradicts other times or versions in the session",
+            "这一行与会话中其他的时间或版本相矛盾")
+    }
+    package var labDiffers: String {
+        pick("this is not what the lab expects", "这不是实验期望的输出")
+    }
+    package func wrongPrompt(_ prompt: String) -> String {
+        pick("the prompt here would be: \(prompt)", "此处的提示符应为: \(prompt)")
+    }
+    package var hangs: String {
+        pick(
+            "the command did not end and was interrupted with Ctrl-C",
+            "命令没有结束, 已用 Ctrl-C 中断")
+    }
+    /// Why a command was interrupted, or not typed at all.
+    func stopped(by limit: CommandLimit) -> String {
+        switch limit {
+        case .time: hangs
+        case .work:
+            pick(
+                "the command computed for too long and was interrupted with Ctrl-C",
+                "命令不停地运算, 已用 Ctrl-C 中断")
+        case .output:
+            pick(
+                "the command printed too much and was interrupted with Ctrl-C",
+                "命令的输出过多, 已用 Ctrl-C 中断")
+        case .commands:
+            pick(
+                "only the first \(LimitedConsole.mostCommands) commands of a text are judged",
+                "只评判文本中的前 \(LimitedConsole.mostCommands) 条命令")
+        case .sessionOutput:
+            pick(
+                "the commands before this one show more than \(LimitedConsole.mostOutput >> 20) "
+                    + "MiB, and what follows is not judged",
+                "之前命令的输出超过 \(LimitedConsole.mostOutput >> 20) MiB, 之后的内容不再评判")
+        case .sessionTime:
+            pick(
+                "the commands before this one take more than 60 days of the cluster's time, and "
+                    + "what follows is not judged",
+                "之前的命令耗用了集群的 60 多天时间, 之后的内容不再评判")
+        }
+    }
+    package var noCommands: String {
+        pick("there is no command in this text", "文本中没有任何命令")
+    }
+    var noPrompt: String {
+        pick(
+            "no line begins with [root@server4-master ~]$; copy the whole session from the terminal",
+            "没有以 [root@server4-master ~]$ 开头的行；请从终端复制整个会话")
+    }
+    package func missing(_ step: String) -> String {
+        pick("the step \(step) is missing", "缺少步骤 \(step)")
+    }
+    package func notSo(_ reason: String) -> String {
+        pick("not met yet: \(reason)", "条件尚未满足: \(reason)")
+    }
+    /// Of a fact for which the lab has no words of its own.
+    func notSeen(_ fact: Fact) -> String {
+        let what = fact.references.map { "\($0.path) of \($0.kind)/\($0.name)" }
+        let text = what.isEmpty ? fact.text : what.joined(separator: ", ")
+        return pick("not on the screen yet: \(text)", "屏幕上还没有出现：\(text)")
+    }
+    /// The line at a step's end that says what to do.
+    func task(_ text: String) -> String { pick("Do: \(text)", "任务：\(text)") }
+    /// Of a fact that came from what the learner typed.
+    var typedYourself: String {
+        pick(
+            "this is what you typed yourself; let the cluster show it",
+            "这是你自己输入的内容；请让集群显示它")
+    }
+    func goalsReached(_ count: Int, of all: Int) -> String {
+        pick("\(count) of \(all) done", "已完成 \(count)/\(all)")
+    }
+    package func redefined(_ name: String) -> String {
+        pick(
+            "\(name) is redefined here, so later output proves nothing",
+            "此处重新定义了 \(name), 之后的输出不能作为依据")
+    }
+    package var noLab: String {
+        pick("no lab is open; open one with: lab N", "当前没有打开的实验; 用 lab N 打开")
+    }
+    package func hint(_ text: String) -> String { pick("hint: \(text)", "提示: \(text)") }
+}

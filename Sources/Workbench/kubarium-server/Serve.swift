@@ -1,0 +1,77 @@
+import ArgumentParser
+import Cluster
+import Commands
+import EtcdGRPC
+import Foundation
+import Gateway
+import PKI
+import Session
+import Simulation
+
+extension ServeCommand {
+    func perform() throws {
+        // Clients judge certificates and ages by their own clock. The cluster is started some
+        // minutes ago, since coming up takes more of its own time than of ours.
+        let cluster: Cluster
+        var topology = try chosen.applied(to: session.topology)
+        topology.etcdQuotaBytes = etcd.quotaBackendBytes
+        topology.tokenFile = try tokens()
+        if let problem = topology.tokenFileProblem { throw Failure(problem, code: 1) }
+        // What is wrong outside is found before anything is written to a kept cluster.
+        try etcd.check(members: topology.etcdMembers)
+        do {
+            try GatewayServer.check(port: port, kubeconfigPath: kubeconfig)
+        } catch { throw Failure(error.description, code: 1) }
+        do {
+            let storage = try session.storage()
+            let simulation = try Cluster.world(
+                seed: session.chosenSeed ?? Session.Defaults.seed,
+                start: RealTimeDriver.wallClock.advanced(by: .minutes(-2)),
+                storage: storage)
+            cluster = try Cluster(
+                simulation: simulation, topology: topology, storage: storage)
+            try cluster.boot()
+            simulation.onEndlessWork { work in
+                print("kubarium: \(work)")
+                fflush(nil)
+            }
+            simulation.advance(to: RealTimeDriver.wallClock)
+        } catch let error as ClusterError { throw Failure(error.description, code: 1) }
+        do {
+            let keys = try SocketPKI(
+                cluster.pki, topology, clientsNow: RealTimeDriver.wallClock)
+            let served = try etcd.etcdPort.map {
+                try ServedEtcd(cluster, keys, port: $0, folder: etcdFolder)
+            }
+            defer { served?.close() }
+            let code = try GatewayServer(cluster: cluster).run(
+                port: port, kubeconfigPath: kubeconfig, keys: keys
+            ) { line in
+                print(line)
+                if let served { print(served.announcement) }
+                fflush(nil)
+            }
+            throw ExitCode(code)
+        } catch let error as GatewayError {
+            throw Failure(error.description, code: 1)
+        } catch let error as EtcdGRPCError {
+            throw Failure(error.description, code: 1)
+        } catch let error as PKIError {
+            throw Failure(error.description, code: 1)
+        }
+    }
+
+    private func tokens() throws(Failure) -> String? {
+        guard let tokenAuthFile else { return nil }
+        do { return try String(contentsOfFile: tokenAuthFile, encoding: .utf8) } catch {
+            throw Failure("cannot read \(tokenAuthFile)", code: 1)
+        }
+    }
+
+    /// As named, else where the kubeconfig is, else here.
+    private var etcdFolder: URL {
+        if let folder = etcd.etcdFiles { return URL(fileURLWithPath: folder, isDirectory: true) }
+        guard let kubeconfig else { return URL(fileURLWithPath: ".", isDirectory: true) }
+        return URL(fileURLWithPath: kubeconfig).deletingLastPathComponent()
+    }
+}
