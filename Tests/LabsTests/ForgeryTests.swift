@@ -9,8 +9,15 @@ import Transcript
 enum RealLab {
     static let names = LabLibrary(root: root, language: .english).names
 
-    /// The folder of the package.
-    static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+    /// The labs that are forged and routed: all, or those of `LABS=03,21`.
+    static let chosen = names.filter { name in
+        ProcessInfo.processInfo.environment["LABS"]?.contains(name.prefix(2)) ?? true
+    }
+
+    /// The folder of the package, or the checkout that `LABS_ROOT` names.
+    static let root =
+        ProcessInfo.processInfo.environment["LABS_ROOT"]
+        ?? URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().path
 
     static func lab(_ name: String, language: Language = .english) throws -> Lab {
@@ -116,7 +123,7 @@ private struct HonestSession {
 @Suite("Forgeries of the real labs")
 struct ForgeryTests {
     @Test(
-        "any one line changed, dropped, doubled or invented is rejected", arguments: RealLab.names)
+        "any one line changed, dropped, doubled or invented is rejected", arguments: RealLab.chosen)
     func oneLine(_ name: String) throws {
         let session = try HonestSession(name)
         var accepted: [String] = []

@@ -31,13 +31,13 @@ struct LearnerRoute: Sendable, CustomTestStringConvertible {
     var lines: [String]
     var testDescription: String { "\(lab): \(name)" }
 
-    private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .appendingPathComponent("routes")
+    private static let folder = URL(fileURLWithPath: RealLab.root + "/Tests/LabsTests/routes")
 
     /// All routes, in the order of the files.
     static let all: [LearnerRoute] = {
         let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
-        return files.filter { $0.hasSuffix(".txt") }.sorted().flatMap { file in
+        return files.filter { RealLab.chosen.contains(String($0.dropLast(4))) }.sorted().flatMap {
+            file in
             let path = folder.appendingPathComponent(file).path
             let text = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
             return parse(text, lab: String(file.dropLast(4)))
