@@ -33,12 +33,18 @@ package struct Controller: Sendable {
         self.queue = queue ?? WorkQueue(simulation)
     }
 
+    private static let source = "controller.go:1"
+
     /// Works until the task is cancelled.
+    ///
+    /// Differs: with `--v=4` all controllers log their syncs in the same words; upstream's each have
+    /// their own.
     package func run() async {
         while true {
             let name: NamespacedName
             do { name = try await queue.next() } catch { return }
             simulation.noteTurn(of: self.name, at: name.description)
+            await Klog.info(4, Self.source, "Started syncing", ["logger": self.name, "key": name])
             do throws(Status) {
                 switch try await reconciler.reconcile(name) {
                 case .done: queue.forget(name)
@@ -48,8 +54,12 @@ package struct Controller: Sendable {
                 }
             } catch {
                 simulation.note(self.name, "\(name): \(error.message)")
+                await Klog.info(
+                    2, Self.source, "Error syncing, requeuing",
+                    ["logger": self.name, "key": name, "err": error.message])
                 queue.addRateLimited(name)
             }
+            await Klog.info(4, Self.source, "Finished syncing", ["logger": self.name, "key": name])
             queue.done(name)
         }
     }

@@ -1,3 +1,4 @@
+import Encoding
 package import Simulation
 
 /// The log line format of Kubernetes components.
@@ -22,5 +23,45 @@ package enum Klog {
         return "\(severity.rawValue)\(padded(now.month, 2))\(padded(now.day, 2)) "
             + "\(padded(now.hour, 2)):\(padded(now.minute, 2)):\(padded(now.second, 2))."
             + "\(padded(micros, 6))       1 \(source)] \(text)"
+    }
+
+    /// Where a component's log goes, and how much of it is written.
+    package struct Output: Sendable {
+        let verbosity: Int
+        let simulation: Simulation
+        let sink: any ByteSink
+
+        /// `verbosity` is the value of `--v`.
+        package init(verbosity: Int, _ simulation: Simulation, to sink: any ByteSink) {
+            (self.verbosity, self.simulation, self.sink) = (verbosity, simulation, sink)
+        }
+    }
+
+    /// The log of the component that the current task belongs to. Upstream: `klog.FromContext`.
+    @TaskLocal package static var output: Output?
+
+    /// Whether the current component logs messages of `level`.
+    package static func isEnabled(_ level: Int) -> Bool {
+        output.map { level <= $0.verbosity } ?? false
+    }
+
+    /// Writes `"message" key="value" ...` if `--v` is at least `level`.
+    package static func info(
+        _ level: Int, _ source: String, _ message: String,
+        _ fields: @autoclosure () -> KeyValuePairs<String, any CustomStringConvertible>
+    ) async {
+        guard isEnabled(level), let output else { return }
+        let text = line(.info, at: output.simulation.now, source, structured(message, fields()))
+        try? await output.sink.write(text + "\n")
+    }
+
+    /// A message with its fields; all values but integers are quoted.
+    package static func structured(
+        _ message: String, _ fields: KeyValuePairs<String, any CustomStringConvertible>
+    ) -> String {
+        fields.reduce(GoText.quoted(message)) { text, field in
+            let value = field.value.description
+            return text + " \(field.key)=" + (field.value is Int ? value : GoText.quoted(value))
+        }
     }
 }

@@ -29,17 +29,25 @@ package struct Reflector<Kind: APIObject>: Sendable {
         var backoff = Backoff.reflector
         while !Task.isCancelled {
             do {
+                await log(3, "Listing and watching")
                 let list = try await client.list(
                     Kind.self, namespace: namespace, labelSelector: labelSelector,
                     fieldSelector: fieldSelector)
                 await apply(.replace(list.items))
+                await log(2, "Caches populated")
                 backoff.reset()
                 try await watch(from: list.resourceVersion, apply)
             } catch {
                 if Task.isCancelled { return }
+                await log(2, "Failed to watch")
                 do { try await client.simulation.sleep(for: backoff.next()) } catch { return }
             }
         }
+    }
+
+    private func log(_ level: Int, _ message: String) async {
+        await Klog.info(
+            level, "reflector.go:1", message, ["type": "*\(Kind.resource.version).\(Kind.kind)"])
     }
 
     /// Keeps reopening the watch until the server requires a relist.

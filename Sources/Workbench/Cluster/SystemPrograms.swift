@@ -57,7 +57,7 @@ enum SystemPrograms {
     ///
     /// **Throws** Go's flag error if the value is not a number.
     private static func quotaBytes(_ process: Process) throws -> Int64? {
-        guard let word = flag("quota-backend-bytes", process).last else { return nil }
+        guard let word = process.flag("quota-backend-bytes").last else { return nil }
         guard let bytes = Int64(word) else {
             throw ClusterError(
                 "invalid value \(GoText.quoted(word)) for flag -quota-backend-bytes: parse error")
@@ -75,17 +75,17 @@ enum SystemPrograms {
         configuration.hostname = process.network.name
         configuration.frontProxyAuthority = cluster.pki.frontProxyAuthority.certificate
         configuration.serviceCIDR = cluster.topology.serviceNetwork.description
-        configuration.allowsEverything = flag("authorization-mode", process)
+        configuration.allowsEverything = process.flag("authorization-mode")
             .contains("AlwaysAllow")
-        configuration.enableAdmissionPlugins = flag("enable-admission-plugins", process)
-        configuration.disableAdmissionPlugins = flag("disable-admission-plugins", process)
+        configuration.enableAdmissionPlugins = process.flag("enable-admission-plugins")
+        configuration.disableAdmissionPlugins = process.flag("disable-admission-plugins")
         if let problem = AdmissionRegistry.problem(
             enable: configuration.enableAdmissionPlugins,
             disable: configuration.disableAdmissionPlugins)
         {
             throw ClusterError("\"command failed\" err=\(GoText.quoted(problem))")
         }
-        if let path = flag("token-auth-file", process).last {
+        if let path = process.flag("token-auth-file").last {
             let text = String(decoding: try process.files.read(path), as: UTF8.self)
             configuration.tokenFile = try TokenFileAuthenticator(text)
         }
@@ -105,13 +105,6 @@ enum SystemPrograms {
             }
         }
         cluster.apiServer = nil
-    }
-
-    /// The words of `--name=a,b`.
-    private static func flag(_ name: String, _ process: Process) -> [String] {
-        let prefix = "--\(name)="
-        return process.arguments.filter { $0.hasPrefix(prefix) }
-            .flatMap { $0.dropFirst(prefix.count).split(separator: ",").map(String.init) }
     }
 
     private static func runControllerManager(
@@ -274,7 +267,9 @@ private struct ComponentProgram: Program {
     func run(_ process: Process) async -> Int32 {
         guard let cluster = cluster.value else { return 1 }
         process.endOnRequest()
-        do { try await body(cluster, process) } catch {
+        do {
+            try await Klog.$output.withValue(process.log) { try await body(cluster, process) }
+        } catch {
             try? await process.error.write("\(error)\n")
             return 1
         }
