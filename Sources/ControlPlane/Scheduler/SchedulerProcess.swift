@@ -16,8 +16,8 @@ import Simulation
 /// for volumes; upstream always binds concurrently.
 package final class SchedulerProcess: Sendable {
     package let name = "kube-scheduler"
-    /// Serves only pods whose `spec.schedulerName` is this.
-    package let schedulerName: String
+    /// The cycle of each profile. Pods that name no profile of this scheduler are left alone.
+    private let cycles: [String: SchedulingCycle]
     private let client: KubeClient
     private let simulation: Simulation
     private let informers: SharedInformers
@@ -28,7 +28,6 @@ package final class SchedulerProcess: Sendable {
     private let binder: VolumeBinder
     private let devices: DeviceBinder
     private let events: SchedulingEvents
-    private let cycle = SchedulingCycle()
     private let ties: RandomStream
     private let state: Confined<State>
     private let work: WaitQueue
@@ -42,11 +41,12 @@ package final class SchedulerProcess: Sendable {
 
     /// `host` is the machine it runs on.
     package init(
-        client: KubeClient, schedulerName: String = PodSpec([:]).schedulerName,
+        client: KubeClient, configuration: SchedulerConfiguration = SchedulerConfiguration(),
         host: String = "localhost"
     ) {
         self.client = client
-        self.schedulerName = schedulerName
+        let profiles = configuration.profiles
+        cycles = Dictionary(uniqueKeysWithValues: profiles.map { ($0.name, SchedulingCycle($0)) })
         simulation = client.simulation
         informers = SharedInformers(client)
         pods = informers.make()
@@ -55,8 +55,8 @@ package final class SchedulerProcess: Sendable {
         budgets = informers.make()
         binder = VolumeBinder(client: client, informers)
         devices = DeviceBinder(client: client, informers)
-        events = SchedulingEvents(client: client, controller: schedulerName, host: host)
-        ties = simulation.random("\(schedulerName) ties")
+        events = SchedulingEvents(client: client, host: host)
+        ties = simulation.random("\(profiles[0].name) ties")
         state = Confined(simulation, State())
         work = WaitQueue(simulation)
     }
@@ -114,7 +114,7 @@ package final class SchedulerProcess: Sendable {
             }
         } else if pod.metadata.isBeingDeleted {
             state.value.queue.remove(pod.namespacedName)
-        } else if pod.spec.schedulerName == schedulerName, pod.spec.schedulingGates.isEmpty {
+        } else if cycles[pod.spec.schedulerName] != nil, pod.spec.schedulingGates.isEmpty {
             noteNomination(change)
             state.value.queue.add(pod, at: simulation.now)
             work.wakeAll()
@@ -197,6 +197,10 @@ package final class SchedulerProcess: Sendable {
 
     /// A pod whose volumes wait for its node is bound in `bindings`: that may take long.
     private func schedule(_ pod: Pod, _ bindings: inout DiscardingTaskGroup) async {
+        guard let cycle = cycles[pod.spec.schedulerName] else {
+            // A pod for another scheduler has replaced the one that was queued.
+            return state.value.queue.remove(pod.namespacedName)
+        }
         let info: PodInfo
         do {
             info = PodInfo(
@@ -209,8 +213,9 @@ package final class SchedulerProcess: Sendable {
             count > 1 ? ties.int(in: 0..<count) : 0
         }
         switch decision {
-        case .node(let node, _):
+        case .node(let node, let scores):
             state.value.cache.assume(info, on: node)
+            if Klog.isEnabled(10) { await log(scores, of: pod.namespacedName) }
             if info.claims.waiting.isEmpty {
                 await bind(info, to: node)
             } else {
@@ -225,14 +230,30 @@ package final class SchedulerProcess: Sendable {
         }
     }
 
+    private func log(_ scores: [SchedulingCycle.NodeScore], of pod: NamespacedName) async {
+        // A single feasible node is not scored.
+        for entry in scores where scores.count > 1 {
+            for (plugin, score) in entry.plugins {
+                await Klog.info(
+                    10, "schedule_one.go:1", "Plugin scored node for pod",
+                    ["pod": pod, "plugin": plugin, "node": entry.node, "score": score])
+            }
+            await Klog.info(
+                10, "schedule_one.go:1", "Calculated node's final score for pod",
+                ["pod": pod, "node": entry.node, "score": entry.score])
+        }
+    }
+
     /// Nominates the pod and evicts the victims; lower-priority pods lose their nomination to the
     /// node.
     private func makeRoom(for pod: Pod, _ candidate: PreemptionCandidate) async {
         state.value.metrics.preempted(candidate.victims.count)
         let losers = state.value.cache.nominated(to: candidate.node, below: pod)
         state.value.cache.nominate(pod, to: candidate.node)
-        await PreemptionExecutor(client: client, events: events, schedulerName: schedulerName)
-            .evict(candidate, for: pod)
+        await PreemptionExecutor(
+            client: client, events: events, schedulerName: pod.spec.schedulerName
+        )
+        .evict(candidate, for: pod)
         for loser in losers {
             state.value.cache.nominate(loser, to: nil)
             await patchStatus(of: loser, ["nominatedNodeName": .null])
@@ -255,13 +276,16 @@ package final class SchedulerProcess: Sendable {
             }
             _ = try await client.value("POST", path + "/binding", body: binding.value)
             state.value.queue.done(name)
-            state.value.metrics.attempted(by: schedulerName, .scheduled)
+            state.value.metrics.attempted(by: pod.spec.schedulerName, .scheduled)
             events.record(
                 pod, reason: "Scheduled", action: "Binding",
                 note: "Successfully assigned \(name) to \(node)")
+            await Klog.info(
+                2, "schedule_one.go:1", "Successfully bound pod to node",
+                ["pod": name, "node": node])
         } catch {
             simulation.note(self.name, "binding \(name) to \(node): \(error.message)")
-            state.value.metrics.attempted(by: schedulerName, .error)
+            state.value.metrics.attempted(by: pod.spec.schedulerName, .error)
             state.value.cache.removePod(name)
             if error.reason == .notFound {
                 state.value.queue.remove(name)
@@ -278,7 +302,7 @@ package final class SchedulerProcess: Sendable {
     ) async {
         let name = pod.namespacedName
         state.value.queue.putBack(name, at: simulation.now, retries: false)
-        state.value.metrics.attempted(by: schedulerName, .unschedulable)
+        state.value.metrics.attempted(by: pod.spec.schedulerName, .unschedulable)
         if promised == nil { state.value.cache.nominate(pod, to: nil) }
         events.record(
             pod, .warning, reason: "FailedScheduling", action: "Scheduling",

@@ -16,15 +16,13 @@ final class SchedulingEvents: Sendable {
     private static let quietTime = Duration.minutes(6)
 
     private let client: KubeClient
-    private let controller: String
-    private let instance: String
+    private let host: String
     private let series: Confined<[Key: Series]>
     private let names: EventNames
     private let outbox: Mailbox<Message>
 
-    init(client: KubeClient, controller: String, host: String) {
-        (self.client, self.controller) = (client, controller)
-        instance = "\(controller)-\(host)"
+    init(client: KubeClient, host: String) {
+        (self.client, self.host) = (client, host)
         series = Confined(client.simulation, [:])
         names = EventNames(client.simulation)
         outbox = Mailbox(client.simulation)
@@ -73,8 +71,8 @@ final class SchedulingEvents: Sendable {
         event.action = action
         event.message = note
         event.type = severity.rawValue
-        event.reportingController = controller
-        event.reportingInstance = instance
+        event.reportingController = pod.spec.schedulerName
+        event.reportingInstance = "\(pod.spec.schedulerName)-\(host)"
         series.value[key] = Series(
             name: event.metadata.name, namespace: Event.namespace(of: key.regarding), last: now)
         outbox.send(.new(event))

@@ -5,7 +5,7 @@ import Machine
 import Simulation
 
 /// Runs a control plane component only while it is the leader (`--leader-elect=true`), so that only
-/// one of several control planes schedules a pod. Without the flag the component starts at once.
+/// one of several control planes schedules a pod. With `--leader-elect=false` it starts at once.
 ///
 /// Upstream: kubernetes cmd/kube-scheduler/app/server.go,
 /// cmd/kube-controller-manager/app/controllermanager.go.
@@ -18,10 +18,11 @@ struct LeaderElection: Sendable {
 
     init(
         _ configuration: LeaderElector.Configuration, _ process: Process, client: KubeClient,
+        byDefault: Bool = true,
         farewell: (source: String, text: String)
     ) {
         (self.process, self.configuration, self.farewell) = (process, configuration, farewell)
-        let isWanted = process.arguments.contains("--leader-elect=true")
+        let isWanted = process.isOn("leader-elect") ?? byDefault
         elector =
             isWanted
             ? LeaderElector(configuration, client: client) { line in

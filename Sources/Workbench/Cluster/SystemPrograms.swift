@@ -141,42 +141,8 @@ enum SystemPrograms {
         }
     }
 
-    private static func runScheduler(_ cluster: Cluster, _ process: Process) async throws {
-        let counter = RequestCounter(cluster.simulation, server: cluster.apiEndpoint)
-        let client = counted(
-            cluster.client(
-                "kube-scheduler",
-                userAgent: "kube-scheduler/\(cluster.topology.kubernetesVersion)"), counter)
-        let component = SchedulerProcess(
-            client: client, host: cluster.topology.controlPlane.name)
-        let election = LeaderElection(
-            LeaderElector.Configuration(
-                lease: component.name, component: component.schedulerName,
-                host: process.network.name, releasesLease: true),
-            process, client: client, farewell: ("server.go:319", "\"Leaderelection lost\""))
-        let server = ComponentServer(
-            process: process, client: client, pki: cluster.pki, started: client.simulation.now,
-            reports: {
-                let leads = (name: "leaderElection", isOK: true)
-                let knows = election.isWaiting || component.isReady
-                return [
-                    ("healthz", [leads]), ("livez", [(name: "ping", isOK: true)]),
-                    (
-                        "readyz",
-                        [
-                            leads, (name: "shutdown", isOK: true),
-                            (name: "sched-handler-sync", isOK: knows),
-                        ]
-                    ),
-                ]
-            }, metrics: { component.metrics + [counter.metrics, election.metrics] })
-        try await serve(server, port: Defaults.schedulerPort) {
-            try await election.run { await component.run() }
-        }
-    }
-
     /// Lets `server` answer as long as `work` goes on.
-    private static func serve(
+    static func serve(
         _ server: ComponentServer, port: Int, during work: () async throws -> Void
     ) async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -186,7 +152,7 @@ enum SystemPrograms {
         }
     }
 
-    private static func counted(_ client: KubeClient, _ counter: RequestCounter) -> KubeClient {
+    static func counted(_ client: KubeClient, _ counter: RequestCounter) -> KubeClient {
         KubeClient(
             transport: counter.counting(client.transport), simulation: client.simulation,
             userAgent: client.userAgent, headers: client.headers)
@@ -242,7 +208,7 @@ enum SystemPrograms {
     ///
     /// kube-proxy goes to the server's own address (`direct`), since it is what makes the
     /// Service's address work.
-    private static func inClusterClient(
+    static func inClusterClient(
         _ cluster: Cluster, _ process: Process, direct: Bool
     ) -> KubeClient {
         let service = PodNetwork.Endpoint(cluster.topology.kubernetesService, 443)

@@ -5,13 +5,15 @@ import API
 /// Pure: given the same cluster, pod and draw it decides the same.
 /// Upstream: kubernetes pkg/scheduler/schedule_one.go schedulePod.
 package struct SchedulingCycle: Sendable {
+    private let profile: SchedulerProfile
     private let filters: [any FilterPlugin]
     private let preFilters: [any PreFilterPlugin]
     private let scorers: [any ScorePlugin]
     private let preScorers: [any PreScorePlugin]
 
-    /// The plugins of upstream's default profile, in its order.
-    package init() {
+    /// A cycle with those of upstream's plugins that `profile` enables, in upstream's order.
+    package init(_ profile: SchedulerProfile = SchedulerProfile()) {
+        self.profile = profile
         filters = [
             NamedNodesFilter(), NodeUnschedulableFilter(), NodeNameFilter(), TaintToleration(),
             NodeAffinityPlugin(),
@@ -20,15 +22,24 @@ package struct SchedulingCycle: Sendable {
         ]
         preFilters = [PodTopologySpread(), InterPodAffinity()]
         scorers = [
-            TaintToleration(), NodeAffinityPlugin(), NodeResourcesFit(),
+            TaintToleration(), NodeAffinityPlugin(),
+            NodeResourcesFit(scoringStrategy: profile.scoringStrategy),
             NodeResourcesBalancedAllocation(), ImageLocality(),
         ]
         preScorers = [PodTopologySpread(), InterPodAffinity()]
     }
 
+    /// The weighted scores that the plugins gave to one feasible node.
+    package struct NodeScore: Sendable {
+        let node: String
+        var plugins: [(name: String, score: Int)] = []
+
+        var score: Int { plugins.reduce(0) { $0 + $1.score } }
+    }
+
     /// The result of a cycle, with its reasons, for Events, `describe` and labs.
     package enum Decision: Sendable {
-        case node(String, scores: [(node: String, score: Int)])
+        case node(String, scores: [NodeScore])
         /// No node fits now, but one will once the victims are gone.
         case preempt(PreemptionCandidate, FitError)
         case unschedulable(FitError)
@@ -65,7 +76,8 @@ package struct SchedulingCycle: Sendable {
     }
 
     private func filterAsIs(_ pod: PodInfo, in cluster: Snapshot) -> [Rejection?] {
-        let filters = filters + preFilters.compactMap { $0.preFilter(pod, cluster) }
+        let filters = (filters + preFilters.compactMap { $0.preFilter(pod, cluster) })
+            .filter { profile.runs($0.name, at: .filter) }
         return cluster.nodes.map { node in
             for filter in filters {
                 if let rejection = filter.filter(pod, node) { return rejection }
@@ -76,13 +88,16 @@ package struct SchedulingCycle: Sendable {
 
     private func score(
         _ pod: PodInfo, _ nodes: [NodeInfo], in cluster: Snapshot
-    ) -> [(node: String, score: Int)] {
-        var totals = nodes.map { (node: $0.node.metadata.name, score: 0) }
+    ) -> [NodeScore] {
+        var totals = nodes.map { NodeScore(node: $0.node.metadata.name) }
         if nodes.count == 1 { return totals }
         let scorers = scorers + preScorers.compactMap { $0.preScore(pod, nodes, cluster) }
-        for scorer in scorers {
+        for scorer in scorers where profile.runs(scorer.name, at: .score) {
+            let weight = profile.weights[scorer.name] ?? scorer.weight
             let scores = scorer.normalize(nodes.map { scorer.score(pod, $0) })
-            for index in totals.indices { totals[index].score += scores[index] * scorer.weight }
+            for index in totals.indices {
+                totals[index].plugins.append((scorer.name, scores[index] * weight))
+            }
         }
         return totals
     }
@@ -91,7 +106,9 @@ package struct SchedulingCycle: Sendable {
         for pod: PodInfo, in cluster: Snapshot, _ rejections: [Rejection]
     ) -> Decision {
         var error = FitError(rejections)
-        if rejections.isEmpty { return .unschedulable(error) }
+        if rejections.isEmpty || !profile.runs("DefaultPreemption", at: .postFilter) {
+            return .unschedulable(error)
+        }
         switch DefaultPreemption(cycle: self).postFilter(pod, in: cluster, rejections) {
         case .candidate(let candidate): return .preempt(candidate, error)
         case .hopeless(let why):

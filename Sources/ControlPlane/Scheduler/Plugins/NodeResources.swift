@@ -6,6 +6,13 @@ import API
 struct NodeResourcesFit: FilterPlugin, ScorePlugin {
     let name = "NodeResourcesFit"
     let weight = 1
+    var scoringStrategy = ScoringStrategy.leastAllocated
+
+    /// Whether emptier or fuller nodes are preferred.
+    enum ScoringStrategy: String {
+        case leastAllocated = "LeastAllocated"
+        case mostAllocated = "MostAllocated"
+    }
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         let (wanted, has, taken) = (pod.requests, node.allocatable, node.requested)
@@ -29,17 +36,19 @@ struct NodeResourcesFit: FilterPlugin, ScorePlugin {
         return reasons.isEmpty ? nil : Rejection(reasons, isResolvable: isResolvable)
     }
 
-    /// The share of CPU and memory that stays free, averaged.
+    /// The share of CPU and memory that stays free, or that is taken, averaged.
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
         let taken = node.nonZeroRequested + pod.nonZeroRequests
-        let cpu = freeShare(taken.milliCPU, node.allocatable.milliCPU)
-        let memory = freeShare(taken.memory, node.allocatable.memory)
+        let cpu = share(taken.milliCPU, node.allocatable.milliCPU)
+        let memory = share(taken.memory, node.allocatable.memory)
         return (cpu + memory) / 2
     }
 
-    /// What stays free, in percent.
-    private func freeShare(_ taken: Int, _ has: Int) -> Int {
-        has == 0 || taken > has ? 0 : Int(100 - 100 * Double(taken) / Double(has))
+    /// In percent.
+    private func share(_ taken: Int, _ has: Int) -> Int {
+        guard has > 0 else { return 0 }
+        let used = min(taken, has)
+        return 100 * (scoringStrategy == .mostAllocated ? used : has - used) / has
     }
 }
 

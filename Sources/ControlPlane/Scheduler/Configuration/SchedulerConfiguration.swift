@@ -1,0 +1,132 @@
+import API
+import Encoding
+
+/// The file that `kube-scheduler --config` names.
+///
+/// ```yaml
+/// apiVersion: kubescheduler.config.k8s.io/v1
+/// kind: KubeSchedulerConfiguration
+/// leaderElection: {leaderElect: false}
+/// profiles:
+/// - schedulerName: packer
+///   plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 5}]}}
+/// ```
+/// Differs: a scheduler's configuration file may not have extenders or a Lease outside
+/// `kube-system`. Its timeouts, rate limits and `percentageOfNodesToScore` have no effect.
+/// Upstream: kubernetes pkg/scheduler/apis/config.
+package struct SchedulerConfiguration: Sendable {
+    /// At least one, each with another name.
+    package private(set) var profiles = [SchedulerProfile()]
+    /// Whether the scheduler works only while it holds its Lease.
+    package private(set) var leaderElect = true
+    /// The name of that Lease.
+    package private(set) var lease = "kube-scheduler"
+    /// The path of its credentials; nil for those of its pod.
+    package private(set) var kubeconfig: String?
+
+    /// Why a file cannot be used.
+    package struct Problem: Error {
+        /// kube-scheduler's message.
+        package let text: String
+
+        package init(_ text: String) { self.text = text }
+
+        /// For a setting that upstream has and Kubarium lacks.
+        package init(unsupported what: String) {
+            text = "\(what) is not supported by this scheduler"
+        }
+    }
+
+    /// The configuration without a file.
+    package init() {}
+
+    /// Reads a file in YAML or JSON.
+    package init(parsing text: String) throws(Problem) {
+        let file = try Self.decode(text)
+        let election = file["leaderElection"]
+        leaderElect = election["leaderElect"].bool ?? true
+        lease = election["resourceName"].string ?? lease
+        kubeconfig = file["clientConnection"]["kubeconfig"].string
+        if file["extenders"] != nil { throw Problem(unsupported: "extenders") }
+        if leaderElect, election["resourceNamespace"].string ?? "kube-system" != "kube-system" {
+            throw Problem(unsupported: "leaderElection.resourceNamespace other than kube-system")
+        }
+        guard let entries = file["profiles"].array, !entries.isEmpty else { return }
+        profiles = []
+        for (index, entry) in entries.enumerated() {
+            let (name, path) = (entry["schedulerName"].string, "profiles[\(index)].schedulerName")
+            if name?.isEmpty ?? (entries.count > 1) { throw Problem(path + ": Required value") }
+            if profiles.contains(where: { $0.name == name }) {
+                throw Problem(path + ": Duplicate value: {}")
+            }
+            profiles.append(try SchedulerProfile(entry))
+        }
+    }
+
+    private static func decode(_ text: String) throws(Problem) -> Value {
+        let file: Value
+        do { file = try YAMLParser.parse(text) } catch { throw Problem("\(error)") }
+        let (version, name) = (file["apiVersion"].string ?? "", file["kind"].string ?? "")
+        guard version == "kubescheduler.config.k8s.io/v1", name == "KubeSchedulerConfiguration"
+        else {
+            throw Problem(
+                "no kind \(GoText.quoted(name)) is registered for version \(GoText.quoted(version))"
+            )
+        }
+        let decoded: DecodedObject
+        do {
+            decoded = try schema.decode(file, as: GroupVersionKind(apiVersion: version, kind: name))
+        } catch { throw Problem(error.message) }
+        guard decoded.strictErrors.isEmpty else {
+            throw Problem("strict decoding error: " + decoded.strictErrors.joined(separator: ", "))
+        }
+        return decoded.value
+    }
+
+    private static let schema = Schema(
+        group: "kubescheduler/v1",
+        text: """
+            KubeSchedulerConfiguration
+             kind - string
+             apiVersion - string
+             parallelism - int32
+             leaderElection - LeaderElection
+             clientConnection - ClientConnection
+             enableProfiling - bool
+             enableContentionProfiling - bool
+             percentageOfNodesToScore - int32
+             podInitialBackoffSeconds - int64
+             podMaxBackoffSeconds - int64
+             profiles - []KubeSchedulerProfile
+             extenders - []raw
+             delayCacheUntilActive - bool
+            LeaderElection
+             leaderElect - bool
+             leaseDuration - string
+             renewDeadline - string
+             retryPeriod - string
+             resourceLock - string
+             resourceName - string omit
+             resourceNamespace - string omit
+            ClientConnection
+             kubeconfig - string omit
+             acceptContentTypes - string
+             contentType - string
+             qps - double
+             burst - int32
+            KubeSchedulerProfile
+             schedulerName - string
+             percentageOfNodesToScore - int32
+             plugins - {}PluginSet
+             pluginConfig - []PluginConfig
+            PluginSet
+             enabled - []Plugin
+             disabled - []Plugin
+            Plugin
+             name - string
+             weight - int32
+            PluginConfig
+             name - string
+             args - raw
+            """)
+}
