@@ -2,23 +2,22 @@
 #
 #   make run     install what is missing, build, open the prompt (ARGS='run 3' for a lab)
 #   make test    the same, and run every test
-#   make build   only build: .build/release/kubarium and kubarium-server
+#   make build   build with full optimization: .build/release/kubarium and kubarium-server
 #   make install build and install below PREFIX (/usr/local)
 #   make package build a Debian package and a tar archive in dist/
 
 export SWIFT ?= swift
 PREFIX ?= /usr/local
 
-.PHONY: run build prompt server install package package-test test bench soak lint format generate setup
+.PHONY: run build server install package package-test test bench soak lint format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-nodes
 .NOTPARALLEL:
 
-run: prompt
-	@KUBARIUM_SERVER="$(CURDIR)/Scripts/run-server.sh" .build/release/kubarium $(ARGS)
+run: setup
+	@Scripts/build.sh quick --product kubarium
+	@KUBARIUM_SERVER="$(CURDIR)/Scripts/run-server.sh" .build/quick/release/kubarium $(ARGS)
 
-build: prompt server
-
-prompt: setup
+build: server
 	@Scripts/build.sh release --product kubarium
 
 server: setup

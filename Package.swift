@@ -14,9 +14,14 @@ let inlinable = SwiftSetting.unsafeFlags(
     ["-cross-module-optimization"], .when(configuration: .release))
 
 /// The tests spend most of their time in these, so debug builds optimize them and keep assertions.
-let hotModules = ["Simulation", "Encoding", "API", "Raft", "RaftSimulation"]
-let optimized = SwiftSetting.unsafeFlags(
+let hotInTests = ["Simulation", "Encoding", "API", "Raft", "RaftSimulation"]
+let optimizedInDebug = SwiftSetting.unsafeFlags(
     ["-O", "-assert-config", "Debug"], .when(configuration: .debug))
+
+/// Every request passes through these. `make run` builds with `-Onone`, which this flag overrides.
+let hotAtThePrompt = ["Simulation", "Encoding", "API", "Client", "Etcd", "APIServer"]
+let optimizedInQuick = SwiftSetting.unsafeFlags(
+    ["-Xfrontend", "-O"], .when(configuration: .release))
 
 /// One component: a folder under `Sources/<tier>`, what it may import, and (by default) its tests,
 /// which read the files of `testdata` where they lie.
@@ -29,7 +34,8 @@ func component(
             name: name, dependencies: imports, path: "Sources/\(tier)/\(name)",
             exclude: ["README.md"], resources: resources,
             swiftSettings: settings + (tier == "Machinery" ? [inlinable] : [])
-                + (hotModules.contains(name) ? [optimized] : []))
+                + (hotInTests.contains(name) ? [optimizedInDebug] : [])
+                + (hotAtThePrompt.contains(name) ? [optimizedInQuick] : []))
     ]
     if let tests {
         let siblings = tests.map { Target.Dependency(stringLiteral: $0) }

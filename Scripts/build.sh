@@ -1,24 +1,43 @@
 #!/usr/bin/env bash
-# build.sh debug|release [options of swift build]: builds, and tells how far it is.
+# build.sh MODE [options of swift build]: builds, and tells how far it is.
 # The compiler's own output is shown only if the build fails.
+#
+#   release  optimizes everything; for packages and measurements
+#   quick    optimizes only the modules that Package.swift names; for `make run`, in .build/quick
+#   debug    for the tests
 set -euo pipefail
 cd "$(dirname "$0")/.."
 swift=${SWIFT:-swift}
 mode=$1
 shift
 
-options=(-c "$mode" --explicit-target-dependency-import-check error --disable-index-store)
-level=-O0
-if [ "$mode" = release ]; then
-    options+=(--static-swift-stdlib -debug-info-format none)
-    level=-O2
-fi
+scratch=.build configuration=release level=-O2
+options=(--static-swift-stdlib -debug-info-format none)
+case $mode in
+release) ;;
+quick)
+    scratch=.build/quick
+    options+=(-Xswiftc -Onone)
+    # The compiler's checks of its own intermediate code take a seventh of its time.
+    for flag in -disable-llvm-verify -sil-verify-none -disable-incremental-llvm-codegen; do
+        options+=(-Xswiftc -Xfrontend -Xswiftc "$flag")
+    done
+    ;;
+debug) configuration=debug level=-O0 options=() ;;
+*) echo "usage: build.sh release|quick|debug [options of swift build]" >&2 && exit 2 ;;
+esac
+options+=(-c "$configuration" --scratch-path "$scratch" --disable-index-store)
+options+=(--explicit-target-dependency-import-check error)
+
+# The compiler allocates much; huge pages and larger caches in malloc save another seventh.
+tunables=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=1000
+export GLIBC_TUNABLES=${GLIBC_TUNABLES-$tunables}
 
 # BoringSSL has hundreds of small C++ files, and most of their time goes into reading the standard
 # library's headers. Those are compiled once here, and again when the compiler or they have changed.
 resources=$("$swift" -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p')
 cxx=("${CC:-$resources/../../bin/clang}" -std=c++17 "$level" -fblocks -fPIC)
-header=$PWD/.build/standard-$mode.h
+header=$PWD/.build/standard-$configuration.h
 mkdir -p .build
 is_usable() { "${cxx[@]}" -include-pch "$header.pch" -fsyntax-only -x c++ /dev/null 2>/dev/null; }
 if ! is_usable; then
@@ -31,7 +50,7 @@ product=kubariumPackageTests
 if [ "${1:-}" = --product ]; then product=$2; fi
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-if ! "$swift" build "${options[@]}" "$@" </dev/null 2>&1 | tee "$log" | Scripts/progress.sh ".build/$mode.yaml" "$product"; then
+if ! "$swift" build "${options[@]}" "$@" </dev/null 2>&1 | tee "$log" | Scripts/progress.sh "$scratch/$configuration.yaml" "$product"; then
     grep -E 'error:|fatal' "$log" >&2 || tail -40 "$log" >&2
     exit 1
 fi

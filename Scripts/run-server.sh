@@ -2,5 +2,5 @@
 # What `make run` starts for a command with sockets: builds kubarium-server if needed, and runs it.
 set -euo pipefail
 root=$(dirname "$0")/..
-"$root/Scripts/build.sh" release --product kubarium-server
-exec "$root/.build/release/kubarium-server" "$@"
+"$root/Scripts/build.sh" quick --product kubarium-server
+exec "$root/.build/quick/release/kubarium-server" "$@"
