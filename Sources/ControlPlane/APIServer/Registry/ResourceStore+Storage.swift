@@ -1,5 +1,6 @@
 import API
 import Etcd
+import Kinds
 import Simulation
 
 /// Reads objects from etcd and writes them to it.
