@@ -19,7 +19,7 @@ let optimizedInDebug = SwiftSetting.unsafeFlags(
     ["-O", "-assert-config", "Debug"], .when(configuration: .debug))
 
 /// Every request passes through these. `make run` builds with `-Onone`, which this flag overrides.
-let hotAtThePrompt = ["Simulation", "Encoding", "API", "Client", "Etcd", "APIServer"]
+let hotAtThePrompt = ["Simulation", "Encoding", "API", "Client", "Etcd"]
 let optimizedInQuick = SwiftSetting.unsafeFlags(
     ["-Xfrontend", "-O"], .when(configuration: .release))
 
