@@ -26,7 +26,9 @@ struct Report {
         _ mapping: ResourceMapping, _ object: Value, _ operation: String
     ) async throws(KubectlError) {
         let name = object["metadata"]["name"].string ?? ""
-        let displayName = "\(mapping.kindName)/\(name)"
+        // The answer to a Binding is a Status.
+        let displayName =
+            object["kind"] == "Status" ? "status/<unknown>" : "\(mapping.kindName)/\(name)"
         if isNameOnly { return try await invocation.print(displayName + "\n") }
         guard printer != nil else {
             return try await invocation.print("\(displayName) \(operation)\(dryRun.suffix)\n")
