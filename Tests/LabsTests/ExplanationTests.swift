@@ -102,7 +102,10 @@ struct ExplanationTests {
             [
                 "The connection to the server 192.168.2.204:6443 was refused - did you specify the right host or port?"
             ],
-            says: ["the API server does not answer; does its container run?"]),
+            says: [
+                "the API server does not answer; if you changed /etc/kubernetes/manifests, wait a "
+                    + "minute, then look for a typo there or type undo"
+            ]),
         // Tables.
         Try(
             "kubectl get po", [head, running],

@@ -66,6 +66,12 @@ struct TidyTests {
         #expect(findings.isEmpty, "\(findings.joined(separator: "\n"))")
     }
 
+    @Test("Chinese messages have full-width punctuation")
+    func punctuation() throws {
+        let lines = try Self.sources().flatMap(\.lines).filter { $0.utf8.contains { $0 >= 0xe4 } }
+        #expect(lines.filter { Self.code($0).contains(/\p{Han}([,;:?]|\s\()/) } == [])
+    }
+
     @Test("the scan finds what it looks for")
     func scanFinds() {
         for bad in [

@@ -64,7 +64,7 @@ struct GradeCommand: ParsableCommand {
         var bar = ProgressBar("grade", of: submissions.count)
         let report = grader.grade(submissions, in: folder) { bar.show($0) }
         bar.clear()
-        print(format.text(report, language.texts), terminator: "")
+        print(format.text(report, language.texts, width: ScreenSize.tableWidth), terminator: "")
         if !report.hasPassed { throw ExitCode(1) }
     }
 

@@ -17,7 +17,9 @@ struct LabsCommand: ParsableCommand {
         let library = try language.library()
         let (book, warning) = state.store?.load() ?? (ProgressBook(), nil)
         if let warning { StandardError.write("kubarium: \(warning)\n") }
-        print(LabList.text(library.usableLabs(), book: book), terminator: "")
+        print(
+            LabList.text(library.usableLabs(), book: book, width: ScreenSize.tableWidth),
+            terminator: "")
     }
 }
 

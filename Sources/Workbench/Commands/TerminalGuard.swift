@@ -87,6 +87,9 @@ struct ScreenSize: Equatable {
     var width = 80
     var height = 24
 
+    /// The width for tables: the window's, or no limit if the output is a pipe or a file.
+    static var tableWidth: Int { isatty(STDOUT_FILENO) == 1 ? current.width : .max }
+
     /// What the terminal says; 80 by 24 if it says nothing.
     static var current: ScreenSize {
         var size = winsize()

@@ -20,21 +20,21 @@ struct PromptTexts: Sendable {
     var tookTooLong: String {
         choose(
             "the command did not end within ten minutes of the cluster's time; Ctrl-C ended it",
-            "命令在集群时间的十分钟内没有结束, 已用 Ctrl-C 结束")
+            "命令在集群时间的十分钟内没有结束，已用 Ctrl-C 结束")
     }
 
     var workedTooMuch: String {
         choose(
             "the command did not end: it worked without a pause for "
                 + "\(Defaults.commandWork.components.seconds) seconds; Ctrl-C ended it",
-            "命令没有结束: 它不停地运算了 \(Defaults.commandWork.components.seconds) 秒, 已用 Ctrl-C 结束")
+            "命令没有结束：它不停地运算了 \(Defaults.commandWork.components.seconds) 秒，已用 Ctrl-C 结束")
     }
 
     var showedTooMuch: String {
         choose(
             "the command did not end: it showed more than \(Defaults.commandOutputBytes >> 20) MB; "
                 + "Ctrl-C ended it",
-            "命令没有结束: 它输出了超过 \(Defaults.commandOutputBytes >> 20) MB, 已用 Ctrl-C 结束")
+            "命令没有结束：它输出了超过 \(Defaults.commandOutputBytes >> 20) MB，已用 Ctrl-C 结束")
     }
 
     // MARK: - Pager
@@ -42,7 +42,7 @@ struct PromptTexts: Sendable {
     var pagerKeys: String {
         choose(
             "space: next page   b: back   /: search   q: leave",
-            "空格: 下一页   b: 上一页   /: 查找   q: 离开")
+            "空格：下一页   b：上一页   /：查找   q：离开")
     }
 
     func notFound(_ pattern: String) -> String {
@@ -55,20 +55,20 @@ struct PromptTexts: Sendable {
         choose(
             "\(program) is not installed on this computer; this editor is a small one: Ctrl-O saves, "
                 + "Ctrl-X leaves",
-            "本机没有安装 \(program); 这是一个小编辑器: Ctrl-O 保存, Ctrl-X 离开")
+            "本机没有安装 \(program)；这是一个小编辑器：Ctrl-O 保存，Ctrl-X 离开")
     }
 
     func editorFailed(_ program: String, _ status: Int32) -> String {
         choose(
             "\(program) ended with code \(status); the file stays as it was",
-            "\(program) 以代码 \(status) 结束; 文件保持不变")
+            "\(program) 以代码 \(status) 结束；文件保持不变")
     }
 
     func noScreen(_ program: String) -> String {
         choose(
             "\(program) needs a screen, and this terminal has none to draw on; "
                 + "write the file with: cat > FILE <<'EOF'",
-            "\(program) 需要能绘制的屏幕, 这里没有; 请这样写文件: cat > 文件 <<'EOF'")
+            "\(program) 需要能绘制的屏幕，这里没有；请这样写文件：cat > 文件 <<'EOF'")
     }
 
     /// The last two lines of the screen.
@@ -86,26 +86,26 @@ struct PromptTexts: Sendable {
 
     var editorHelp: String {
         choose(
-            "Type to write; Ctrl-O saves, Ctrl-X leaves", "直接输入文字; Ctrl-O 保存, Ctrl-X 离开")
+            "Type to write; Ctrl-O saves, Ctrl-X leaves", "直接输入文字；Ctrl-O 保存，Ctrl-X 离开")
     }
 
     func askSave(_ name: String) -> String {
-        choose("Save as \(name)? Enter: yes, ^C: no", "保存为 \(name)? 回车: 是, ^C: 否")
+        choose("Save as \(name)? Enter: yes, ^C: no", "保存为 \(name)？回车：是，^C：否")
     }
 
     var askLeave: String {
         choose(
             "Save the changes before leaving? Y: yes, N: no, ^C: stay",
-            "离开前保存修改吗? Y: 保存, N: 不保存, ^C: 留下")
+            "离开前保存修改吗？Y：保存，N：不保存，^C：留下")
     }
 
-    var askFind: String { choose("Find: ", "查找: ") }
+    var askFind: String { choose("Find: ", "查找：") }
 
     func savedLines(_ count: Int) -> String {
         choose("Saved \(count) line\(count == 1 ? "" : "s")", "已保存 \(count) 行")
     }
 
     func position(_ line: Int, of count: Int) -> String {
-        choose("line \(line) of \(count)", "第 \(line) 行, 共 \(count) 行")
+        choose("line \(line) of \(count)", "第 \(line) 行，共 \(count) 行")
     }
 }

@@ -11,7 +11,7 @@ extension Texts {
     package var demoTakenOver: String {
         pick(
             "the prompt is yours; resume or Ctrl-D gives it back",
-            "现在由你输入; 输入 resume 或按 Ctrl-D 交还")
+            "现在由你输入；输入 resume 或按 Ctrl-D 交还")
     }
     package var demoGoesOn: String { pick("the demonstration goes on", "演示继续") }
     package var demoOver: String { pick("this was the last step", "演示结束") }

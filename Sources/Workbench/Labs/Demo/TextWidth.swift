@@ -8,6 +8,17 @@ package enum TextWidth {
 
     package static func columns(_ character: Character) -> Int { character.columns }
 
+    /// A table's row whose last cell is wrapped to `width`; if little room is left, it goes below.
+    package static func row(_ head: String, _ cell: String, width: Int) -> String {
+        let room = width - columns(head)
+        if columns(cell) <= room { return head + cell }
+        let isBelow = room < width / 3
+        let indent = isBelow ? 4 : columns(head)
+        let lineBreak = "\n" + String(repeating: " ", count: indent)
+        return (isBelow ? head.trimmingEnd + lineBreak : head)
+            + wrapWords(cell, to: width - indent).joined(separator: lineBreak)
+    }
+
     /// Rewraps paragraphs of prose to `width`; indented lines and list items stay unchanged.
     package static func fill(_ text: String, to width: Int) -> [String] {
         paragraphs(text).flatMap { isNoProse($0) ? [$0] : wrapWords($0, to: width) }

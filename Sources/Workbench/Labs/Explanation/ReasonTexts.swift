@@ -28,7 +28,9 @@ extension Texts {
         case .noSuchFile(let name, let near):
             "there is no file \(name) here; ls shows what there is" + meant(near)
         case .forbidden(let user, let action): "\(user) may not do this: \(action)"
-        case .unreachable: "the API server does not answer; does its container run?"
+        case .unreachable:
+            "the API server does not answer; if you changed /etc/kubernetes/manifests, wait a "
+                + "minute, then look for a typo there or type undo"
         default: englishDifference(reason)
         }
     }
@@ -77,18 +79,18 @@ extension Texts {
     private func meant(_ near: [String]) -> String {
         if near.isEmpty { return "" }
         let words = near.joined(separator: isChinese ? " 或 " : " or ")
-        return isChinese ? "; 是不是想用 \(words)?" : "; did you mean \(words)?"
+        return isChinese ? "；是不是想用 \(words)？" : "; did you mean \(words)?"
     }
 
     private func quoted(_ value: String) -> String {
-        if value.isEmpty { return isChinese ? "(空)" : "(empty)" }
+        if value.isEmpty { return isChinese ? "（空）" : "(empty)" }
         return value
     }
 
     private func place(_ file: String, _ line: Int?) -> String {
         if file.isEmpty { return "" }
         guard let line else { return "\(file): " }
-        return isChinese ? "\(file) 第 \(line) 行: " : "\(file) line \(line): "
+        return isChinese ? "\(file) 第 \(line) 行：" : "\(file) line \(line): "
     }
 
     private func because(_ cause: Reason.Cause?, _ name: String) -> String {
@@ -113,19 +115,19 @@ extension Texts {
     private func chinese(_ reason: Reason) -> String {
         switch reason {
         case .unknownCommand(let word, let near): "没有 \(word) 这个命令" + meant(near)
-        case .wordOfHost(let word): "\(word) 只能在主节点的提示符下使用: 按 Ctrl-D 离开容器"
+        case .wordOfHost(let word): "\(word) 只能在主节点的提示符下使用：按 Ctrl-D 离开容器"
         case .unknownVerb(let word, let near): "kubectl 没有 \(word) 这个子命令" + meant(near)
         case .unknownResource(let word, let near): "集群里没有名为 \(word) 的资源类型" + meant(near)
-        case .unknownFlag(let flag): "该命令没有选项 \(flag); 用 --help 查看可用选项"
+        case .unknownFlag(let flag): "该命令没有选项 \(flag)；用 --help 查看可用选项"
         case .noSuchObject(let kind, let name, let wanted):
-            wanted.map { "\(kind) \(name) 不存在; 这一步针对的是 \($0)" }
-                ?? "\(kind) \(name) 还不存在, 或在别的命名空间里: kubectl get \(kind) -A"
+            wanted.map { "\(kind) \(name) 不存在；这一步针对的是 \($0)" }
+                ?? "\(kind) \(name) 还不存在，或在别的命名空间里：kubectl get \(kind) -A"
         case .noSuchNamespace(let name):
-            "命名空间 \(name) 不存在; 用 kubectl create namespace \(name) 创建"
-        case .alreadyExists(let kind, let name): "\(kind) \(name) 已经存在: 直接继续, 或先删除它"
-        case .noSuchFile(let name, let near): "这里没有文件 \(name); 用 ls 查看有哪些文件" + meant(near)
-        case .forbidden(let user, let action): "\(user) 没有权限: \(action)"
-        case .unreachable: "API 服务器没有响应; 它的容器在运行吗?"
+            "命名空间 \(name) 不存在；用 kubectl create namespace \(name) 创建"
+        case .alreadyExists(let kind, let name): "\(kind) \(name) 已经存在：直接继续，或先删除它"
+        case .noSuchFile(let name, let near): "这里没有文件 \(name)；用 ls 查看有哪些文件" + meant(near)
+        case .forbidden(let user, let action): "\(user) 没有权限：\(action)"
+        case .unreachable: "API 服务器没有响应；如果改过 /etc/kubernetes/manifests，先等一分钟，再检查是否写错，或输入 undo"
         default: chineseDifference(reason)
         }
     }
@@ -133,16 +135,16 @@ extension Texts {
     private func chineseDifference(_ reason: Reason) -> String {
         switch reason {
         case .column(let column, let name, let found, let expected, let cause):
-            "\(name) 的 \(column) 是 \(found), 应为 \(expected)" + chineseCause(cause, name)
-        case .missingColumn(let column): "缺少 \(column) 列: 需要另一种输出格式 (-o wide, -A)"
+            "\(name) 的 \(column) 是 \(found)，应为 \(expected)" + chineseCause(cause, name)
+        case .missingColumn(let column): "缺少 \(column) 列：需要另一种输出格式（-o wide，-A）"
         case .missingRow(let name): "列表中没有 \(name)"
         case .extraRow(let name): "列表中多出了 \(name)"
-        case .field(let path, let found, nil): "\(path) 是 \(found ?? ""), 不应出现"
-        case .field(let path, nil, let expected?): "缺少 \(path), 应为 \(expected)"
-        case .field(let path, let found?, let expected?): "\(path) 是 \(found), 应为 \(expected)"
-        case .variable(let name, nil, let expected): "变量 \(name) 没有设置, 应为 \(expected)"
-        case .variable(let name, let found?, let expected): "变量 \(name) 是 \(found), 应为 \(expected)"
-        case .exitCode(let found, let expected): "命令的退出码是 \(found), 应为 \(expected)"
+        case .field(let path, let found, nil): "\(path) 是 \(found ?? "")，不应出现"
+        case .field(let path, nil, let expected?): "缺少 \(path)，应为 \(expected)"
+        case .field(let path, let found?, let expected?): "\(path) 是 \(found)，应为 \(expected)"
+        case .variable(let name, nil, let expected): "变量 \(name) 没有设置，应为 \(expected)"
+        case .variable(let name, let found?, let expected): "变量 \(name) 是 \(found)，应为 \(expected)"
+        case .exitCode(let found, let expected): "命令的退出码是 \(found)，应为 \(expected)"
         default: chineseManifest(reason)
         }
     }
@@ -150,15 +152,15 @@ extension Texts {
     private func chineseManifest(_ reason: Reason) -> String {
         switch reason {
         case .manifestValue(let file, let line, let path, let found, let expected):
-            "\(file) 第 \(line) 行: \(path) 是 \(quoted(found)), 实验的清单里是 \(quoted(expected))"
+            "\(file) 第 \(line) 行：\(path) 是 \(quoted(found))，实验的清单里是 \(quoted(expected))"
         case .manifestField(let file, let line, let path, let near):
             "\(place(file, line))没有 \(path) 这个字段" + meant(near.map { [$0] } ?? [])
         case .manifestLacks(let file, let path, let expected):
-            "\(file) 里缺少 \(path)" + (expected.isEmpty ? "" : "; 实验的清单里是 \(expected)")
+            "\(file) 里缺少 \(path)" + (expected.isEmpty ? "" : "；实验的清单里是 \(expected)")
         case .manifestInvalid(let file, let line, let path, let why):
             "\(place(file, line))\(path): \(why)"
         case .manifestSyntax(let file, let line, let hasTab):
-            "\(file) 第 \(line) 行不是合法的 YAML: " + (hasTab ? "请用空格缩进, 不要用制表符" : "请检查缩进和冒号")
+            "\(file) 第 \(line) 行不是合法的 YAML：" + (hasTab ? "请用空格缩进，不要用制表符" : "请检查缩进和冒号")
         default: ""
         }
     }
@@ -166,17 +168,17 @@ extension Texts {
     private func chineseCause(_ cause: Reason.Cause?, _ name: String) -> String {
         switch cause {
         case nil: ""
-        case .notReady: ": 容器还没有就绪; 用 kubectl describe pod \(name) 查看原因"
-        case .creating: ": 容器还在创建, 请稍后再看"
-        case .pending: ": 还没有在任何节点上运行; 用 kubectl describe pod \(name) 查看原因"
-        case .imageMissing: ": 镜像拉取失败; 镜像名写对了吗?"
-        case .crashing: ": 容器里的程序出错; 用 kubectl logs \(name) 查看输出"
-        case .ended: ": 容器里的程序已经结束"
-        case .terminating: ": 正在删除, 请等它消失"
+        case .notReady: "：容器还没有就绪；用 kubectl describe pod \(name) 查看原因"
+        case .creating: "：容器还在创建，请稍后再看"
+        case .pending: "：还没有在任何节点上运行；用 kubectl describe pod \(name) 查看原因"
+        case .imageMissing: "：镜像拉取失败；镜像名写对了吗？"
+        case .crashing: "：容器里的程序出错；用 kubectl logs \(name) 查看输出"
+        case .ended: "：容器里的程序已经结束"
+        case .terminating: "：正在删除，请等它消失"
         case .configuration:
-            ": 它引用的 ConfigMap 或 Secret 不存在; 用 kubectl describe pod \(name) 查看"
-        case .podsNotReady: ": 它的 Pod 没有全部就绪; 用 kubectl get po 查看"
-        case .nodeNotReady: ": 它的 kubelet 没有上报; 用 kubectl describe node \(name) 查看"
+            "：它引用的 ConfigMap 或 Secret 不存在；用 kubectl describe pod \(name) 查看"
+        case .podsNotReady: "：它的 Pod 没有全部就绪；用 kubectl get po 查看"
+        case .nodeNotReady: "：它的 kubelet 没有上报；用 kubectl describe node \(name) 查看"
         }
     }
 }

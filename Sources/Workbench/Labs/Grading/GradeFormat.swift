@@ -9,10 +9,10 @@ package enum GradeFormat: String, Sendable, CaseIterable {
     case excel
     case json, junit
 
-    /// The whole text, its last newline included.
-    package func text(_ report: GradeReport, _ texts: Texts) -> String {
+    /// The whole text, its last newline included. A table is wrapped to `width`.
+    package func text(_ report: GradeReport, _ texts: Texts, width: Int = .max) -> String {
         switch self {
-        case .table: Self.tableText(report, texts)
+        case .table: Self.tableText(report, texts, width)
         case .csv: Self.csvText(report)
         case .excel: "\u{FEFF}" + Self.csvText(report)
         case .json: Self.jsonText(report)
@@ -22,7 +22,7 @@ package enum GradeFormat: String, Sendable, CaseIterable {
 
     // MARK: - Table
 
-    private static func tableText(_ report: GradeReport, _ texts: Texts) -> String {
+    private static func tableText(_ report: GradeReport, _ texts: Texts, _ width: Int) -> String {
         var lines = [texts.gradeColumns]
         for row in report.rows {
             let verdict = row.verdict
@@ -42,7 +42,11 @@ package enum GradeFormat: String, Sendable, CaseIterable {
             let cells = line.enumerated().map { column, cell in
                 column == line.count - 1 ? cell : cell.padding(to: widths[column] + 2)
             }
-            return cells.joined().trimmingTrailingBlanks + "\n"
+            let whole = cells.joined().trimmingTrailingBlanks
+            if TextWidth.columns(whole) <= width { return whole + "\n" }
+            // The lost steps and the note are the two cells that can be long.
+            let rest = line.suffix(2).joined(separator: "  ")
+            return TextWidth.row(cells.dropLast(2).joined(), rest, width: width) + "\n"
         }
         let passed = report.rows.count { $0.verdict.outcome == .passed }
         return body.joined() + texts.gradeSum(passed, of: report.rows.count) + "\n"

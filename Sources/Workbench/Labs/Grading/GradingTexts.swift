@@ -8,7 +8,7 @@ extension Texts {
         pick("\(passed) of \(count) passed", "\(count) 份中有 \(passed) 份通过")
     }
     func copy(_ learner: String, _ share: Int) -> String {
-        pick("the same as \(learner) (\(share)%)", "与 \(learner) 相同 (\(share)%)")
+        pick("the same as \(learner) (\(share)%)", "与 \(learner) 相同（\(share)%）")
     }
     func refused(_ refusal: SubmissionReader.Refusal) -> String {
         switch refusal {
@@ -19,28 +19,28 @@ extension Texts {
         case .large(let bytes):
             pick(
                 "the file has \(bytes) bytes; at most \(SubmissionReader.mostBytes) are judged",
-                "文件有 \(bytes) 字节, 最多只评判 \(SubmissionReader.mostBytes) 字节")
+                "文件有 \(bytes) 字节，最多只评判 \(SubmissionReader.mostBytes) 字节")
         }
     }
     var whichLab: String {
         pick(
             "cannot determine which lab this is; name the file NN-learner or give --lab",
-            "无法判断属于哪个实验; 请将文件命名为 NN-学员, 或使用 --lab")
+            "无法判断属于哪个实验；请将文件命名为 NN-学员，或使用 --lab")
     }
     func noSuchLab(_ number: Int) -> String {
         pick(
             "there is no lab \(number), or it has a fault; --lab says which lab this is",
-            "没有实验 \(number), 或该实验有错误; 可用 --lab 指定实验")
+            "没有实验 \(number)，或该实验有错误；可用 --lab 指定实验")
     }
     var tooMuch: String {
         pick(
             "judging it takes too long and was stopped; --seconds gives it more time",
-            "评判该文件耗时过长, 已中止; 可用 --seconds 增加时间")
+            "评判该文件耗时过长，已中止；可用 --seconds 增加时间")
     }
     func crashed(_ signal: Int32) -> String {
         pick(
             "the judge itself failed on this file, perhaps out of memory (signal \(signal))",
-            "评判程序在此文件上出错, 可能是内存不足 (信号 \(signal))")
+            "评判程序在此文件上出错，可能是内存不足（信号 \(signal)）")
     }
     var nothingHandedIn: String { pick("nothing handed in", "未提交") }
 }

@@ -30,7 +30,8 @@ enum TakenBack {
 
     private static func count(shownBy command: Transcript.Command) -> Int {
         for line in command.output where line.hasPrefix("## ") {
-            guard let open = line.firstIndex(of: "("), let close = line.firstIndex(of: ")"),
+            guard let open = line.firstIndex(where: "(（".contains),
+                let close = line.firstIndex(where: ")）".contains),
                 open < close, let count = Int(line[line.index(after: open)..<close])
             else { continue }
             return max(0, count)

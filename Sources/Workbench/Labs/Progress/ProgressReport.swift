@@ -24,12 +24,14 @@ package struct ProgressReport {
         return lines
     }
 
+    private var nameWidth: Int { max(24, labs.map(\.name.count).max() ?? 0) }
+
     private func line(of lab: Lab) -> String {
         let done = book.doneSteps(of: lab)
         let mark = done == lab.steps.count ? "*" : " "
         let steps = texts.steps(done, of: lab.steps.count).padding(to: 12)
         let points = texts.points(book.points(of: lab), of: lab.points)
-        return "\(mark) \(lab.name.padding(to: 24)) \(steps) \(points)"
+        return "\(mark) \(lab.name.padding(to: nameWidth)) \(steps) \(points)"
     }
 
     private func line(of step: Lab.Step, _ points: Int, _ lab: Lab, _ spent: [String]) -> String {
@@ -41,6 +43,7 @@ package struct ProgressReport {
             case nil: (isSpent ? texts.stepIsSpent : texts.stepIsOpen, 0)
             }
         let shown = state.padding(to: 12)
-        return "    \(step.name.padding(to: 22)) \(shown) " + texts.points(earned, of: points)
+        return "    \(step.name.padding(to: nameWidth - 2)) \(shown) "
+            + texts.points(earned, of: points)
     }
 }

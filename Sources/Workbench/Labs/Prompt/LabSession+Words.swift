@@ -11,7 +11,7 @@ extension LabSession {
         let console = SessionConsole(session)
         let argument = request.arguments.first
         switch (request.word, argument) {
-        case ("help", nil): say(texts.help)
+        case ("help", nil): say(OwnLines.wrappedHelp(texts.help, to: columns()))
         case ("labs", nil): say(labList)
         case ("images", let part): say(ImageList(session.cluster.images, part: part).text(texts))
         case ("lab", let word?): open(word)
@@ -51,7 +51,7 @@ extension LabSession {
 
     private var labList: String {
         guard !isReplaying, let all = workbench.library?.readableLabs() else { return "" }
-        return LabList.text(all.labs, book: book)
+        return LabList.text(all.labs, book: book, width: columns())
             + all.faults.map { "## labs: \($0.error)\n" }.joined()
     }
 

@@ -261,16 +261,16 @@ extension Texts {
     func notRecorded(_ line: String) -> String {
         pick(
             "left out because a transcript cannot show it: \(line)",
-            "已略去, 因为无法写入记录: \(line)")
+            "已略去，因为无法写入记录：\(line)")
     }
     package func recorded(_ file: String, _ lab: String) -> String {
         pick(
             "recorded \(file) and \(lab); the lab holds at 3 seeds",
-            "已录制 \(file) 和 \(lab); 在 3 个种子下通过")
+            "已录制 \(file) 和 \(lab)；在 3 个种子下通过")
     }
     package var recordingDiffers: String {
         pick(
             "the lab does not hold at every seed; edit the transcript there",
-            "实验并非在每个种子下都通过; 请修改该处")
+            "实验并非在每个种子下都通过；请修改该处")
     }
 }

@@ -12,11 +12,11 @@ extension Texts {
     package var keptOnDisk: String {
         pick(
             "this cluster is kept on disk (--data-dir), so what was done cannot be taken back",
-            "此集群保存在磁盘上 (--data-dir), 已执行的操作无法撤销")
+            "此集群保存在磁盘上（--data-dir），已执行的操作无法撤销")
     }
     /// `TakenBack` parses the number in brackets when a console text is judged.
     package func tookBack(_ count: Int, _ what: String) -> String {
-        pick("taken back (\(count)): \(what)", "已撤销 (\(count)): \(what)")
+        pick("taken back (\(count)): \(what)", "已撤销（\(count)）：\(what)")
     }
     package func backAtStep(_ step: String) -> String {
         pick("back at the start of step \(step)", "回到步骤 \(step) 的开始")
@@ -25,30 +25,30 @@ extension Texts {
         pick("back at the start of lab \(lab)", "回到实验 \(lab) 的开始")
     }
     package func cannotRebuild(_ reason: String) -> String {
-        pick("the session cannot be rebuilt: \(reason)", "无法重建会话: \(reason)")
+        pick("the session cannot be rebuilt: \(reason)", "无法重建会话：\(reason)")
     }
     package var noSolution: String {
         pick("there is no solution for the open step", "当前步骤没有参考解答")
     }
     package func solution(_ step: String, points: Int) -> String {
         pick(
-            "solution of step \(step); it earns no points now (\(points))",
-            "步骤 \(step) 的参考解答; 该步骤不再计分 (\(points) 分)")
+            "solution of step \(step); you will not get its \(points) points",
+            "步骤 \(step) 的参考解答；你将得不到它的 \(points) 分")
     }
     package func skipping(_ step: String, points: Int) -> String {
         pick(
-            "step \(step) is done for you; it earns no points (\(points))",
-            "代为完成步骤 \(step); 该步骤不计分 (\(points) 分)")
+            "step \(step) is done for you; you do not get its \(points) points",
+            "代为完成步骤 \(step)；你得不到它的 \(points) 分")
     }
     package func skipFailed(_ step: String) -> String {
         pick(
             "step \(step) is still open: something is in the way; try: reset, then skip",
-            "步骤 \(step) 仍未完成: 受到之前操作的影响; 请先 reset 再 skip")
+            "步骤 \(step) 仍未完成：受到之前操作的影响；请先 reset 再 skip")
     }
     package func noSuchImage(_ name: String) -> String {
         pick(
             "no registry of this cluster has \(name); images lists what pods can run",
-            "此集群的镜像仓库中没有 \(name); images 列出可用的镜像")
+            "此集群的镜像仓库中没有 \(name)；images 列出可用的镜像")
     }
     /// Asked before a kept session of a lab is replaced.
     package var goOn: String {
@@ -74,12 +74,12 @@ extension Texts {
     func place(_ step: Int, of count: Int) -> String {
         pick("step \(step) of \(count)", "第 \(step) 步，共 \(count) 步")
     }
-    package func usage(_ text: String) -> String { pick("usage: \(text)", "用法: \(text)") }
-    package func saved(_ file: String) -> String { pick("saved: \(file)", "已保存: \(file)") }
+    package func usage(_ text: String) -> String { pick("usage: \(text)", "用法：\(text)") }
+    package func saved(_ file: String) -> String { pick("saved: \(file)", "已保存：\(file)") }
     package var noWorkspace: String {
         pick(
             "there is no workspace folder; start with --workspace FOLDER, or with --proof FILE",
-            "没有工作目录; 请用 --workspace 目录 或 --proof 文件 启动")
+            "没有工作目录；请用 --workspace 目录 或 --proof 文件 启动")
     }
     package func points(_ points: Int, of all: Int) -> String {
         pick("\(points)/\(all) points", "\(points)/\(all) 分")
@@ -90,7 +90,7 @@ extension Texts {
     package var stepIsDone: String { pick("done", "完成") }
     package var stepIsShown: String { pick("with solution", "看过解答") }
     package var stepIsOpen: String { pick("open", "未完成") }
-    package var stepIsSpent: String { pick("open, solution seen", "未完成, 看过解答") }
+    package var stepIsSpent: String { pick("open, solution seen", "未完成，看过解答") }
     /// The first lines of a prompt without a lab.
     package var welcome: String {
         pick(
@@ -112,7 +112,7 @@ extension Texts {
     package func otherSeed(_ seed: UInt64) -> String {
         pick(
             "this is not a session of the lab's cluster; its seed is \(seed)",
-            "这不是该实验集群的会话; 该实验的种子为 \(seed)")
+            "这不是该实验集群的会话；该实验的种子为 \(seed)")
     }
     /// Of a proof whose digests are not those of today's texts.
     func earlierRelease(_ release: Int) -> String {
@@ -129,12 +129,12 @@ extension Texts {
         return pick(
             "this lab needs a cluster with \(count) etcd \(count == 1 ? "member" : "members"): "
                 + "kubarium run \(lab.number)",
-            "此实验需要 etcd 成员数为 \(count) 的集群: kubarium run \(lab.number)")
+            "此实验需要 etcd 成员数为 \(count) 的集群：kubarium run \(lab.number)")
     }
     package func departs(_ command: String) -> String {
         pick(
             "the replay differs from the proof here: \(command)",
-            "重放结果从此处起与证明不符: \(command)")
+            "重放结果从此处起与证明不符：\(command)")
     }
     package var headDeparts: String {
         pick("the proof was changed after it was written", "证明文件被改动过")
@@ -169,26 +169,26 @@ extension Texts {
 
     private static let chineseHelp = """
         labs              列出所有实验及完成情况
-        lab N             在新集群上打开实验 N; exit 回到你自己的集群
+        lab N             在新集群上打开实验 N；exit 回到你自己的集群
         next              打开下一个实验
         task              再次显示当前任务
         check             当前步骤还缺少什么
-        hint              当前步骤的提示; 再次输入得到更具体的提示
-        solution          显示当前步骤的参考解答; 该步骤不再计分
-        skip              代为完成当前步骤; 该步骤不计分
-        undo              撤销上一条命令 (包括集群状态); 可重复使用
-        reset             回到步骤开始; reset lab 回到实验开始
-        progress          实验, 步骤和得分
+        hint              当前步骤的提示；再次输入得到更具体的提示
+        solution          显示当前步骤的参考解答；该步骤不再计分
+        skip              代为完成当前步骤；该步骤不计分
+        undo              撤销上一条命令（包括集群状态）；可重复使用
+        reset             回到步骤开始；reset lab 回到实验开始
+        progress          实验，步骤和得分
         save FILE         把本次会话的证明写入工作目录
-        clock             集群时间; clock pace instant|real|step; clock advance 1h
-        partition A,B C   切断 etcd 成员组之间的网络; heal 恢复网络
-        crash M           终止 etcd 成员 M; restart M 重新启动 (kubarium --etcd-members 5)
-        timeline          etcd 各成员的变化过程; timeline --svg FILE 输出为图片
-        images            列出 pod 可用的镜像; images redis 显示其标签
-        terminal NAME     切换到另一个终端; 不带 NAME 时回到第一个
+        clock             集群时间；clock pace instant|real|step；clock advance 1h
+        partition A,B C   切断 etcd 成员组之间的网络；heal 恢复网络
+        crash M           终止 etcd 成员 M；restart M 重新启动（kubarium --etcd-members 5）
+        timeline          etcd 各成员的变化过程；timeline --svg FILE 输出为图片
+        images            列出 pod 可用的镜像；images redis 显示其标签
+        terminal NAME     切换到另一个终端；不带 NAME 时回到第一个
         vi FILE           编辑主节点上的文件
-        exit, Ctrl-D      离开当前 shell, 最后退出 Kubarium
-        其余都是主节点自己的命令: kubectl, etcdctl, curl, 以及 shell 和常用工具。
+        exit, Ctrl-D      离开当前 shell，最后退出 Kubarium
+        其余都是主节点自己的命令：kubectl、etcdctl、curl，以及 shell 和常用工具。
 
         """
 }

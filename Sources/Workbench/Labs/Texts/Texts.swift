@@ -17,21 +17,21 @@ package struct Texts: Sendable {
         language == .chinese ? chinese : english
     }
 
-    package var expected: String { pick("expected:", "应为:") }
-    package var found: String { pick("found:   ", "实际:") }
-    package var nothing: String { pick("(nothing more)", "(没有更多内容)") }
+    package var expected: String { pick("expected:", "应为：") }
+    package var found: String { pick("found:   ", "实际：") }
+    package var nothing: String { pick("(nothing more)", "（没有更多内容）") }
 
     package func next(_ command: String) -> String {
-        pick("type next: \(command)", "接下来输入: \(command)")
+        pick("type next: \(command)", "接下来输入：\(command)")
     }
-    package func line(_ number: Int) -> String { pick("line \(number): ", "第 \(number) 行: ") }
+    package func line(_ number: Int) -> String { pick("line \(number): ", "第 \(number) 行：") }
     package func passed(_ lab: String, points: Int) -> String {
-        pick("\(lab): passed (\(points) points)", "\(lab): 通过 (\(points) 分)")
+        pick("\(lab): passed (\(points) points)", "\(lab)：通过（\(points) 分）")
     }
-    package func failed(_ lab: String) -> String { pick("\(lab): failed", "\(lab): 未通过") }
+    package func failed(_ lab: String) -> String { pick("\(lab): failed", "\(lab)：未通过") }
     package func stepDone(_ step: String, _ number: Int, of count: Int) -> String {
         pick(
-            "## step \(step) done (\(number) of \(count))", "## 步骤 \(step) 完成 (\(number)/\(count))")
+            "## step \(step) done (\(number) of \(count))", "## 步骤 \(step) 完成（\(number)/\(count)）")
     }
     package func labDone(_ lab: Lab, points: Int) -> String {
         pick("## lab \(lab.name) is done", "## 实验 \(lab.name) 已完成")
@@ -54,12 +54,12 @@ package struct Texts: Sendable {
         pick("this is not what the lab expects", "这不是实验期望的输出")
     }
     package func wrongPrompt(_ prompt: String) -> String {
-        pick("the prompt here would be: \(prompt)", "此处的提示符应为: \(prompt)")
+        pick("the prompt here would be: \(prompt)", "此处的提示符应为：\(prompt)")
     }
     package var hangs: String {
         pick(
             "the command did not end and was interrupted with Ctrl-C",
-            "命令没有结束, 已用 Ctrl-C 中断")
+            "命令没有结束，已用 Ctrl-C 中断")
     }
     /// Why a command was interrupted, or not typed at all.
     func stopped(by limit: CommandLimit) -> String {
@@ -68,11 +68,11 @@ package struct Texts: Sendable {
         case .work:
             pick(
                 "the command computed for too long and was interrupted with Ctrl-C",
-                "命令不停地运算, 已用 Ctrl-C 中断")
+                "命令不停地运算，已用 Ctrl-C 中断")
         case .output:
             pick(
                 "the command printed too much and was interrupted with Ctrl-C",
-                "命令的输出过多, 已用 Ctrl-C 中断")
+                "命令的输出过多，已用 Ctrl-C 中断")
         case .commands:
             pick(
                 "only the first \(LimitedConsole.mostCommands) commands of a text are judged",
@@ -81,12 +81,12 @@ package struct Texts: Sendable {
             pick(
                 "the commands before this one show more than \(LimitedConsole.mostOutput >> 20) "
                     + "MiB, and what follows is not judged",
-                "之前命令的输出超过 \(LimitedConsole.mostOutput >> 20) MiB, 之后的内容不再评判")
+                "之前命令的输出超过 \(LimitedConsole.mostOutput >> 20) MiB，之后的内容不再评判")
         case .sessionTime:
             pick(
                 "the commands before this one take more than 60 days of the cluster's time, and "
                     + "what follows is not judged",
-                "之前的命令耗用了集群的 60 多天时间, 之后的内容不再评判")
+                "之前的命令耗用了集群的 60 多天时间，之后的内容不再评判")
         }
     }
     package var noCommands: String {
@@ -101,7 +101,7 @@ package struct Texts: Sendable {
         pick("the step \(step) is missing", "缺少步骤 \(step)")
     }
     package func notSo(_ reason: String) -> String {
-        pick("not met yet: \(reason)", "条件尚未满足: \(reason)")
+        pick("not met yet: \(reason)", "条件尚未满足：\(reason)")
     }
     /// Of a fact for which the lab has no words of its own.
     func notSeen(_ fact: Fact) -> String {
@@ -123,10 +123,10 @@ package struct Texts: Sendable {
     package func redefined(_ name: String) -> String {
         pick(
             "\(name) is redefined here, so later output proves nothing",
-            "此处重新定义了 \(name), 之后的输出不能作为依据")
+            "此处重新定义了 \(name)，之后的输出不能作为依据")
     }
     package var noLab: String {
-        pick("no lab is open; open one with: lab N", "当前没有打开的实验; 用 lab N 打开")
+        pick("no lab is open; open one with: lab N", "当前没有打开的实验；用 lab N 打开")
     }
-    package func hint(_ text: String) -> String { pick("hint: \(text)", "提示: \(text)") }
+    package func hint(_ text: String) -> String { pick("hint: \(text)", "提示：\(text)") }
 }

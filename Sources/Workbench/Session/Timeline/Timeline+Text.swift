@@ -2,22 +2,45 @@ import Simulation
 
 /// The picture for a terminal.
 extension Timeline {
-    /// One line for each turn, each with its newline.
+    private static let screenWidth = 80
+    private static let timeWidth = 14
+
+    /// One line for each turn, or two where one would not fit 80 columns: role and term, then the log.
     package func text(secondsFromUTC: Int) -> String {
         let cells = turns.flatMap { $0.standings.values.map(Self.cell) }
-        let width = max(16, ((cells + members).map(\.count).max() ?? 0) + 1)
+        let whole = max(16, ((cells + members).map(\.count).max() ?? 0) + 1)
+        let width = min(whole, (Self.screenWidth - Self.timeWidth) / max(1, members.count))
         var lines = [row("TIME", members, width)]
         for turn in turns {
             let time = Self.clock(turn.instant, secondsFromUTC)
-            for fault in turn.faults { lines.append(time.padding(to: 14) + "-- " + fault) }
+            for fault in turn.faults {
+                lines.append(time.padding(to: Self.timeWidth) + "-- " + fault)
+            }
             let cells = members.map { turn.standings[$0].map(Self.cell) ?? "-" }
-            lines.append(row(turn.faults.isEmpty ? time : "", cells, width))
+            let head = turn.faults.isEmpty ? time : ""
+            if width == whole {
+                lines.append(row(head, cells, width))
+            } else {
+                let halves = cells.map { Self.halves(of: $0, width: width) }
+                lines += [
+                    row(head, halves.map(\.upper), width), row("", halves.map(\.lower), width),
+                ]
+            }
         }
         return lines.map { $0 + "\n" }.joined()
     }
 
+    /// `leader 3` and `10/9`; the role is cut if it must be.
+    private static func halves(of cell: String, width: Int) -> (upper: String, lower: String) {
+        let words = cell.split(separator: " ")
+        guard words.count == 3 else { return (cell, "") }
+        return (
+            "\(words[0].prefix(max(1, width - words[1].count - 2))) \(words[1])", "\(words[2]) "
+        )
+    }
+
     private func row(_ head: String, _ cells: [String], _ width: Int) -> String {
-        var line = head.padding(to: 14)
+        var line = head.padding(to: Self.timeWidth)
         for cell in cells { line += cell.padding(to: width) }
         while line.last == " " { line.removeLast() }
         return line

@@ -1,0 +1,41 @@
+import Foundation
+import Session
+import Testing
+
+@testable import Labs
+
+@Suite("What a learner reads in a window of 80 columns")
+struct WindowTests {
+    private func expectFits(_ text: String) {
+        #expect(text.split(separator: "\n").filter { TextWidth.columns($0) > 80 } == [])
+    }
+
+    @Test("the list of labs and the help fit", arguments: [Language.english, .chinese])
+    func lists(_ language: Language) throws {
+        expectFits(
+            LabList.text(try LabLibrary(root: RealLab.root, language: language).labs(), width: 80))
+        expectFits(OwnLines.wrappedHelp(Texts(language).help, to: 80))
+    }
+
+    @Test("a long last cell is wrapped in its column, or below the row")
+    func rows() {
+        #expect(TextWidth.row("ab  ", "one two three", width: 12) == "ab  one two\n    three")
+        #expect(TextWidth.row("abcdefgh  ", "one two", width: 12) == "abcdefgh\n    one two")
+    }
+
+    @Test("the timeline of five members fits")
+    func timeline() throws {
+        let console = try RealLab.console(RealLab.lab("23-brain-split"))
+        let text = console.run(ConsoleCommand(input: ["timeline"])).output.joined(separator: "\n")
+        #expect(text.contains("etcd5") && text.contains("leader"))
+        expectFits(text)
+    }
+
+    @Test("every lab ends with a recap of three lines", arguments: RealLab.names)
+    func recap(_ name: String) throws {
+        let text = try String(
+            contentsOfFile: "\(RealLab.root)/labs/\(name)/lab.md", encoding: .utf8)
+        let end = try #require(text.components(separatedBy: "```\n").last)
+        #expect(end.split(separator: "\n").count >= 3)
+    }
+}
