@@ -255,12 +255,20 @@ struct LabSessionTests {
         #expect(bench.type("check").contains("lab 09-prices is done"))
     }
 
+    @Test("a background job's output waits until its terminal is looked at again")
+    func hiddenTerminal() throws {
+        let bench = try Bench()
+        let away = bench.type("(sleep 20; expr 4700 + 11) &", "terminal two", "sleep 30")
+        #expect(!away.contains("4711"))
+        #expect(bench.type("terminal").contains("4711"))
+    }
+
     @Test("solution and skip cost the step's points; the session can be gone on with, and proven")
     func skips() throws {
         let bench = try Bench()
         _ = bench.labSession.open(try bench.library.lab("9"))
         let solution = bench.type("solution")
-        #expect(solution.contains("no points now (4)"))
+        #expect(solution.contains("not get its 4 points"))
         #expect(solution.contains("##   > 12\n"))
         // Taking back does not make it unseen.
         #expect(bench.type("true", "undo", "progress").contains("open, solution seen 0/4"))

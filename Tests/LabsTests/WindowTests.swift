@@ -1,5 +1,6 @@
 import Foundation
 import Session
+import Synchronization
 import Testing
 
 @testable import Labs
@@ -37,5 +38,22 @@ struct WindowTests {
             contentsOfFile: "\(RealLab.root)/labs/\(name)/lab.md", encoding: .utf8)
         let end = try #require(text.components(separatedBy: "```\n").last)
         #expect(end.split(separator: "\n").count >= 3)
+    }
+
+    @Test("a solution shows commands, not the holes of their outputs")
+    func solution() throws {
+        let library = LabLibrary(root: RealLab.root, language: .english)
+        let labSession = try LabSession(
+            LabWorkbench(library: library, texts: Texts(.english)),
+            recording: SessionRecording(seed: 3))
+        _ = labSession.open(try library.lab("21"))
+        labSession.skip()
+        let said = Mutex("")
+        labSession.show { shown in
+            if case .own(let text) = shown { said.withLock { $0 += text } }
+        }
+        labSession.showSolution()
+        let text = said.withLock { $0 }
+        #expect(text.contains("kubectl get") && !text.contains("${"))
     }
 }

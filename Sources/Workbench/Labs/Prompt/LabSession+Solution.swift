@@ -12,7 +12,9 @@ extension LabSession {
         guard !commands.isEmpty else { return say("## \(texts.noSolution)\n") }
         progress.spend()
         var text = "## " + texts.solution(step.name, points: points(of: step, lab)) + "\n"
-        for command in commands {
+        for var command in commands {
+            // The outputs have holes, and the learner gets them by typing the commands.
+            if !command.isEditor { (command.output, command.exitCode) = ([], nil) }
             for line in command.rendered.split(separator: "\n", omittingEmptySubsequences: false)
                 .dropLast()
             {

@@ -42,6 +42,7 @@ package final class LabSession {
     var goesOn = false
     /// Asks the learner a question with yes or no; nil where nobody can answer.
     package var ask: ((String) -> Bool)?
+    private var hidden = HiddenOutput()
     /// How many columns Kubarium's own lines may have.
     package var columns: () -> Int = { 100 }
     /// Where the open lab and the open step began.
@@ -176,6 +177,7 @@ package final class LabSession {
 
     private func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
         isReplaying = true
+        hidden = HiddenOutput()
         session.replay(entries, until: end) { entry in track(entry.input, at: entry.terminal) }
         isReplaying = false
         attach()
@@ -198,8 +200,11 @@ package final class LabSession {
     }
 
     private func attach(_ terminal: SessionTerminal) {
-        terminal.onShown { [onShown, playing] shown in
+        terminal.onShown {
+            [onShown, playing, hidden, control = session.control, unowned terminal] shown in
             switch shown {
+            case .output(let bytes) where terminal.name != control.terminal && terminal.isWaiting:
+                hidden.add(bytes, at: terminal.name)
             case .output(let bytes): onShown(.output(bytes))
             case .echo(let text): onShown(.echo(text, isPlayed: playing.value))
             }
@@ -336,6 +341,7 @@ package final class LabSession {
         }
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }
+        say(hidden.take(at: session.control.terminal))
         if progress.hasJustEnded { say(nextLab) }
         for request in progress.takeRequests() { grant(request, after: news) }
     }

@@ -1,0 +1,23 @@
+import Synchronization
+
+/// What background jobs printed in terminals that the learner is not looking at.
+final class HiddenOutput: Sendable {
+    /// **Unit**: bytes that are kept for one terminal; older ones are dropped.
+    private static let bytesMax = 16 << 10
+    private let kept = Mutex<[String: [UInt8]]>([:])
+
+    func add(_ bytes: [UInt8], at terminal: String) {
+        kept.withLock {
+            $0[terminal] = Array(($0[terminal, default: []] + bytes).suffix(Self.bytesMax))
+        }
+    }
+
+    /// Removes and returns a terminal's output. Its lines are marked as Kubarium's own, so that a
+    /// judge does not take them for the output of the last command.
+    func take(at terminal: String) -> String {
+        let bytes = kept.withLock { $0.removeValue(forKey: terminal) } ?? []
+        return String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline).map {
+            "## \($0)\n"
+        }.joined()
+    }
+}
