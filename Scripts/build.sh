@@ -26,7 +26,7 @@ quick)
 debug) configuration=debug level=-O0 options=() ;;
 *) echo "usage: build.sh release|quick|debug [options of swift build]" >&2 && exit 2 ;;
 esac
-options+=(-c "$configuration" --scratch-path "$scratch" --disable-index-store)
+options+=(-c "$configuration" --scratch-path "$scratch")
 options+=(--explicit-target-dependency-import-check error)
 
 # The compiler allocates much; huge pages and larger caches in malloc save another seventh.
