@@ -10,7 +10,7 @@ export SWIFT ?= swift
 PREFIX ?= /usr/local
 
 .PHONY: run build server install package package-test test bench soak lint format generate setup
-.PHONY: interop interop-go compare compare-extensions compare-nodes
+.PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler
 .NOTPARALLEL:
 
 run: setup
@@ -57,6 +57,9 @@ compare-extensions: build
 
 compare-nodes: build
 	@Scripts/compare-nodes.sh .build/release/kubarium $(ARGS)
+
+compare-scheduler: build
+	@Scripts/compare-scheduler.sh .build/release/kubarium $(ARGS)
 
 lint: setup
 	@Scripts/lint.sh
