@@ -26,9 +26,11 @@ NAMED = {
     "15-statefulset.txt": r"cat ",
     "17-cronjob.txt": r"cat ",
     "18-service-endpoints.txt": r"cat |kubectl (create -f|get svc -o wide)",
+    "20-configmap-secret.txt": r"kubectl create -f - ",
+    "22-pv-pvc-storageclass.txt": r"kubectl create -f - ",
     "23-node.txt": r"kubectl describe node",
     "27-crd.txt": r"curl .*/apis/extensions.example.com/v1$",
-    "30-errors.txt": r"cat invalid|kubectl create -f invalid",
+    "30-errors.txt": r"cat invalid|kubectl create -f (invalid|- )",
     "37-create-subcommands.txt": r".* -o yaml$",
     "41-bootstrap-objects.txt": r"kubectl get \S*role.* -o yaml$",
 }
