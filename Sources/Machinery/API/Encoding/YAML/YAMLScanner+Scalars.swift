@@ -2,7 +2,8 @@
 extension YAMLScanner {
     mutating func scanAnchorName(from start: YAMLMark) throws(YAMLError) -> String {
         skip()
-        let first = mark.index
+        // Swift 6.3 reads `mark` too early here when it optimizes single files.
+        let first = start.index + 1
         while isNameByte(self[0]) { skip() }
         let follower = self[0]
         let mayFollow = "?:,]}%@`".utf8.contains(follower)
