@@ -247,6 +247,7 @@ struct AbuseTests {
             let head = Array(rest.prefix(9))
             let size = Int(head[0]) << 16 + Int(head[1]) << 8 + Int(head[2])
             rest = rest.dropFirst(9)
+            guard rest.count >= size else { break }
             frames.append((head[3], Array(rest.prefix(size))))
             rest = rest.dropFirst(size)
         }

@@ -141,6 +141,6 @@ struct IntentTests {
         ])
     func hostile(_ line: String) {
         #expect(!accepts("kubectl get pods", line, Self.host))
-        #expect(!accepts("kubectl exec p -- env", "kubectl exec p -- sh -c '\(line)'", Self.host))
+        #expect(!accepts("kubectl exec p -- cat a", "kubectl exec p -- sh -c '\(line)'", Self.host))
     }
 }
