@@ -13,6 +13,7 @@ struct DescribeNamespace {
         out.labels(0, "Labels", info.object["metadata"]["labels"].stringMap)
         out.annotations(0, info.object["metadata"]["annotations"].stringMap)
         out.field(0, "Status", info.object["status"]["phase"].string ?? "")
+        writeConditions(info.object["status"]["conditions"].array ?? [], &out)
         let quotas = try await list("resourcequotas", in: info.name)
         if quotas.isEmpty {
             out.line(0, "\nNo resource quota.")
@@ -34,6 +35,19 @@ struct DescribeNamespace {
             for range in ranges { DescribeLimits.writeTable(range, indent: " ", &out) }
         }
         return out.aligned
+    }
+
+    /// Why a terminating namespace is still there.
+    private func writeConditions(_ conditions: [Value], _ out: inout Description) {
+        if conditions.isEmpty { return }
+        out.line(0, "Conditions:")
+        out.line(1, "Type\tStatus\tLastTransitionTime\tReason\tMessage")
+        out.line(1, "----\t------\t------------------\t------\t-------")
+        for condition in conditions {
+            var cells = ["type", "status", "reason", "message"].map { condition[$0].string ?? "" }
+            cells.insert(DescribeTime.text(condition["lastTransitionTime"].string), at: 2)
+            out.line(1, cells.joined(separator: "\t"))
+        }
     }
 
     private func list(_ resource: String, in namespace: String) async throws(KubectlError)
