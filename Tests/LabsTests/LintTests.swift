@@ -126,10 +126,10 @@ struct LintTests {
             try lab.findings().map(\.description) == [
                 "labs/90-prices/lab.md:19: the check holds before anything is done: "
                     + "configmap/kube-root-ca.crt is there",
-                "labs/90-prices/lab.md:19: the step exercise passes by itself: "
-                    + "nothing in it must be done",
                 "labs/90-prices/lab.md:19: the step exercise needs the name kube-root-ca.crt, "
                     + "but no earlier text mentions it",
+                "labs/90-prices/lab.md:19: the step exercise passes by itself: "
+                    + "nothing in it must be done",
                 "labs/90-prices/lab.md:22: this hint is never shown: no state of the step meets "
                     + "the condition configmap/price is there",
                 "labs/90-prices/lab.zh.md:19: the step exercise has other check here than in lab.md",
