@@ -8,9 +8,10 @@ cd "$(dirname "$0")/../.."
 # The linker looks into this folder first, and each file there sends it to a static library.
 static=$PWD/.build/static
 mkdir -p "$static"
-echo 'GROUP(-l:libreadline.a -l:libtinfo.a)' >"$static/libreadline.so"
-echo 'GROUP(-l:libsqlite3.a -lm)' >"$static/libsqlite3.so"
-echo 'GROUP(-l:libz.a)' >"$static/libz.so"
+system=$(pkg-config --variable=libdir sqlite3)
+echo "GROUP($system/libreadline.a $system/libtinfo.a)" >"$static/libreadline.so"
+echo "GROUP($system/libsqlite3.a -lm)" >"$static/libsqlite3.so"
+echo "GROUP($system/libz.a)" >"$static/libz.so"
 Scripts/build.sh release --product kubarium-server -Xlinker "-L$static"
 
 version=$(.build/release/kubarium-server --version)
