@@ -58,6 +58,8 @@ test_debian() {
     bash -n "$root/usr/share/bash-completion/completions/kubarium"
     try_labs "${inside[@]}" kubarium
     try_serve "$root/tmp/config" "${inside[@]}" kubarium
+    # The tests run a debug build, so only this notices a fault of the optimizer.
+    "${inside[@]}" kubarium verify --all
 }
 
 test_installed() {

@@ -1,5 +1,6 @@
 import Encoding
 import Etcd
+import Simulation
 
 // `etcdctl endpoint ...`. Upstream: etcd etcdctl/ctlv3/command/ep_command.go.
 
@@ -22,20 +23,11 @@ func chosenEndpoints(_ session: Session) async throws(Exit) -> [EtcdEndpoint] {
 
 /// One endpoint, and what came of asking it.
 private struct HealthProbe: Sendable {
-    /// What an endpoint has answered. A class, because Swift 6.3 loses a large value on its way
-    /// out of a task group when it optimises.
-    final class Answer: Sendable {
-        let took: String
-        /// Nil if it is well.
-        let failure: RequestFailure?
+    var endpoint: EtcdEndpoint
+    var took = ""
+    /// Nil if it is well.
+    var failure: RequestFailure?
 
-        init(took: String, failure: RequestFailure?) { (self.took, self.failure) = (took, failure) }
-    }
-    let endpoint: EtcdEndpoint
-    let answer: Answer
-
-    var took: String { answer.took }
-    var failure: RequestFailure? { answer.failure }
     var isHealthy: Bool { failure == nil }
     var error: String { failure?.printed ?? "" }
 }
@@ -59,24 +51,24 @@ func endpointHealth(_ session: Session) async throws(Exit) {
 private func healthOfAll(
     _ endpoints: [EtcdEndpoint], _ session: Session
 ) async throws(Exit) -> [HealthProbe] {
-    typealias Outcome = Result<HealthProbe.Answer, Exit>
-    var found: [Int: Outcome] = [:]
-    await withTaskGroup(of: (Int, Outcome).self) { group in
+    typealias Outcome = Result<HealthProbe, Exit>
+    // The tasks do not return their answers: optimized by Swift 6.3, those were lost.
+    let found = Confined(session.simulation, [Int: Outcome]())
+    await withTaskGroup(of: Void.self) { group in
         for (place, endpoint) in endpoints.enumerated() {
             let took = session.startStopwatch()
             group.addTask {
                 do throws(Exit) {
-                    return (place, .success(try await health(of: endpoint, took, session)))
-                } catch { return (place, .failure(error)) }
+                    let probe = try await health(of: endpoint, took, session)
+                    found.value[place] = .success(probe)
+                } catch { found.value[place] = .failure(error) }
             }
         }
-        for await (place, outcome) in group { found[place] = outcome }
     }
     var probes: [HealthProbe] = []
-    for (place, endpoint) in endpoints.enumerated() {
-        switch found[place] {
-        case .success(let answer):
-            probes.append(HealthProbe(endpoint: endpoint, answer: answer))
+    for place in endpoints.indices {
+        switch found.value[place] {
+        case .success(let probe): probes.append(probe)
         case .failure(let exit): throw exit
         case nil: break
         }
@@ -86,7 +78,8 @@ private func healthOfAll(
 
 private func health(
     of endpoint: EtcdEndpoint, _ took: @Sendable () -> String, _ session: Session
-) async throws(Exit) -> HealthProbe.Answer {
+) async throws(Exit) -> HealthProbe {
+    var probe = HealthProbe(endpoint: endpoint)
     let outcome = try await session.attempt(at: endpoint) {
         store throws(EtcdError) -> [Alarm] in
         do throws(EtcdError) { _ = try await store.range(RangeRequest(.key(Key("health")))) } catch
@@ -96,19 +89,18 @@ private func health(
         }
         return try await store.alarm(AlarmRequest(.get)).alarms
     }
-    let took = took()
+    probe.took = took()
     switch outcome {
     case .failure(let failure):
         if failure.isCancelled { throw Exit(.cancelled, lines: "") }
-        return HealthProbe.Answer(took: took, failure: failure)
+        probe.failure = failure
     case .success(let alarms) where !alarms.isEmpty:
         let names = alarms.map { $0.kind == .noSpace ? "NOSPACE " : "CORRUPT " }.joined()
-        return HealthProbe.Answer(
-            took: took,
-            failure: RequestFailure(
-                code: "", logged: "", printed: "Active Alarm(s): " + names))
-    case .success: return HealthProbe.Answer(took: took, failure: nil)
+        probe.failure = RequestFailure(
+            code: "", logged: "", printed: "Active Alarm(s): " + names)
+    case .success: break
     }
+    return probe
 }
 
 private func show(_ probes: [HealthProbe], _ session: Session) async throws(Exit) {
