@@ -67,23 +67,45 @@ struct VerifyCommand: ParsableCommand {
     func run() throws {
         let library = try language.library()
         var hasFailed = false
-        let labs: [Lab]
+        var labs: [Lab]
         do {
             labs =
                 try lab.map { [try library.lab($0)] }
                 ?? library.usableLabs { hasFailed = true }
         } catch { throw Failure("\(error)") }
+        for index in labs.indices { labs[index].seed = seed ?? labs[index].seed }
         var bar = ProgressBar("verify", of: labs.count)
-        for (done, lab) in labs.enumerated() {
-            var lab = lab
-            if let seed { lab.seed = seed }
-            bar.show(done)
-            let outcome = try judge(lab, library)
+        let passed = all ? passing(labs, library, &bar) : []
+        for (index, lab) in labs.enumerated() {
+            if !all { bar.show(index) }
+            let outcome =
+                try passed.contains(index)
+                ? FileJudge.Outcome(finding: nil, points: lab.points) : judge(lab, library)
             hasFailed = hasFailed || outcome.finding != nil
             bar.clear()
             show(outcome, lab)
         }
         if hasFailed { throw ExitCode(1) }
+    }
+
+    /// Replays the labs on all processors, and returns the positions of those that pass. The caller
+    /// replays the others again to report why they fail.
+    private func passing(_ labs: [Lab], _ library: LabLibrary, _ bar: inout ProgressBar) -> Set<Int>
+    {
+        var passed: Set<Int> = []
+        let pool = ForkPool(
+            limits: ForkPool.Limits(seconds: 3600),
+            width: ProcessInfo.processInfo.activeProcessorCount)
+        pool.run(labs.count) { index in
+            guard let outcome = try? judge(labs[index], library), outcome.finding == nil else {
+                return []
+            }
+            return [1]
+        } finished: { index, answer in
+            if case .bytes([1]) = answer { passed.insert(index) }
+            bar.show(passed.count)
+        }
+        return passed
     }
 
     private func judge(
