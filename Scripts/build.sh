@@ -4,7 +4,7 @@
 #
 #   release  optimizes everything; for packages and measurements
 #   quick    optimizes only the modules that Package.swift names; for `make run`, in .build/quick
-#   debug    for the tests
+#   debug    for the tests: assertions on, no debug information (`swift build` has it)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 swift=${SWIFT:-swift}
@@ -13,17 +13,22 @@ shift
 
 scratch=.build configuration=release level=-O2
 options=(--static-swift-stdlib -debug-info-format none)
+# The compiler's checks of its own intermediate code take a seventh of its time.
+unchecked=()
+for flag in -disable-llvm-verify -sil-verify-none; do
+    unchecked+=(-Xswiftc -Xfrontend -Xswiftc "$flag")
+done
 case $mode in
 release) ;;
 quick)
     scratch=.build/quick
-    options+=(-Xswiftc -Onone)
-    # The compiler's checks of its own intermediate code take a seventh of its time.
-    for flag in -disable-llvm-verify -sil-verify-none -disable-incremental-llvm-codegen; do
-        options+=(-Xswiftc -Xfrontend -Xswiftc "$flag")
-    done
+    options+=(-Xswiftc -Onone "${unchecked[@]}")
+    options+=(-Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen)
     ;;
-debug) configuration=debug level=-O0 options=() ;;
+debug)
+    configuration=debug level=-O0
+    options=(-debug-info-format none -Xswiftc -index-ignore-system-modules "${unchecked[@]}")
+    ;;
 *) echo "usage: build.sh release|quick|debug [options of swift build]" >&2 && exit 2 ;;
 esac
 options+=(-c "$configuration" --scratch-path "$scratch")
