@@ -73,8 +73,8 @@ package final class DNSServerProcess: Sendable {
 
     /// The plugin `reload`: looks at the Corefile again and again.
     private func reload() async {
-        while (try? await simulation.sleep(for: Self.reloadInterval)) != nil {
-            guard let text = container.read(Corefile.path), text != corefile.value else { continue }
+        await Routine(simulation, every: Self.reloadInterval).run {
+            guard let text = container.read(Corefile.path), text != corefile.value else { return }
             corefile.value = text
             await container.write("[INFO] Reloading")
             do throws(CorefileError) {
@@ -102,7 +102,7 @@ package final class DNSServerProcess: Sendable {
         } catch {
             return simulation.note(name, "port 53: \(error.text)")
         }
-        while (try? await simulation.sleep(for: .hours(24))) != nil {}
+        await simulation.waitUntilCancelled()
         container.network.stopAnswering(at: endpoint)
     }
 

@@ -228,6 +228,11 @@ package final class APIServerProcess: APITransport {
         }
         for warning in context.warnings.headers { response.headers.append("Warning", warning) }
         context.trace?.status = response.status
+        if let turn = Routine.turn, request.method != "GET",
+            turn.kind != .heartbeat || response.status != 200
+        {
+            turn.expire()
+        }
         registry.metrics.end(context, status: response.status)
         // Unauthenticated and in-process requests skip flow control.
         guard response.status != 401, request.headers["Accept"] != MediaType.valueTree else {

@@ -85,7 +85,7 @@ final class SchedulingEvents: Sendable {
                 while let message = try? await outbox.next() { await write(message) }
             }
             group.addTask { [self] in
-                while (try? await client.simulation.sleep(for: Self.quietTime)) != nil { finish() }
+                while (try? await client.simulation.rest(for: Self.quietTime)) != nil { finish() }
             }
         }
     }

@@ -45,7 +45,7 @@ package final class LeaderElector: Sendable {
         /// The Lease as it was last seen or written.
         var lease: Lease?
         var changed: SimulatedInstant
-        /// When leadership ends unless the Lease is renewed; nil while waiting.
+        /// When leadership ends unless the renewal in progress succeeds; nil between renewals.
         var deadline: SimulatedInstant?
         var isResigning = false
     }
@@ -60,7 +60,7 @@ package final class LeaderElector: Sendable {
     private let log: Log
     private let jitter: RandomStream
     private let state: Confined<State>
-    /// Woken when `deadline` is set for the first time, and by `resign`.
+    /// Woken when `deadline` changes, and by `resign`.
     private let changes: WaitQueue
 
     /// Takes a line of the program's log.
@@ -110,7 +110,7 @@ package final class LeaderElector: Sendable {
             group.addTask { [self] in
                 guard (try? await acquire()) != nil else { return nil }
                 await withDiscardingTaskGroup { group in
-                    group.addTask { [self] in try? await renew() }
+                    group.addTask { [self] in await renew() }
                     group.addTask { await work() }
                 }
                 return nil
@@ -148,16 +148,25 @@ package final class LeaderElector: Sendable {
             let factor = 1 + jitter.double(in: 0..<Defaults.retryJitter)
             try await simulation.sleep(for: Defaults.retryPeriod * factor)
         }
-        changes.wakeAll()
         tell("became leader")
         await note(.info, 271, "successfully acquired lease \(description)")
     }
 
-    private func renew() async throws(CancellationError) {
-        while true {
-            try await simulation.sleep(for: Defaults.renewPeriod)
-            while await !tryToHold() { try await simulation.sleep(for: Defaults.retryPeriod) }
+    private func renew() async {
+        await Routine(simulation, .heartbeat, every: Defaults.renewPeriod).run {
+            setDeadline(
+                state.value.changed.advanced(by: Defaults.retryPeriod + Defaults.renewDeadline))
+            while await !tryToHold() {
+                do { try await simulation.sleep(for: Defaults.retryPeriod) } catch { return }
+            }
+            setDeadline(nil)
+            Routine.turn?.onSkip { [state] in state.value.changed = $0.end }
         }
+    }
+
+    private func setDeadline(_ deadline: SimulatedInstant?) {
+        state.value.deadline = deadline
+        changes.wakeAll()
     }
 
     // MARK: - The Lease
@@ -171,8 +180,6 @@ package final class LeaderElector: Sendable {
                 .error, 448, "error retrieving resource lock \(description): \(error.message)")
             return false
         }
-        state.value.deadline = simulation.now.advanced(
-            by: Defaults.retryPeriod + Defaults.renewDeadline)
         return true
     }
 

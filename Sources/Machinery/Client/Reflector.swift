@@ -60,6 +60,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 Kind.self, namespace: namespace, labelSelector: labelSelector,
                 fieldSelector: fieldSelector, resourceVersion: version)
             defer { stream.stop() }
+            stream.isLevelBased = true
             while let event = try await stream.next() {
                 if event.type == .error {
                     throw Status(event.object)

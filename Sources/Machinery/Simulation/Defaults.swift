@@ -21,4 +21,12 @@ package enum Defaults {
     static let jobsOfCensus = 1_000
     /// **Unit**: names; beyond it endless work goes on unnamed.
     static let culpritsNamed = 100
+
+    /// How long only routines and housekeeping must have run before turns are skipped. It covers a
+    /// kubelet's longest period between two syncs of a pod, and a reload by the program in the pod.
+    static let settleTime = Duration.seconds(150)
+    /// How long before the end of an idle span polls run again: longer than their longest period.
+    static let pollLead = Duration.seconds(95)
+    /// The same for heartbeats: two of etcd's compaction intervals and a lease's renewal period.
+    static let heartbeatLead = Duration.seconds(615)
 }

@@ -33,6 +33,12 @@ package final class Simulation: Sendable {
         var outsideSources = 0
         var work: InstantWork
         var onEndlessWork: (@Sendable (EndlessWork) -> Void)?
+        /// When the last ordinary timer fired, or the driver last had the chance to change something.
+        var idleSince = SimulatedInstant.distantFuture
+        var skipsIdleTurns = true
+        var skippedTurns = 0
+        /// When the routines will have overwritten all that their skipped turns left stale.
+        var freshFrom = SimulatedInstant(nanosecondsSinceEpoch: .min)
     }
     private let state: Confined<State>
 
@@ -63,7 +69,7 @@ package final class Simulation: Sendable {
     package func spawn(
         _ name: String, _ operation: @escaping @Sendable () async -> Void
     ) -> Task<Void, Never> {
-        Task(name: name, executorPreference: executor, operation: operation)
+        spawn(name, returning: Void.self, operation)
     }
 
     /// Like `spawn`, for a task whose value somebody waits for.
@@ -71,7 +77,11 @@ package final class Simulation: Sendable {
         _ name: String, returning: Success.Type,
         _ operation: @escaping @Sendable () async -> Success
     ) -> Task<Success, Never> {
-        Task(name: name, executorPreference: executor, operation: operation)
+        guard Routine.turn == nil else {
+            // The task may outlive the turn that starts it.
+            return Routine.$turn.withValue(nil) { spawn(name, returning: Success.self, operation) }
+        }
+        return Task(name: name, executorPreference: executor, operation: operation)
     }
 
     /// Suspends the calling task for `duration` of the cluster's time.
@@ -83,8 +93,26 @@ package final class Simulation: Sendable {
 
     /// Suspends the calling task until `instant`.
     package func sleep(until instant: SimulatedInstant) async throws(CancellationError) {
+        try await sleep(until: instant, Routine.turn == nil ? .ordinary : .housekeeping)
+    }
+
+    /// Like `sleep`, for housekeeping: the cluster still counts as idle when the task wakes.
+    ///
+    /// The task must neither read heartbeats nor change what a `Routine` does.
+    package func rest(for duration: Duration) async throws(CancellationError) {
+        try await sleep(until: now.advanced(by: duration), .housekeeping)
+    }
+
+    /// Suspends the calling task until it is cancelled.
+    package func waitUntilCancelled() async {
+        while (try? await rest(for: .hours(24))) != nil {}
+    }
+
+    func sleep(until instant: SimulatedInstant, _ purpose: Timer.Purpose)
+        async throws(CancellationError)
+    {
         if Task.isCancelled { throw CancellationError() }
-        let timer = Timer(self)
+        let timer = Timer(self, purpose)
         state.value.timers.insert(timer, at: max(instant, now))
         let fired = await withTaskCancellationHandler {
             await timer.wait()
@@ -148,6 +176,7 @@ package final class Simulation: Sendable {
             }
         }
         let end = now.advanced(by: limit)
+        state.value.idleSince = now
         try executor.drive {
             while outcome.value == nil {
                 runInstant { outcome.value != nil }
@@ -156,6 +185,7 @@ package final class Simulation: Sendable {
                     executor.awaitForeignJob()
                     continue
                 }
+                skipIdleTurns(before: end)
                 let next = nextTimer
                 if next == nil, state.value.outsideSources > 0 {
                     executor.awaitForeignJob()
@@ -189,6 +219,7 @@ package final class Simulation: Sendable {
     ) {
         executor.drive {
             executor.admitArrivals()
+            state.value.idleSince = now
             while true {
                 // An answer for which time stands still comes from outside, too.
                 runInstant(admitting: !admittingOnce || isTimeHeld, until: isDone)
@@ -197,12 +228,26 @@ package final class Simulation: Sendable {
                     executor.awaitForeignJob()
                     continue
                 }
+                skipIdleTurns(before: instant)
                 guard let next = nextTimer, next <= instant else { break }
                 fireTimers(of: next)
             }
             if instant > now, !isInEndlessWork { move(to: instant) }
         }
     }
+
+    /// Finishes the current instant. If the driver stopped among skipped turns, as after Ctrl-C, it
+    /// also advances until the routines have overwritten what those left stale.
+    package func settle() { advance(to: max(now, state.value.freshFrom)) }
+
+    /// Whether the turns of a `Routine` may be skipped; tests compare both ways.
+    package var skipsIdleTurns: Bool {
+        get { state.value.skipsIdleTurns }
+        set { state.value.skipsIdleTurns = newValue }
+    }
+
+    /// How many turns have been skipped since the start.
+    package var skippedTurns: Int { state.value.skippedTurns }
 
     /// The instant of the next timer, if there is one; of the next step in endless work.
     package var nextTimer: SimulatedInstant? {
@@ -277,9 +322,31 @@ package final class Simulation: Sendable {
         state.value.work.renew()
     }
 
+    private func skipIdleTurns(before end: SimulatedInstant) {
+        let since = state.value.idleSince
+        guard now >= since.advanced(by: Defaults.settleTime), skipsIdleTurns,
+            !executor.hasReadyJobs,
+            case .routine? = state.value.timers.first()?.timer.purpose
+        else { return }
+        let until = max(now, min(end, state.value.timers.nextOrdinaryInstant ?? end))
+        // Taken out of the state, because a routine's `pause` may read the simulation.
+        var timers = exchange(&state.value.timers, with: TimerQueue())
+        let routines = timers.skipTurns(in: since...until)
+        state.value.timers = timers
+        for routine in routines {
+            guard let skipped = routine.applySkipped() else { continue }
+            state.value.skippedTurns += skipped.count
+            state.value.freshFrom = max(
+                state.value.freshFrom, skipped.end.advanced(by: routine.kind.lead))
+        }
+    }
+
     private func fireTimers(of instant: SimulatedInstant) {
         if instant > now { move(to: instant) }
-        while let timer = state.value.timers.popDue(at: instant) { timer.end(fired: true) }
+        while let timer = state.value.timers.popDue(at: instant) {
+            if timer.isOrdinary { state.value.idleSince = now }
+            timer.end(fired: true)
+        }
     }
 }
 

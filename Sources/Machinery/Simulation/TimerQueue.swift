@@ -1,6 +1,6 @@
 /// Timers in the order in which they fire: by instant, then by the order in which they were set.
 struct TimerQueue {
-    private struct Entry: Comparable {
+    struct Entry: Comparable {
         var instant: SimulatedInstant
         var sequence: UInt64
         var timer: Timer
@@ -18,14 +18,26 @@ struct TimerQueue {
     private var nextSequence: UInt64 = 0
 
     /// The instant of the first timer that has not been cancelled.
-    mutating func nextInstant() -> SimulatedInstant? {
+    mutating func nextInstant() -> SimulatedInstant? { first()?.instant }
+
+    /// The first timer that has not been cancelled.
+    mutating func first() -> Entry? {
         while let first = heap.first, first.timer.isCancelled { removeFirst() }
-        return heap.first?.instant
+        return heap.first
+    }
+
+    /// The instant of the first timer that ends an idle span. O(n).
+    var nextOrdinaryInstant: SimulatedInstant? {
+        heap.lazy.filter { $0.timer.isOrdinary && !$0.timer.isCancelled }.map(\.instant).min()
     }
 
     mutating func insert(_ timer: Timer, at instant: SimulatedInstant) {
-        heap.append(Entry(instant: instant, sequence: nextSequence, timer: timer))
+        insert(Entry(instant: instant, sequence: nextSequence, timer: timer))
         nextSequence += 1
+    }
+
+    mutating func insert(_ entry: Entry) {
+        heap.append(entry)
         var child = heap.count - 1
         while child > 0, heap[child] < heap[(child - 1) / 2] {
             heap.swapAt(child, (child - 1) / 2)
@@ -40,7 +52,7 @@ struct TimerQueue {
     }
 
     @discardableResult
-    private mutating func removeFirst() -> Timer {
+    mutating func removeFirst() -> Timer {
         let first = heap[0].timer
         let last = heap.removeLast()
         guard !heap.isEmpty else { return first }
@@ -48,7 +60,7 @@ struct TimerQueue {
         var parent = 0
         while true {
             var least = parent
-            for child in [2 * parent + 1, 2 * parent + 2]
+            for child in 2 * parent + 1...2 * parent + 2
             where child < heap.count && heap[child] < heap[least] {
                 least = child
             }
@@ -67,9 +79,25 @@ final class Timer: Sendable {
         case over(fired: Bool)
     }
 
+    /// What a timer means for an idle cluster.
+    enum Purpose {
+        /// The task may do anything.
+        case ordinary
+        /// The task neither reads heartbeats nor changes what routines do.
+        case housekeeping
+        /// The task takes a turn of the routine.
+        case routine(Routine)
+    }
+
+    let purpose: Purpose
     private let state: Confined<State>
 
-    init(_ simulation: Simulation) { state = Confined(simulation, .idle) }
+    init(_ simulation: Simulation, _ purpose: Purpose = .ordinary) {
+        self.purpose = purpose
+        state = Confined(simulation, .idle)
+    }
+
+    var isOrdinary: Bool { if case .ordinary = purpose { true } else { false } }
 
     var isCancelled: Bool {
         if case .over(fired: false) = state.value { true } else { false }

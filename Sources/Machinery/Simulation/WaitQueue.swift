@@ -32,12 +32,19 @@ package final class WaitQueue: Sendable {
     }
 
     /// Like `wait`, but returns false after `duration` if nobody woke the task.
-    package func wait(for duration: Duration) async throws(CancellationError) -> Bool {
+    ///
+    /// With a `routine`, the time limit is that routine's next turn, which may be skipped.
+    package func wait(for duration: Duration, of routine: Routine? = nil)
+        async throws(CancellationError) -> Bool
+    {
         let expired = Confined(simulation, false)
         let turn = Timer(simulation)
         waiting.value.append(turn)
         let alarm = simulation.spawn("wait limit") { [simulation] in
-            do { try await simulation.sleep(for: duration) } catch { return }
+            let end = simulation.now.advanced(by: duration)
+            do {
+                try await simulation.sleep(until: end, routine.map { .routine($0) } ?? .ordinary)
+            } catch { return }
             expired.value = true
             turn.end(fired: false)
         }

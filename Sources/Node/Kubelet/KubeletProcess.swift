@@ -125,7 +125,8 @@ package final class KubeletProcess: Sendable {
     private func followManifests() async {
         // A changed manifest is a new pod of the same name; it waits until the old one is gone.
         var waiting: [Pod] = []
-        while !Task.isCancelled {
+        let pause = Confined(context.simulation, Duration.zero)
+        await Routine(context.simulation, every: pause.value).run(startingNow: true) {
             let changes = staticPods.read(seen: timestamp())
             for pod in changes.removed {
                 waiting.removeAll { $0.metadata.uid == pod.metadata.uid }
@@ -143,8 +144,7 @@ package final class KubeletProcess: Sendable {
             // Short until the API server is there, so that mirrors appear soon after it.
             let isCalm =
                 (informer.hasSynced || context.configuration.isStandalone) && waiting.isEmpty
-            let rest: Duration = isCalm ? Defaults.fileCheckFrequency : .seconds(1)
-            guard (try? await context.simulation.sleep(for: rest)) != nil else { return }
+            pause.value = isCalm ? Defaults.fileCheckFrequency : .seconds(1)
         }
     }
 
@@ -177,8 +177,8 @@ package final class KubeletProcess: Sendable {
 
     /// Removes sandboxes of pods that nobody knows any more, as after a crash of the kubelet.
     private func relist() async {
-        while (try? await context.simulation.sleep(for: Defaults.relistPeriod)) != nil {
-            guard informer.hasSynced else { continue }
+        await Routine(context.simulation, every: Defaults.relistPeriod).run {
+            guard informer.hasSynced else { return }
             for sandbox in context.runtime.podSandboxes(ofPod: nil)
             where workers[sandbox.config.uid] == nil {
                 await context.runtime.stopPodSandbox(sandbox.id)

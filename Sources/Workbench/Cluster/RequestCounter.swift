@@ -43,6 +43,8 @@ final class RequestCounter: Sendable {
     }
 
     private func count(_ code: String, _ request: APIRequest) {
-        family.value.add(1, [code, host, request.method])
+        let labels = [code, host, request.method]
+        family.value.add(1, labels)
+        Routine.turn?.onSkip { [family] in family.value.add(Double($0.count), labels) }
     }
 }

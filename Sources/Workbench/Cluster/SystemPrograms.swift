@@ -201,7 +201,7 @@ enum SystemPrograms {
     }
 
     private static func runUntilKilled(_ cluster: Cluster, _ process: Process) async {
-        while (try? await cluster.simulation.sleep(for: .hours(24))) != nil {}
+        await cluster.simulation.waitUntilCancelled()
     }
 
     /// A client with the pod's own service account, as client libraries make it in a pod.

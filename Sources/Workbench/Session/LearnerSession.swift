@@ -136,7 +136,7 @@ package final class LearnerSession {
     ///
     /// The driver may have stopped in the middle of an instant; a replay must not.
     private func note(_ input: SessionInput, for name: String) {
-        simulation.advance(to: simulation.now)
+        simulation.settle()
         log.append(input, terminal: name)
     }
 
@@ -178,7 +178,8 @@ package final class LearnerSession {
     /// Returns whether `isDone` came true.
     @discardableResult
     package func advance(until isDone: () -> Bool, limit: Duration) -> Bool {
-        simulation.advance(to: simulation.now.advanced(by: limit), until: isDone)
+        let last = simulation.now.advanced(by: limit)
+        simulation.advance(to: last) { [control] in isDone() || control.skipsUntil ?? last > last }
         // `clock advance` may go further than a command may run.
         if !isDone(), let end = control.skipsUntil { simulation.advance(to: end, until: isDone) }
         return isDone()

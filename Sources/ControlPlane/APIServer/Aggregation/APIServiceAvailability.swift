@@ -52,8 +52,10 @@ final class APIServiceAvailability: ServerController {
                 await follower.run { () async throws(Status) in try await self.reconcile() }
             }
             group.addTask { [self] in
-                while (try? await registry.simulation.sleep(for: Self.recheck)) != nil {
-                    if !aggregator.remoteServices.isEmpty { follower.wake() }
+                await Routine(registry.simulation, every: Self.recheck).run {
+                    if aggregator.remoteServices.isEmpty { return }
+                    Routine.turn?.expire()
+                    follower.wake()
                 }
             }
         }

@@ -73,7 +73,10 @@ final class CertificateAuthenticator: Sendable {
     func user(of chain: [[UInt8]]) -> UserInfo? {
         guard let leaf = chain.first.map(Leaf.init) else { return nil }
         let now = simulation.now
-        if let cached = known.value[leaf], cached.validity.contains(now) { return cached.user }
+        if let cached = known.value[leaf], cached.validity.contains(now) {
+            Routine.turn?.expire(at: cached.validity.upperBound)
+            return cached.user
+        }
         guard let subject = try? verifier.verifyClient(chain: chain, now: now) else { return nil }
         let user = UserInfo(
             username: subject.commonName, groups: subject.organizations + ["system:authenticated"],

@@ -82,9 +82,19 @@ final class ServerMetrics: Sendable {
             isDryRun ? "All" : "", info.group, info.resource, scope, info.subresource, verb,
             info.version,
         ]
-        state.value.requests.add(1, [String(status), "apiserver"] + asked)
-        guard !["WATCH", "CONNECT"].contains(verb) else { return }
-        state.value.durations.observe(seconds(since: context.received), ["apiserver"] + asked)
+        let seconds = ["WATCH", "CONNECT"].contains(verb) ? nil : seconds(since: context.received)
+        let labels = ["apiserver"] + asked
+        let labelsWithCode = [String(status)] + labels
+        count { state, times in
+            state.requests.add(Double(times), labelsWithCode)
+            if let seconds { state.durations.observe(seconds, labels, times: times) }
+        }
+    }
+
+    /// Counts once now, and again for each skipped turn of the routine that made the request.
+    private func count(_ change: @escaping @Sendable (inout State, _ times: Int) -> Void) {
+        change(&state.value, 1)
+        Routine.turn?.onSkip { [state] in change(&state.value, $0.count) }
     }
 
     /// `operation` is `get`, `list`, `create`, `update` or `delete`.
@@ -92,14 +102,17 @@ final class ServerMetrics: Sendable {
         _ operation: String, _ resource: GroupResource, since instant: SimulatedInstant
     ) {
         let labels = [resource.group, operation, resource.resource]
-        state.value.storageRequests.add(1, labels)
-        state.value.storageDurations.observe(seconds(since: instant), labels)
+        count { [seconds = seconds(since: instant)] state, times in
+            state.storageRequests.add(Double(times), labels)
+            state.storageDurations.observe(seconds, labels, times: times)
+        }
     }
 
     func askedWebhook(
         _ question: WebhookMetrics.Question, _ outcome: WebhookMetrics.Outcome,
         since instant: SimulatedInstant
     ) {
+        Routine.turn?.expire()
         state.value.webhooks.count(question, outcome, seconds: seconds(since: instant))
     }
 

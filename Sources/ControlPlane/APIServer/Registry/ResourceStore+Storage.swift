@@ -81,6 +81,10 @@ extension ResourceStore {
             return try await put(object, key: key, revision: revision, operation)
         } catch { throw Status(error) }
         guard response.succeeded else { return nil }
+        if let turn = Routine.turn {
+            if store.isShared || !cache.hasOnlyLevelBasedWatchers { turn.expire() }
+            turn.onSkip { [feed] in feed.skip(revisions: $0.count) }
+        }
         return StoredObject.served(served, revision: response.revision)
     }
 

@@ -17,7 +17,7 @@ struct Compactor: Sendable {
     func run() async {
         var before: Int64 = 0
         while true {
-            do { try await simulation.sleep(for: APIServerDefaults.compactionInterval) } catch {
+            do { try await simulation.rest(for: APIServerDefaults.compactionInterval) } catch {
                 return
             }
             if before > 0 {

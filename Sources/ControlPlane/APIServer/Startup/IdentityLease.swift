@@ -34,12 +34,14 @@ struct IdentityLease: Sendable {
     /// Renews the Lease until the task is cancelled; what fails now may succeed the next time.
     func run() async {
         let holder = "\(name)_\(random.uuid())"
-        while !Task.isCancelled {
+        await Routine(registry.simulation, .heartbeat, every: pause()).run(startingNow: true) {
             try? await renew(as: holder)
-            let factor = 1 + random.double(in: 0..<APIServerDefaults.identityRenewJitter)
-            let pause = APIServerDefaults.identityRenewInterval * factor
-            do { try await registry.simulation.sleep(for: pause) } catch { return }
         }
+    }
+
+    private func pause() -> Duration {
+        let factor = 1 + random.double(in: 0..<APIServerDefaults.identityRenewJitter)
+        return APIServerDefaults.identityRenewInterval * factor
     }
 
     /// An existing Lease keeps its holder, even one from before a restart.
@@ -89,7 +91,7 @@ struct IdentityLease: Sendable {
                     options: DeleteOptions(), user: .apiServer)
             }
             let period = APIServerDefaults.identityCollectionPeriod
-            do { try await registry.simulation.sleep(for: period) } catch { return }
+            do { try await registry.simulation.rest(for: period) } catch { return }
         }
     }
 

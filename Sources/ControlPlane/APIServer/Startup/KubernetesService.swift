@@ -18,8 +18,7 @@ struct KubernetesService: Sendable {
 
     /// Looks again every ten seconds: somebody may have deleted it.
     func run() async {
-        while true {
-            do { try await registry.simulation.sleep(for: .seconds(10)) } catch { return }
+        await Routine(registry.simulation, every: .seconds(10)).run {
             let services = GroupVersionResource(group: "", version: "v1", resource: "services")
             if registry.cached(services, namespace: "default", name: "kubernetes") == nil {
                 try? await reconcile()

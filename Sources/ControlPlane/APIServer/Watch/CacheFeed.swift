@@ -156,6 +156,9 @@ final class CacheFeed: Sendable {
         if let last = events.last { reach(last.keyValue.modRevision) }
     }
 
+    /// Counts the revisions of skipped heartbeats, for which etcd sends no events.
+    func skip(revisions: Int) { state.value.revision += Int64(revisions) }
+
     private func reach(_ revision: Int64) {
         state.value.revision = max(state.value.revision, revision)
         progress.wakeAll()
@@ -234,10 +237,7 @@ final class CacheFeed: Sendable {
 
     /// Sends bookmarks for ever; cancelled with the server.
     func sendBookmarks() async {
-        while true {
-            do { try await simulation.sleep(for: APIServerDefaults.bookmarkPeriod) } catch {
-                return
-            }
+        await Routine(simulation, every: APIServerDefaults.bookmarkPeriod).run {
             for cache in state.value.order {
                 cache.sendBookmarks(bookmark(for: cache.resource))
             }

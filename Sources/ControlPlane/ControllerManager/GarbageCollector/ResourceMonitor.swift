@@ -45,6 +45,7 @@ struct ResourceMonitor: Sendable {
                     ]))
             guard case .watch(let stream) = response.body else { return }
             defer { stream.stop() }
+            stream.isLevelBased = true
             while let event = try await stream.next() {
                 if event.type == .error { throw Status(event.object) ?? .expired("watch failed") }
                 version = event.object["metadata"]["resourceVersion"].string ?? version

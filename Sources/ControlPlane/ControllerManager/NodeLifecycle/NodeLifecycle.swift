@@ -44,7 +44,7 @@ final class NodeLifecycle: Sendable {
     }
 
     private func run() async {
-        while true {
+        await Routine(simulation, every: Defaults.nodeMonitorPeriod).run(startingNow: true) {
             var nodes = informers.nodes.list()
             for index in nodes.indices {
                 do throws(Status) { try await look(at: &nodes[index]) } catch {
@@ -52,13 +52,16 @@ final class NodeLifecycle: Sendable {
                 }
             }
             forgetGone()
-            do {
-                // `NoSchedule` taints come first: they follow the conditions at once.
-                try await simulation.sleep(for: Defaults.nodeEvictionPeriod)
-                await taint(nodes)
-                try await simulation.sleep(for: Defaults.nodeMonitorPeriod)
-            } catch { return }
+            // In an idle cluster every node either renews its lease or is marked already.
+            Routine.turn?.onSkip { [self] in restartGracePeriods(at: $0.end) }
+            // `NoSchedule` taints come first: they follow the conditions at once.
+            do { try await simulation.sleep(for: Defaults.nodeEvictionPeriod) } catch { return }
+            await taint(nodes)
         }
+    }
+
+    private func restartGracePeriods(at instant: SimulatedInstant) {
+        for index in health.value.values.indices { health.value.values[index].lastSign = instant }
     }
 
     private func forgetGone() {
@@ -101,7 +104,7 @@ final class NodeLifecycle: Sendable {
         let turn = evictions.value.judge(nodes, now: now)
         if turn == .resumes {
             // The control plane itself may have been cut off, so each node's grace period restarts.
-            for name in health.value.keys { health.value[name]?.lastSign = now }
+            restartGracePeriods(at: now)
         }
         for node in nodes {
             var wanted = turn == .stopsAll ? nil : NodeHealth.readinessTaint(of: node)
@@ -109,6 +112,7 @@ final class NodeLifecycle: Sendable {
             if wanted == present { continue }
             if wanted != nil, present == nil {
                 let zone = ZoneEvictions.zone(of: node)
+                Routine.turn?.expire()
                 if !evictions.value.takeTurn(in: zone, now: now) { wanted = nil }
             }
             if wanted == present { continue }

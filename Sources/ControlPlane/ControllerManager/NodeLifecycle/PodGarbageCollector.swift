@@ -20,7 +20,7 @@ struct PodGarbageCollector: Sendable {
     private func run() async {
         // A node must be missing for two rounds, so that one seen late is not taken for gone.
         var suspects: Set<String> = []
-        while (try? await client.simulation.sleep(for: Defaults.podCollectionPeriod)) != nil {
+        await Routine(client.simulation, every: Defaults.podCollectionPeriod).run {
             let pods = informers.pods.list()
             for pod in Self.surplus(of: pods) { await remove(pod) }
             var missing: Set<String> = []

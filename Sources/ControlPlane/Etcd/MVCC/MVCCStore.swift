@@ -44,4 +44,10 @@ struct MVCCStore: Sendable {
         compactRevision = main
         return log.compact(to: main, keeping: index.compact(to: main))
     }
+
+    /// Counts `count` puts to `key` without storing them; they would be compacted before any read.
+    mutating func skipPuts(to key: Key, count: Int64) {
+        revision += count
+        if let current = index.current(key) { log.raiseVersion(at: current, by: count) }
+    }
 }

@@ -64,7 +64,9 @@ extension EtcdProcess {
                         continue
                     }
                 }
-                do { try await simulation.sleep(until: lease.expiry) } catch { return }
+                do {
+                    try await simulation.rest(for: simulation.now.duration(to: lease.expiry))
+                } catch { return }
             }
         }
     }

@@ -23,11 +23,19 @@ package struct WatchEvent: Hashable, Sendable {
 package final class WatchStream: Sendable {
     private let events: Mailbox<WatchEvent>
     private let onStop: @Sendable () -> Void
+    private let feedsCache: Confined<Bool>
 
     /// `onStop` is called when the watcher leaves, so that the server forgets it.
     package init(_ simulation: Simulation, onStop: @escaping @Sendable () -> Void = {}) {
         events = Mailbox(simulation)
         self.onStop = onStop
+        feedsCache = Confined(simulation, false)
+    }
+
+    /// Whether the reader keeps only the latest state, so that it can miss skipped heartbeats.
+    package var isLevelBased: Bool {
+        get { feedsCache.value }
+        set { feedsCache.value = newValue }
     }
 
     /// The next event, or nil when the server has ended the watch.

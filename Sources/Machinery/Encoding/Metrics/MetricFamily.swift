@@ -53,15 +53,15 @@ package struct MetricFamily: Sendable {
         samples[values, default: empty].sum = value
     }
 
-    /// Takes one observation into a histogram.
-    package mutating func observe(_ value: Double, _ values: [String] = []) {
+    /// Takes one observation into a histogram, or the same one several `times`.
+    package mutating func observe(_ value: Double, _ values: [String] = [], times: Int = 1) {
         guard case .histogram(let bounds) = kind else { return }
         let place = bounds.firstIndex { value <= $0 }
         // In place: every request comes here, and a copy would take its buckets along.
         func take(_ sample: inout Sample) {
-            sample.sum += value
-            sample.count += 1
-            if let place { sample.buckets[place] += 1 }
+            for _ in 0..<times { sample.sum += value }
+            sample.count += times
+            if let place { sample.buckets[place] += times }
         }
         let empty = empty
         take(&samples[values, default: empty])

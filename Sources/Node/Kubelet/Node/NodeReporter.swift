@@ -39,15 +39,13 @@ struct NodeReporter: Sendable {
     /// reads the lease only when its own copy turns out to be stale.
     func renewLease() async {
         var last: Lease?
-        while !Task.isCancelled {
-            do {
+        let routine = Routine(simulation, .heartbeat, every: Defaults.leaseRenewInterval)
+        await routine.run(startingNow: true) {
+            do throws(Status) {
                 if let lease = last { last = try? await renew(lease) }
                 if last == nil { last = try await findAndRenew() }
             } catch {
                 simulation.note("kubelet \(name)", "lease: \(error.message)")
-            }
-            guard (try? await simulation.sleep(for: Defaults.leaseRenewInterval)) != nil else {
-                return
             }
         }
     }
@@ -85,27 +83,19 @@ struct NodeReporter: Sendable {
     /// Writes the node's status until the task is cancelled.
     func reportStatus() async {
         guard (try? await context.informers.waitUntilSynced()) != nil else { return }
-        var lastReport: SimulatedInstant?
-        while !Task.isCancelled {
-            if let node = context.node {
-                let now = simulation.now
-                let status = builder.status(old: node.status, now: now)
-                tellOfReboot(old: node.status, new: status)
-                let isDue =
-                    lastReport.map {
-                        $0.duration(to: now) >= Defaults.nodeStatusReportFrequency
-                    } ?? true
-                if isDue || !isSame(node.status, status) {
-                    let patch: Value = ["status": status.value]
-                    let written = try? await context.client.patch(
-                        Node.self, name: name, subresource: "status", type: MediaType.mergePatch,
-                        patch)
-                    if written != nil { lastReport = now }
-                }
-            }
-            guard
-                (try? await simulation.sleep(for: Defaults.nodeStatusUpdateFrequency)) != nil
-            else { return }
+        var due = simulation.now
+        let routine = Routine(simulation, every: Defaults.nodeStatusUpdateFrequency)
+        await routine.run(startingNow: true) {
+            guard let node = context.node else { return }
+            let now = simulation.now
+            let status = builder.status(old: node.status, now: now)
+            tellOfReboot(old: node.status, new: status)
+            Routine.turn?.expire(at: due)
+            guard now >= due || !isSame(node.status, status) else { return }
+            let written = try? await context.client.patch(
+                Node.self, name: name, subresource: "status", type: MediaType.mergePatch,
+                ["status": status.value])
+            if written != nil { due = now.advanced(by: Defaults.nodeStatusReportFrequency) }
         }
     }
 

@@ -32,6 +32,7 @@ final class TokenManager: Sendable {
             podUID: pod.metadata.uid, audience: wanted.audience ?? "",
             expirationSeconds: wanted.expirationSeconds)
         let known = entries.value[key]
+        Routine.turn?.expire(at: known?.renewAt ?? now)
         if let known, now < known.renewAt { return known.token }
         do {
             let status = try await request(pod, wanted)

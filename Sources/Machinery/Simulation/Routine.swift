@@ -1,0 +1,125 @@
+/// A periodic loop, such as a heartbeat, whose turns can be skipped while the cluster is idle.
+///
+/// In an idle cluster each turn does what the one before it did. Code that runs in a turn therefore
+/// records what adds up, such as a counter or etcd's revision (`Turn.onSkip`). The simulation then
+/// moves the routine's timer forward without waking the task, and applies what was recorded.
+///
+/// ```
+///   last other work     Defaults.settleTime                    lead      next other work
+///        │── turns run ──────────│────── turns are skipped ──────│── turns run ──│
+/// ```
+/// **Invariants**
+/// 1. A turn is skipped only if no task would have run during it. The effects of all skipped turns
+///    are applied before the next task runs, so every revision is the same as without skipping.
+/// 2. The turns within `lead` of an ordinary timer, or of the driver's target, run in full. They
+///    overwrite the timestamps that skipped turns did not write.
+package final class Routine: Sendable {
+    /// The turn that the current task is running, if any.
+    @TaskLocal package static var turn: Turn?
+
+    /// What a routine does, which decides how early its turns must run again.
+    package enum Kind: Sendable {
+        /// Reads, and writes only if something has changed.
+        case poll
+        /// Overwrites a timestamp in one object. etcd keeps the old values for ten minutes.
+        case heartbeat
+
+        var lead: Duration { self == .poll ? Defaults.pollLead : Defaults.heartbeatLead }
+    }
+
+    /// Consecutive turns that were skipped.
+    package struct Skipped: Sendable {
+        package var count: Int
+        /// When the last of them would have ended.
+        package var end: SimulatedInstant
+    }
+
+    /// The record of one turn, which stands for the skipped turns after it.
+    package final class Turn: Sendable {
+        package let kind: Kind
+        fileprivate let effects: Confined<[@Sendable (Skipped) -> Void]>
+        fileprivate let expiry: Confined<SimulatedInstant>
+        private let start: SimulatedInstant
+
+        fileprivate init(_ simulation: Simulation, _ kind: Kind) {
+            (self.kind, start) = (kind, simulation.now)
+            effects = Confined(simulation, [])
+            expiry = Confined(simulation, .distantFuture)
+        }
+
+        /// Records an effect that skipped turns have, too. It must not start or wake a task.
+        package func onSkip(_ effect: @escaping @Sendable (Skipped) -> Void) {
+            effects.value.append(effect)
+        }
+
+        /// Declares that a turn at `instant` or later would act differently.
+        package func expire(at instant: SimulatedInstant) {
+            expiry.value = min(expiry.value, instant)
+        }
+
+        /// Declares that the next turn must run.
+        package func expire() { expire(at: start) }
+    }
+
+    private struct State {
+        var last: (turn: Turn, start: SimulatedInstant, length: Duration)?
+        var skipped: Skipped?
+    }
+
+    let kind: Kind
+    /// The time from the end of a turn to the start of the next; called once for each turn.
+    package let pause: @Sendable () -> Duration
+    private let simulation: Simulation
+    private let state: Confined<State>
+
+    /// `pause` may draw random numbers, from a generator that no other routine uses.
+    package init(
+        _ simulation: Simulation, _ kind: Kind = .poll,
+        every pause: @escaping @autoclosure @Sendable () -> Duration
+    ) {
+        (self.simulation, self.kind, self.pause) = (simulation, kind, pause)
+        state = Confined(simulation, State())
+    }
+
+    /// Alternates between a pause and `body` until the task is cancelled.
+    package func run(startingNow: Bool = false, _ body: () async -> Void) async {
+        if startingNow, !Task.isCancelled { await takeTurn(body) }
+        while (try? await sleep(for: pause())) != nil { await takeTurn(body) }
+    }
+
+    /// Runs and records one turn, for loops that `run` does not fit.
+    package func takeTurn<Result>(_ body: () async -> Result) async -> Result {
+        let (turn, start) = (Turn(simulation, kind), simulation.now)
+        defer { state.value.last = (turn, start, start.duration(to: simulation.now)) }
+        return await Self.$turn.withValue(turn) { await body() }
+    }
+
+    /// Waits for the turn that is due after `duration`, or for a later one if that is skipped.
+    package func sleep(for duration: Duration) async throws(CancellationError) {
+        try await simulation.sleep(until: simulation.now.advanced(by: duration), .routine(self))
+    }
+
+    /// When a turn at `start` would end; nil if it may not be skipped in the idle span `idle`.
+    func end(
+        ofTurnAt start: SimulatedInstant, in idle: ClosedRange<SimulatedInstant>
+    ) -> SimulatedInstant? {
+        guard let last = state.value.last, last.start > idle.lowerBound else { return nil }
+        let end = start.advanced(by: last.length)
+        return end < last.turn.expiry.value && end.advanced(by: kind.lead) < idle.upperBound
+            ? end : nil
+    }
+
+    /// Counts a skipped turn; true if it is the first since `applySkipped`.
+    func skipTurn(endingAt end: SimulatedInstant) -> Bool {
+        let count = (state.value.skipped?.count ?? 0) + 1
+        state.value.skipped = Skipped(count: count, end: end)
+        return count == 1
+    }
+
+    /// Applies the effects of the turns that were counted, and returns them.
+    func applySkipped() -> Skipped? {
+        guard let skipped = state.value.skipped.take() else { return nil }
+        for effect in state.value.last?.turn.effects.value ?? [] { effect(skipped) }
+        return skipped
+    }
+}

@@ -1,0 +1,86 @@
+import Cluster
+import Simulation
+import Testing
+
+@testable import Session
+
+@Suite("Idle time")
+struct IdleTimeTests {
+    /// Commands after which a cluster becomes idle, or has something to do now and then.
+    private static let ingredients = [
+        "kubectl create deployment web --image=nginx --replicas=2",
+        "kubectl create service clusterip web --tcp=80",
+        "kubectl run nap --image=busybox -- sleep 1700",
+        "kubectl create job once --image=busybox -- date",
+        "kubectl create cronjob hourly --image=busybox --schedule='45 * * * *' -- date",
+        "kubectl get nodes -w -o custom-columns=:.metadata.resourceVersion > nodes.log &",
+        "kubectl get events -w -o custom-columns=:.metadata.resourceVersion > events.log &",
+        "(sleep 1500; kubectl get leases -A -o yaml > leases.log) &",
+        "kubectl cordon server5-node1",
+    ]
+
+    /// Everything that skipped turns could have left different.
+    private static let looks = [
+        "etcdctl get --prefix /registry/leases -w json",
+        "etcdctl endpoint hashkv -w json",
+        "etcdctl endpoint status -w json",
+        "kubectl get --raw /metrics",
+        "kubectl create clusterrolebinding m --clusterrole=system:monitoring --user=system:anonymous",
+        "sleep 1; curl -sk https://127.0.0.1:10257/metrics https://127.0.0.1:10259/metrics",
+        "kubectl exec deploy/web -- cat /var/run/secrets/kubernetes.io/serviceaccount/token",
+        "cat *.log",
+        "kubectl run late --image=nginx; sleep 20; kubectl get pod late -o yaml",
+    ]
+
+    private func play(
+        _ lines: [String], seed: UInt64 = 1, nodes: Int = 2, skips: Bool = true
+    ) throws -> (output: [String], skipped: Int) {
+        let simulation = Simulation(seed: seed)
+        simulation.skipsIdleTurns = skips
+        let console = SessionConsole(
+            try LearnerSession(.init(simulation: simulation, topology: Topology(nodeCount: nodes))))
+        let output = lines.flatMap { console.run(ConsoleCommand(terminal: "", input: [$0])).output }
+        return (output, simulation.skippedTurns)
+    }
+
+    @Test("skipping turns gives the same bytes as running them", arguments: 1...UInt64(5))
+    func sameBytes(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        let nodes = Int.random(in: 2...4, using: &random)
+        let lines =
+            Self.ingredients.filter { _ in Bool.random(using: &random) }
+            + ["clock advance \(Int.random(in: 1200...5400, using: &random))s"] + Self.looks
+        let short = try play(lines, seed: seed, nodes: nodes)
+        let long = try play(lines, seed: seed, nodes: nodes, skips: false)
+        #expect(short.skipped > 300)
+        #expect(long.skipped == 0)
+        #expect(long.output.contains { $0.hasPrefix("rest_client_requests_total") })
+        #expect(short.output.count == long.output.count)
+        let difference = zip(short.output, long.output).first { $0 != $1 }
+        #expect(difference == nil)
+    }
+
+    @Test(
+        "a watcher of leases gets every renewal",
+        arguments: [
+            "kubectl get leases -n kube-node-lease --watch-only",
+            "etcdctl watch --prefix /registry/leases/kube-node-lease",
+        ])
+    func watchers(command: String) throws {
+        let count = "grep -acE '^(/registry.*/)?server5-node1' seen"
+        let output = try play([command + " > seen &", "clock advance 20m", count]).output
+        #expect(try #require(output.last.flatMap { Int($0) }) >= 120)
+    }
+
+    @Test("input after an interrupted jump finds the leases renewed")
+    func interrupted() throws {
+        let session = try LearnerSession(.init(simulation: Simulation(seed: 1)))
+        session.feed(.line("clock advance 9h"), to: "")
+        session.advance(until: { session.simulation.skippedTurns > 9000 }, limit: .minutes(1))
+        session.feed(.interrupt, to: "")
+        let replay = try LearnerSession(.init(simulation: Simulation(seed: 1)))
+        replay.replay(session.inputLog)
+        let look = ConsoleCommand(terminal: "", input: ["etcdctl endpoint hashkv"])
+        #expect(SessionConsole(session).run(look).output == SessionConsole(replay).run(look).output)
+    }
+}
