@@ -39,7 +39,7 @@ struct IdleTimeTests {
         simulation.skipsIdleTurns = skips
         let console = SessionConsole(
             try LearnerSession(.init(simulation: simulation, topology: Topology(nodeCount: nodes))))
-        let output = lines.flatMap { console.run(ConsoleCommand(terminal: "", input: [$0])).output }
+        let output = lines.flatMap { console.type($0) }
         return (output, simulation.skippedTurns)
     }
 

@@ -44,6 +44,8 @@ package final class APIServerProcess: APITransport {
         package var extensionDefinitions: [Value]?
         /// Everybody may do everything: for tests, and behind a server that has decided already.
         package var allowsEverything = false
+        /// How long Events are kept (`--event-ttl`); nil for an hour.
+        package var eventTimeToLive: Duration?
 
         package init(clientAuthority: [UInt8], tokenKey: SignedTokenKey) {
             (self.clientAuthority, self.tokenKey) = (clientAuthority, tokenKey)
@@ -77,7 +79,8 @@ package final class APIServerProcess: APITransport {
         webhooks: any WebhookTransport = NoWebhooks()
     ) {
         (self.simulation, self.store, self.configuration) = (simulation, store, configuration)
-        let registry = Registry(simulation, store: store)
+        let registry = Registry(
+            simulation, store: store, eventTimeToLive: configuration.eventTimeToLive)
         self.registry = registry
         let serviceRange = AddressRange(cidr: configuration.serviceCIDR)
         if let definitions = configuration.extensionDefinitions {

@@ -24,6 +24,7 @@ package final class ControllerManagerProcess: Sendable {
     private let tokenSigner: TokenSigner?
     private let clientFor: @Sendable (String) -> KubeClient
     private let podRanges: [String]
+    private let terminatedPodThreshold: Int
     private let queues: ControllerQueues
 
     /// Makes a token of claims, JSON text, with the key for service accounts.
@@ -42,10 +43,12 @@ package final class ControllerManagerProcess: Sendable {
     package init(
         client: KubeClient, rootAuthority: String, signer: (any RequestSigner)? = nil,
         tokenSigner: TokenSigner? = nil, podRanges: [String]? = nil,
+        terminatedPodThreshold: Int? = nil,
         clientFor: (@Sendable (String) -> KubeClient)? = nil
     ) {
         (self.client, self.rootAuthority, self.signer) = (client, rootAuthority, signer)
         self.tokenSigner = tokenSigner
+        self.terminatedPodThreshold = terminatedPodThreshold ?? Defaults.terminatedPodThreshold
         self.podRanges = podRanges ?? Defaults.podRanges
         self.clientFor = clientFor ?? { _ in client }
         queues = ControllerQueues(client.simulation)
@@ -109,7 +112,8 @@ package final class ControllerManagerProcess: Sendable {
             TaintEvictionReconciler.start(
                 informers, client: clientFor("node-controller"), in: &group)
             PodGarbageCollector.start(
-                informers, client: clientFor("pod-garbage-collector"), in: &group)
+                informers, client: clientFor("pod-garbage-collector"),
+                threshold: terminatedPodThreshold, in: &group)
         }
     }
 

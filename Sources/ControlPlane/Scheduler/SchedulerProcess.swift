@@ -184,7 +184,13 @@ package final class SchedulerProcess: Sendable {
                     do { try await waitForWork() } catch { return }
                     continue
                 }
-                await schedule(pod, &bindings)
+                let name = pod.namespacedName
+                await simulation.reconcile(
+                    .init(Pod.kind, name), by: pod.spec.schedulerName,
+                    because: state.value.queue.cause(of: name)
+                ) {
+                    await schedule(pod, &bindings)
+                }
             }
         }
     }
@@ -206,13 +212,11 @@ package final class SchedulerProcess: Sendable {
             info = PodInfo(
                 pod, claims: try binder.claims(of: pod), devices: try devices.devices(of: pod))
         } catch {
+            simulation.history.found(error.text)
             let count = state.value.cache.all.count
             return await reject(pod, because: FitError(nodeCount: count, refusal: error.text))
         }
-        let decision = cycle.decide(info, in: state.value.cache.snapshot) { count in
-            count > 1 ? ties.int(in: 0..<count) : 0
-        }
-        switch decision {
+        switch decide(info, cycle) {
         case .node(let node, let scores):
             state.value.cache.assume(info, on: node)
             if Klog.isEnabled(10) { await log(scores, of: pod.namespacedName) }
@@ -228,6 +232,19 @@ package final class SchedulerProcess: Sendable {
             let kept = error.isWaitingForVictims ? pod.status.nominatedNodeName : nil
             await reject(pod, because: error, promised: kept)
         }
+    }
+
+    private func decide(_ pod: PodInfo, _ cycle: SchedulingCycle) -> SchedulingCycle.Decision {
+        let cluster = state.value.cache.snapshot
+        let rejections = cycle.filter(pod, in: cluster)
+        let decision = cycle.decide(pod, in: cluster, rejections: rejections) { count in
+            count > 1 ? ties.int(in: 0..<count) : 0
+        }
+        let report = CycleReport(
+            nodes: cluster.nodes.map(\.node.metadata.name), rejections: rejections,
+            decision: decision)
+        simulation.history.attach(report.lines)
+        return decision
     }
 
     private func log(_ scores: [SchedulingCycle.NodeScore], of pod: NamespacedName) async {
@@ -303,6 +320,9 @@ package final class SchedulerProcess: Sendable {
         let name = pod.namespacedName
         state.value.queue.putBack(name, at: simulation.now, retries: false)
         state.value.metrics.attempted(by: pod.spec.schedulerName, .unschedulable)
+        simulation.history.waits(
+            for: promised.map { "the preempted pods on \($0) to end" }
+                ?? "a change of nodes, pods or volumes")
         if promised == nil { state.value.cache.nominate(pod, to: nil) }
         events.record(
             pod, .warning, reason: "FailedScheduling", action: "Scheduling",

@@ -20,14 +20,16 @@ package protocol Reconciler: Sendable {
 package struct Controller: Sendable {
     package let name: String
     package let queue: WorkQueue<NamespacedName>
+    private let kind: String
     private let simulation: Simulation
     private let reconciler: any Reconciler
 
+    /// A controller whose queue holds the names of objects of `kind`.
     package init(
-        _ name: String, simulation: Simulation, reconciler: any Reconciler,
+        _ name: String, of kind: String, simulation: Simulation, reconciler: any Reconciler,
         queue: WorkQueue<NamespacedName>? = nil
     ) {
-        self.name = name
+        (self.name, self.kind) = (name, kind)
         self.simulation = simulation
         self.reconciler = reconciler
         self.queue = queue ?? WorkQueue(simulation)
@@ -45,22 +47,31 @@ package struct Controller: Sendable {
             do { name = try await queue.next() } catch { return }
             simulation.noteTurn(of: self.name, at: name.description)
             await Klog.info(4, Self.source, "Started syncing", ["logger": self.name, "key": name])
-            do throws(Status) {
-                switch try await reconciler.reconcile(name) {
-                case .done: queue.forget(name)
-                case .requeue(let delay):
-                    queue.forget(name)
-                    queue.add(name, after: delay)
-                }
-            } catch {
-                simulation.note(self.name, "\(name): \(error.message)")
-                await Klog.info(
-                    2, Self.source, "Error syncing, requeuing",
-                    ["logger": self.name, "key": name, "err": error.message])
-                queue.addRateLimited(name)
+            await simulation.reconcile(
+                .init(kind, name), by: self.name, because: queue.cause(of: name)
+            ) {
+                await process(name)
             }
             await Klog.info(4, Self.source, "Finished syncing", ["logger": self.name, "key": name])
             queue.done(name)
+        }
+    }
+
+    private func process(_ name: NamespacedName) async {
+        do throws(Status) {
+            let result = try await reconciler.reconcile(name)
+            queue.forget(name)
+            guard case .requeue(let delay) = result else { return }
+            queue.add(name, after: delay)
+            simulation.history.waits(for: "its timer of \(Int(delay.inSeconds.rounded(.up))) s")
+        } catch {
+            simulation.note(self.name, "\(name): \(error.message)")
+            simulation.history.found("failed: \(error.message)")
+            simulation.history.waits(for: "its next retry")
+            await Klog.info(
+                2, Self.source, "Error syncing, requeuing",
+                ["logger": self.name, "key": name, "err": error.message])
+            queue.addRateLimited(name)
         }
     }
 }

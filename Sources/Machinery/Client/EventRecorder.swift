@@ -43,6 +43,7 @@ package final class EventRecorder: Sendable {
         _ object: Kind, _ severity: Severity, reason: String, message: String,
         fieldPath: String = ""
     ) {
+        client.simulation.history.found("\(reason): \(message)")
         let now = client.simulation.now
         let key = EventCorrelator.Key(
             object: "\(Kind.kind)/\(object.namespacedName)/\(object.metadata.uid)",

@@ -33,7 +33,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 let list = try await client.list(
                     Kind.self, namespace: namespace, labelSelector: labelSelector,
                     fieldSelector: fieldSelector)
-                await apply(.replace(list.items))
+                await Cause.$current.withValue(.list) { await apply(.replace(list.items)) }
                 await log(2, "Caches populated")
                 backoff.reset()
                 try await watch(from: list.resourceVersion, apply)
@@ -68,7 +68,10 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 }
                 let object = Kind(event.object)
                 version = object.metadata.resourceVersion
-                if event.type != .bookmark { await apply(.event(event.type, object)) }
+                if event.type == .bookmark { continue }
+                await Cause.$current.withValue(event.cause) {
+                    await apply(.event(event.type, object))
+                }
             }
             // The server may end a watch at any time; a short rest keeps a failing one from racing.
             try await client.simulation.sleep(for: .milliseconds(100))

@@ -12,8 +12,9 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     private struct State {
         var waiting: [Name] = []
         /// Everything that is to be processed: waiting now, or again once its worker is done.
-        var dirty: Set<Name> = []
-        var processing: Set<Name> = []
+        /// Each has the cause of the first `add`.
+        var dirty: [Name: Cause?] = [:]
+        var processing: [Name: Cause?] = [:]
         var failures: [Name: Int] = [:]
         var totals = Totals()
     }
@@ -42,9 +43,10 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     }
 
     package func add(_ name: Name) {
-        guard state.value.dirty.insert(name).inserted else { return }
+        guard state.value.dirty[name] == nil else { return }
+        state.value.dirty[name] = .some(Cause.current)
         state.value.totals.adds += 1
-        guard !state.value.processing.contains(name) else { return }
+        guard state.value.processing[name] == nil else { return }
         state.value.waiting.append(name)
         workers.wakeOne()
     }
@@ -52,9 +54,9 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     package func add(_ name: Name, after delay: Duration) {
         guard delay > .zero else { return add(name) }
         state.value.totals.retries += 1
-        simulation.spawn("work queue delay") { [self] in
+        simulation.spawn("work queue delay") { [self, cause = Cause.current] in
             do { try await simulation.sleep(for: delay) } catch { return }
-            add(name)
+            Cause.$current.withValue(cause) { add(name) }
         }
     }
 
@@ -76,14 +78,16 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     package func next() async throws(CancellationError) -> Name {
         while state.value.waiting.isEmpty { try await workers.wait() }
         let name = state.value.waiting.removeFirst()
-        state.value.dirty.remove(name)
-        state.value.processing.insert(name)
+        state.value.processing[name] = state.value.dirty.removeValue(forKey: name)
         return name
     }
 
+    /// Why `name`, which is being processed, was added.
+    package func cause(of name: Name) -> Cause? { state.value.processing[name] ?? nil }
+
     package func done(_ name: Name) {
-        state.value.processing.remove(name)
-        if state.value.dirty.contains(name) {
+        state.value.processing[name] = nil
+        if state.value.dirty[name] != nil {
             state.value.waiting.append(name)
             workers.wakeOne()
         }

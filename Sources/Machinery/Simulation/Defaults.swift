@@ -29,4 +29,9 @@ package enum Defaults {
     static let pollLead = Duration.seconds(95)
     /// The same for heartbeats: two of etcd's compaction intervals and a lease's renewal period.
     static let heartbeatLead = Duration.seconds(615)
+
+    /// **Unit**: entries of the `History`; starting a pod takes about twenty.
+    static let historyEntries = 12_000
+    /// **Unit**: lines that one reconcile may record.
+    static let findingsPerReconcile = 12
 }

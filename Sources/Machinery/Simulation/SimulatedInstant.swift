@@ -3,7 +3,7 @@
 /// Objects may name any time from the year 0 to 9999. What lies outside of 1677 to 2262 becomes the
 /// nearest instant there is, and a distance beyond 292 years the longest: so does Go's `time.Since`.
 /// No arithmetic on instants and durations traps.
-package struct SimulatedInstant: InstantProtocol, Hashable, Sendable {
+package struct SimulatedInstant: InstantProtocol, Hashable, Sendable, Codable {
     /// **Unit**: nanoseconds since the Unix epoch. Good until the year 2262.
     package var nanosecondsSinceEpoch: Int64
 

@@ -21,6 +21,8 @@ package final class Simulation: Sendable {
     /// How many earlier simulations ran on the same disks; 0 for a fresh one.
     package let life: Int
     package let trace: Trace
+    package let history: History
+    package let reconciles: ReconcileGate
     let executor = SimulationExecutor()
     private struct State {
         var now: SimulatedInstant
@@ -54,6 +56,8 @@ package final class Simulation: Sendable {
     ) {
         (self.seed, self.life) = (seed, life)
         trace = Trace(executor: executor)
+        history = History(executor: executor)
+        reconciles = ReconcileGate(executor: executor)
         state = Confined(executor, State(now: start, work: InstantWork(limit: jobsPerInstant)))
     }
 
@@ -80,6 +84,10 @@ package final class Simulation: Sendable {
         guard Routine.turn == nil else {
             // The task may outlive the turn that starts it.
             return Routine.$turn.withValue(nil) { spawn(name, returning: Success.self, operation) }
+        }
+        if case .reconcile? = Cause.current {
+            // A kubelet's sync starts a container, but does not cause what its program does.
+            return Cause.$current.withValue(nil) { spawn(name, returning: Success.self, operation) }
         }
         return Task(name: name, executorPreference: executor, operation: operation)
     }

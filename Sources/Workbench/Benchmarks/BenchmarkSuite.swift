@@ -4,7 +4,8 @@ package enum BenchmarkSuite {
     /// so that its memory is a cluster's.
     package static let benchmarks: [Benchmark] =
         [
-            ClusterBenchmarks.start, ClusterBenchmarks.thousandPods, ClusterBenchmarks.hour,
+            ClusterBenchmarks.start, ClusterBenchmarks.thousandPods, ClusterBenchmarks.history,
+            ClusterBenchmarks.day,
             ClusterBenchmarks.get, ClusterBenchmarks.event,
         ] + HTTPSBenchmarks.all + MicroBenchmarks.all + EtcdBenchmarks.all
 

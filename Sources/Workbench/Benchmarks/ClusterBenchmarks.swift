@@ -24,12 +24,29 @@ enum ClusterBenchmarks {
 
     /// From the first create to the last of a thousand pods Running.
     static let thousandPods = Benchmark("1000 pods from create to Running", aim: "1 s") {
-        let count = 1000
+        let time = try start(pods: 1000)
+        return Measurement(
+            median: time, note: "one run, \(workers) workers, memory \(ProcessMemory.readable)")
+    }
+
+    /// What it costs to record the history that `why` reads.
+    static let history = Benchmark("200 pods with their causes recorded", aim: "1.05 times") {
+        let pairs = try (0..<9).map { _ in
+            (with: try start(pods: 200), without: try start(pods: 200, recording: false))
+        }
+        let ratio = pairs.map { $0.with / $0.without }.sorted()[pairs.count / 2]
+        return Measurement(
+            median: pairs.map(\.with).sorted()[pairs.count / 2],
+            note: "\((ratio * 100).rounded() / 100) times as long as without")
+    }
+
+    private static func start(pods count: Int, recording: Bool = true) throws -> Duration {
         let cluster = try Cluster(
             simulation: Simulation(seed: 1), topology: Topology(nodeCount: 1 + workers))
         try cluster.boot()
+        cluster.simulation.history.isRecording = recording
         let client = cluster.admin
-        let time = try Stopwatch.time {
+        return try Stopwatch.time {
             try cluster.simulation.run {
                 for index in 0..<count { try await client.create(pod("bench-\(index)")) }
                 while try await running(client) < count {
@@ -37,8 +54,6 @@ enum ClusterBenchmarks {
                 }
             }
         }
-        return Measurement(
-            median: time, note: "one run, \(workers) workers, memory \(ProcessMemory.readable)")
     }
 
     private static func running(_ client: KubeClient) async throws -> Int {
@@ -55,15 +70,15 @@ enum ClusterBenchmarks {
     }
 
     /// The cost of advancing the clock: leases, heartbeats, and the components that watch them.
-    static let hour = Benchmark("an hour of an idle cluster") {
+    static let day = Benchmark("a day of an idle cluster", aim: "1 s") {
         let cluster = try Cluster(simulation: Simulation(seed: 1))
         try cluster.boot()
         let time = try Stopwatch.median(of: 5) {
             try cluster.simulation.run { [simulation = cluster.simulation] in
-                try await simulation.sleep(for: .hours(1))
+                try await simulation.sleep(for: .hours(24))
             }
         }
-        return Measurement(median: time, note: "three nodes; an hour of the cluster's time")
+        return Measurement(median: time, note: "three nodes; 24 hours of the cluster's time")
     }
 
     /// A GET of a pod by a component: network, authentication, authorization, storage.

@@ -14,6 +14,17 @@ extension Process {
         }
     }
 
+    /// The parsed value of a flag; nil if it is not given. **Throws** if `parse` refuses it.
+    func flag<Parsed>(_ name: String, _ parse: (String) -> Parsed?) throws(ClusterError) -> Parsed?
+    {
+        guard let word = flag(name).last else { return nil }
+        guard let value = parse(word) else {
+            throw ClusterError(
+                "Error: invalid argument \(GoText.quoted(word)) for \"--\(name)\" flag")
+        }
+        return value
+    }
+
     /// The value of a boolean flag; nil if it is not given.
     func isOn(_ name: String) -> Bool? {
         arguments.contains("--" + name) ? true : flag(name).last.flatMap(GoText.bool)

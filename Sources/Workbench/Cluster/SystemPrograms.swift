@@ -77,6 +77,7 @@ enum SystemPrograms {
         configuration.serviceCIDR = cluster.topology.serviceNetwork.description
         configuration.allowsEverything = process.flag("authorization-mode")
             .contains("AlwaysAllow")
+        configuration.eventTimeToLive = try process.flag("event-ttl", GoDuration.parse)
         configuration.enableAdmissionPlugins = process.flag("enable-admission-plugins")
         configuration.disableAdmissionPlugins = process.flag("disable-admission-plugins")
         if let problem = AdmissionRegistry.problem(
@@ -120,6 +121,7 @@ enum SystemPrograms {
             signer: AuthoritySigner(authority: cluster.pki.authority),
             tokenSigner: { [key = cluster.pki.serviceAccountKey] in try? key.sign(claims: $0) },
             podRanges: cluster.topology.nodePodRanges,
+            terminatedPodThreshold: try process.flag("terminated-pod-gc-threshold") { Int($0) },
             clientFor: { account in
                 KubeClient(
                     transport: counter.counting(

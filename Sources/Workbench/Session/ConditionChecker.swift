@@ -81,17 +81,9 @@ struct ConditionChecker: Sendable {
         }
     }
 
-    /// The kind as kubectl would understand the word.
-    private func resource(_ word: String) -> APIResource? {
-        ResourceCatalog.shared.resources.first { resource in
-            resource.name == word || resource.singularName == word
-                || resource.shortNames.contains(word) || resource.kind.lowercased() == word
-        }
-    }
-
     /// Where the server has an object; nil for an unknown kind.
     private func path(_ kind: String, _ namespace: String, _ name: String) -> String? {
-        guard let resource = resource(kind) else { return nil }
+        guard let resource = ResourceCatalog.shared.resource(called: kind) else { return nil }
         var path = resource.group.isEmpty ? "/api/" : "/apis/\(resource.group)/"
         path += resource.version
         if resource.isNamespaced { path += "/namespaces/\(namespace)" }
@@ -113,5 +105,15 @@ struct ConditionChecker: Sendable {
         machine.processes.reuse(from: next)
         let isThere = sink.text.split(separator: "\n").contains { $0.contains(text) }
         return isThere ? .holds : .differs("`\(command)` shows no \(text)")
+    }
+}
+
+extension ResourceCatalog {
+    /// The resource that kubectl would understand by `word`: `po`, `pod` or `pods`.
+    func resource(called word: String) -> APIResource? {
+        resources.first { resource in
+            resource.name == word || resource.singularName == word
+                || resource.shortNames.contains(word) || resource.kind.lowercased() == word
+        }
     }
 }

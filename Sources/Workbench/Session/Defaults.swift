@@ -38,4 +38,9 @@ package enum Defaults {
     package static let recordingEntries = 100_000
     /// The seed of a session where nothing else is said: the first pod lands on server6-node2.
     package static let seed: UInt64 = 3
+
+    /// How long `step` waits for a reconcile to become due, or to end.
+    static let stepLimit: Duration = .seconds(40)
+    /// At pace step, a command that takes longer than this is taken to wait for the cluster.
+    static let waitingCommand: Duration = .milliseconds(500)
 }

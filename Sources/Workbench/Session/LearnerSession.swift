@@ -65,6 +65,7 @@ package final class LearnerSession {
         let status = try? simulation.run { try await store.status() }
         origin = SessionOrigin(instant: simulation.now, revision: status?.revision ?? 0)
         _ = open("")
+        control.holdsReconciles = true
     }
 
     package var simulation: Simulation { cluster.simulation }
@@ -97,7 +98,7 @@ package final class LearnerSession {
             input: TerminalSource(simulation, terminal), output: TerminalSink(terminal),
             error: TerminalSink(terminal), terminal: terminal, isOutputTerminal: true)
         _ = master.processes.start(
-            LoginShell(terminal: terminal), arguments: ["-bash"],
+            LoginShell(terminal: terminal, control: control), arguments: ["-bash"],
             environment: MasterHost.environment, workingDirectory: "/root", streams: streams,
             on: master)
         advance(until: { terminal.isWaiting }, limit: Defaults.interruptLimit)

@@ -7,6 +7,7 @@ import Userland
 /// After each line it tells the terminal how the line ended.
 struct LoginShell: Program {
     let terminal: SessionTerminal
+    let control: SessionControl
 
     func run(_ process: Process) async -> Int32 {
         let session = ShellSession(process: process, dialect: .bash)
@@ -21,7 +22,9 @@ struct LoginShell: Program {
                     break
                 }
                 terminal.setStatus(
-                    await session.runInterruptibly(line: line, terminal: terminal))
+                    await control.run {
+                        await session.runInterruptibly(line: line, terminal: terminal)
+                    })
             } catch {
                 guard error == .interrupted else { break }
                 terminal.show(Array("^C\n".utf8))

@@ -41,7 +41,8 @@ struct MasterHost {
             "vim": EditorProgram(editor: editor), "nano": EditorProgram(editor: editor),
             "edit": EditorProgram(editor: editor), "clock": ClockProgram(control: control),
             "terminal": TerminalProgram(control: control),
-            "trace": TraceProgram(cluster: cluster),
+            "trace": TraceProgram(cluster: cluster), "why": WhyProgram(),
+            "step": StepProgram(control: control),
         ]
         // What etcd's archives hold; there once somebody has unpacked them.
         for version in EtcdRelease.versions {

@@ -6,7 +6,7 @@ package enum Pace: String, Sendable, CaseIterable {
     case instant
     /// As the clock on the wall.
     case real
-    /// Time stands still between commands.
+    /// Time stands still between commands, and reconciles wait for `step`.
     case step
 }
 
@@ -16,16 +16,56 @@ package final class SessionControl: Sendable {
         var pace: Pace
         var terminal = ""
         var skipsUntil: SimulatedInstant?
+        var isStepping = false
+        var holdsReconciles = false
     }
+
+    private let simulation: Simulation
     private let state: Confined<State>
 
     package init(_ simulation: Simulation, pace: Pace) {
+        self.simulation = simulation
         state = Confined(simulation, State(pace: pace))
     }
 
     package var pace: Pace {
         get { state.value.pace }
-        set { state.value.pace = newValue }
+        set {
+            state.value.pace = newValue
+            updateGate()
+        }
+    }
+
+    /// Whether pace step holds reconciles. It does not during the boot, or in sessions of release 1.
+    package var holdsReconciles: Bool {
+        get { state.value.holdsReconciles }
+        set {
+            state.value.holdsReconciles = newValue
+            updateGate()
+        }
+    }
+
+    /// Whether `step` is running.
+    var isStepping: Bool {
+        get { state.value.isStepping }
+        set { state.value.isStepping = newValue }
+    }
+
+    private func updateGate() {
+        simulation.reconciles.setClosed(pace == .step && holdsReconciles, in: simulation)
+    }
+
+    /// Runs a typed command. Reconciles are not held while it waits, as `kubectl wait` would forever.
+    func run(_ command: () async -> Int32) async -> Int32 {
+        guard simulation.reconciles.isClosed else { return await command() }
+        let opener = simulation.spawn("waiting command") { [self] in
+            repeat {
+                do { try await simulation.sleep(for: Defaults.waitingCommand) } catch { return }
+            } while isStepping
+            await simulation.reconciles.whileOpen { await simulation.waitUntilCancelled() }
+        }
+        defer { opener.cancel() }
+        return await command()
     }
 
     /// The terminal that the learner looks at.

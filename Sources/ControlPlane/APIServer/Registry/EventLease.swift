@@ -20,9 +20,12 @@ final class EventLease: Sendable {
 
     private let simulation: Simulation
     private let store: any KeyValueStore
+    private let timeToLive: Int64
     private let current: Confined<Current?>
 
-    init(_ simulation: Simulation, store: any KeyValueStore) {
+    /// `timeToLive` is `--event-ttl` in seconds.
+    init(_ simulation: Simulation, store: any KeyValueStore, timeToLive: Int64) {
+        self.timeToLive = timeToLive
         (self.simulation, self.store) = (simulation, store)
         current = Confined(simulation, nil)
     }
@@ -52,7 +55,7 @@ final class EventLease: Sendable {
     }
 
     private func grant(_ id: Int64) async throws(Status) {
-        let seconds = APIServerDefaults.eventTimeToLive + Self.reuseSeconds
+        let seconds = timeToLive + Self.reuseSeconds
         do { _ = try await store.grantLease(timeToLive: seconds, id: id) } catch {
             // Granted for an event at the same time, or before this server was started again.
             guard error == .leaseExists else { throw Status(error) }

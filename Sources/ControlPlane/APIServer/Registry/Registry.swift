@@ -37,10 +37,14 @@ package final class Registry: Sendable {
     private let admission: AdmissionChain
     let random: RandomStream
 
-    package init(_ simulation: Simulation, store: any KeyValueStore) {
+    package init(
+        _ simulation: Simulation, store: any KeyValueStore, eventTimeToLive: Duration? = nil
+    ) {
         self.simulation = simulation
         keyValues = store
-        eventLease = EventLease(simulation, store: store)
+        eventLease = EventLease(
+            simulation, store: store,
+            timeToLive: eventTimeToLive?.components.seconds ?? APIServerDefaults.eventTimeToLive)
         metrics = ServerMetrics(simulation)
         feed = CacheFeed(simulation, store: store)
         random = simulation.random("apiserver")

@@ -54,7 +54,7 @@ extension ResourceStore {
         guard let created = try await insert(object, key: key) else {
             throw alreadyExists(request.name, try await read(key)?.object)
         }
-        note(created, old: nil, key: key, options.trace)
+        note(created, old: nil, key: key, by: options.user, options.trace)
         return WriteResult(object: created, isCreated: true)
     }
 

@@ -32,7 +32,9 @@ extension ResourceStore {
             try await admission.validate(&request)
         }
         for _ in 0..<APIServerDefaults.updateAttemptsMax {
-            if let result = try await tryDelete(current, key: key, name: name, options: options) {
+            if let result = try await tryDelete(
+                current, key: key, name: name, options: options, user: user)
+            {
                 return result
             }
             guard let newer = try await read(key) else { throw notFound(name) }
@@ -44,7 +46,7 @@ extension ResourceStore {
 
     /// One attempt; nil if the object has changed meanwhile.
     private func tryDelete(
-        _ current: Current, key: String, name: String, options: DeleteOptions
+        _ current: Current, key: String, name: String, options: DeleteOptions, user: UserInfo
     ) async throws(Status) -> DeleteResult? {
         var object = current.object
         let grace = Deletion.mark(
@@ -70,12 +72,12 @@ extension ResourceStore {
             guard let written = try await replace(object, key: key, revision: revision) else {
                 return nil
             }
-            note(written, old: current.object, key: key, options.trace)
+            note(written, old: current.object, key: key, by: user, options.trace)
             object = written
             revision = Int64(written["metadata"]["resourceVersion"].string ?? "") ?? revision
         }
         if mustWait { return .object(object) }
-        return try await finish(object, key: key, revision: revision, options: options)
+        return try await finish(object, key: key, revision: revision, options: options, user: user)
     }
 
     private func isMarked(_ grace: Deletion.Grace) -> Bool {
@@ -83,12 +85,12 @@ extension ResourceStore {
     }
 
     private func finish(
-        _ object: Value, key: String, revision: Int64, options: DeleteOptions
+        _ object: Value, key: String, revision: Int64, options: DeleteOptions, user: UserInfo
     ) async throws(Status) -> DeleteResult? {
         var object = object
         if !options.isDryRun {
             guard let removed = try await remove(key: key, revision: revision) else { return nil }
-            note(nil, old: object, key: key, options.trace, revision: removed)
+            note(nil, old: object, key: key, by: user, options.trace, revision: removed)
             object = StoredObject.served(object, revision: removed)
         }
         if resource.traits.returnsDeletedObject {

@@ -27,13 +27,17 @@ extension ResourceStore {
             }
             if options.isDryRun { return object }
             if Deletion.isFinished(object, old: current.object, strategy: strategy) {
-                if try await remove(key: key, revision: current.revision) != nil { return object }
-                continue
+                guard let removed = try await remove(key: key, revision: current.revision) else {
+                    continue
+                }
+                note(nil, old: object, key: key, by: options.user, options.trace, revision: removed)
+                return object
             }
             if StoredObject.stripped(object) == StoredObject.stripped(current.object) {
                 return current.object
             }
             if let written = try await replace(object, key: key, revision: current.revision) {
+                note(written, old: current.object, key: key, by: options.user, options.trace)
                 return written
             }
         }

@@ -98,15 +98,26 @@ extension ResourceStore {
         return response.succeeded ? response.revision : nil
     }
 
-    /// Records in a request's trace what etcd now holds and which watchers are notified.
+    /// Records a write in the cluster's history, and in the request's trace with its watchers.
     ///
-    /// `object` is what was written; nil if the key is gone.
+    /// `object` is what was written; nil if the key was removed at `revision`.
     func note(
-        _ object: Value?, old: Value?, key: String, _ trace: RequestTrace?, revision: Int64? = nil
+        _ object: Value?, old: Value?, key: String, by user: UserInfo, _ trace: RequestTrace?,
+        revision: Int64? = nil
     ) {
+        let metadata = (object ?? old)["metadata"]
+        let version = revision ?? metadata["resourceVersion"].string.flatMap { Int64($0) } ?? 0
+        if !resource.traits.expires {
+            simulation.record(
+                History.Write(
+                    object == nil ? .deleted : old == nil ? .created : .updated,
+                    History.Subject(
+                        kind: resource.kind, namespace: metadata["namespace"].string ?? "",
+                        name: metadata["name"].string ?? ""),
+                    revision: version, user: user.username
+                ) { ChangeSummary.lines(old, object) })
+        }
         guard let trace else { return }
-        let version =
-            revision.map(String.init) ?? object["metadata"]["resourceVersion"].string ?? ""
         let verb = object == nil ? "delete" : "put"
         trace.record("storage", "etcd \(verb) \(key) at revision \(version)")
         let clients = cache.clients(selecting: [object, old].compactMap { $0 }, key: key)

@@ -114,7 +114,10 @@ extension ResourceStore {
         let (old, isDryRun) = (current.object, options.isDryRun)
         if Deletion.isFinished(object, old: old, strategy: strategy) {
             if isDryRun { return WriteResult(object: object) }
-            guard try await remove(key: key, revision: current.revision) != nil else { return nil }
+            guard let removed = try await remove(key: key, revision: current.revision) else {
+                return nil
+            }
+            note(nil, old: old, key: key, by: options.user, options.trace, revision: removed)
             return WriteResult(object: object)
         }
         if !current.isOutdated, StoredObject.stripped(object) == StoredObject.stripped(old) {
@@ -133,7 +136,7 @@ extension ResourceStore {
         guard let written = try await replace(object, key: key, revision: current.revision) else {
             return nil
         }
-        note(written, old: old, key: key, options.trace)
+        note(written, old: old, key: key, by: options.user, options.trace)
         return WriteResult(object: written)
     }
 

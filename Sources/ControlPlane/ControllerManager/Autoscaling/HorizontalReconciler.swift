@@ -23,7 +23,8 @@ struct HorizontalReconciler: Reconciler {
         let events = EventRecorder(client: client, component: "horizontal-pod-autoscaler")
         let histories = Confined<[NamespacedName: ScalingHistory]>(client.simulation, [:])
         let controller = Controller(
-            "horizontal-pod-autoscaler", simulation: client.simulation,
+            "horizontal-pod-autoscaler", of: HorizontalPodAutoscaler.kind,
+            simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client, events: events, histories: histories))
         let queue = controller.queue

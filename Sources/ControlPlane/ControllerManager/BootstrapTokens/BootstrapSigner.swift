@@ -23,7 +23,7 @@ struct BootstrapSigner: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "bootstrap-signer", simulation: client.simulation,
+            "bootstrap-signer", of: ConfigMap.kind, simulation: client.simulation,
             reconciler: Self(
                 info: informers.clusterInfo, secrets: informers.bootstrapSecrets, client: client))
         let queue = controller.queue

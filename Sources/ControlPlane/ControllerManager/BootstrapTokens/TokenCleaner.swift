@@ -13,7 +13,7 @@ struct TokenCleaner: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "token-cleaner", simulation: client.simulation,
+            "token-cleaner", of: Secret.kind, simulation: client.simulation,
             reconciler: Self(secrets: informers.bootstrapSecrets, client: client))
         let queue = controller.queue
         informers.bootstrapSecrets.onChange { queue.add($0.object.namespacedName) }

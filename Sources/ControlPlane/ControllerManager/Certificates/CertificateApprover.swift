@@ -13,7 +13,8 @@ struct CertificateApprover: Reconciler {
     ) {
         let requests = informers.certificateRequests
         let controller = Controller(
-            "certificate-approver", simulation: client.simulation,
+            "certificate-approver", of: CertificateSigningRequest.kind,
+            simulation: client.simulation,
             reconciler: Self(requests: requests, client: client))
         let queue = controller.queue
         requests.onChange { change in

@@ -37,7 +37,8 @@ struct CertificateSigner: Reconciler {
     ) {
         let requests = informers.certificateRequests
         let controller = Controller(
-            "certificate-controller", simulation: client.simulation,
+            "certificate-controller", of: CertificateSigningRequest.kind,
+            simulation: client.simulation,
             reconciler: Self(requests: requests, client: client, signer: signer))
         let queue = controller.queue
         requests.onChange { change in

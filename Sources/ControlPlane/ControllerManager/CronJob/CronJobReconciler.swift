@@ -16,7 +16,7 @@ struct CronJobReconciler: Reconciler {
     ) {
         let events = EventRecorder(client: client, component: "cronjob-controller")
         let controller = Controller(
-            "cronjob-controller", simulation: client.simulation,
+            "cronjob-controller", of: CronJob.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client, events: events))
         let queue = controller.queue
         informers.cronJobs.onChange { queue.add($0.object.namespacedName) }

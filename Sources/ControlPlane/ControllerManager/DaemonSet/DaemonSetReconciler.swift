@@ -17,7 +17,7 @@ struct DaemonSetReconciler: Reconciler {
         let events = EventRecorder(client: client, component: "daemonset-controller")
         let expectations = Expectations(client.simulation)
         let controller = Controller(
-            "daemonset-controller", simulation: client.simulation,
+            "daemonset-controller", of: DaemonSet.kind, simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client,
                 pods: PodControl(client: client, events: events), events: events,
@@ -75,6 +75,12 @@ struct DaemonSetReconciler: Reconciler {
         }
         let now = client.simulation.now
         let status = DaemonPlan.status(set, nodes: nodes, pods: own, hash: hash, now: now)
+        let (wanted, ready) = (
+            status["desiredNumberScheduled"].int ?? 0, status["numberReady"].int ?? 0
+        )
+        client.simulation.history.found(
+            "pods: \(wanted) wanted, \(own.count) exist, \(ready) ready")
+        if ready < wanted { client.simulation.history.waits(for: "its pods to become ready") }
         try await write(status, of: set)
         if let failure { throw failure }
         if set.minReadySeconds > 0, status["numberReady"] != status["numberAvailable"] {

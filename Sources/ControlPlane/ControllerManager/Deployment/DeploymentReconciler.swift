@@ -21,7 +21,7 @@ struct DeploymentReconciler: Reconciler {
     ) {
         let events = EventRecorder(client: client, component: "deployment-controller")
         let controller = Controller(
-            "deployment-controller", simulation: client.simulation,
+            "deployment-controller", of: Deployment.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client, events: events))
         let queue = controller.queue
         informers.deployments.onChange { queue.add($0.object.namespacedName) }
@@ -57,11 +57,35 @@ struct DeploymentReconciler: Reconciler {
         }
         let plan = RolloutPlan(
             deployment: deployment, newSet: history.newSet, oldSets: history.oldSets)
+        record(plan)
         if deployment.spec.paused || plan.isScaling {
             return try await scaleOnly(history, plan)
         }
         return deployment.isRolling
             ? try await roll(history) : try await recreate(history)
+    }
+
+    private func record(_ plan: RolloutPlan) {
+        let (history, deployment) = (client.simulation.history, plan.deployment)
+        let (wanted, old) = (
+            deployment.spec.replicas, plan.oldSets.reduce(0) { $0 + $1.spec.replicas }
+        )
+        if deployment.spec.paused { history.waits(for: "kubectl rollout resume") }
+        guard let set = plan.newSet else {
+            return history.found("no ReplicaSet has the current pod template")
+        }
+        let available = set.status.availableReplicas
+        history.found(
+            "replicas: \(wanted) wanted, \(set.spec.replicas) new (\(available) available), \(old) old"
+        )
+        if old > 0, deployment.isRolling {
+            history.found(
+                "at most \(wanted + deployment.maxSurge) may exist, at least "
+                    + "\(wanted - deployment.maxUnavailable) must be available")
+        }
+        if available < set.spec.replicas {
+            history.waits(for: "the pods of replicaset/\(set.metadata.name) to become available")
+        }
     }
 
     // MARK: - The ways to go

@@ -15,7 +15,7 @@ struct DisruptionReconciler: Reconciler {
     ) {
         let events = EventRecorder(client: client, component: "controllermanager")
         let controller = Controller(
-            "disruption-controller", simulation: client.simulation,
+            "disruption-controller", of: PodDisruptionBudget.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client, events: events))
         let queue = controller.queue
         informers.budgets.onChange { change in

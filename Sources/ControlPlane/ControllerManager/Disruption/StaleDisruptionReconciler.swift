@@ -16,7 +16,7 @@ struct StaleDisruptionReconciler: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "disruption-controller", simulation: client.simulation,
+            "disruption-controller", of: Pod.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client))
         let queue = controller.queue
         informers.pods.onChange { change in

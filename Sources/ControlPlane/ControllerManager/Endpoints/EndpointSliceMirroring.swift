@@ -21,7 +21,7 @@ struct EndpointSliceMirroring: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "endpointslice-mirroring-controller", simulation: client.simulation,
+            "endpointslice-mirroring-controller", of: Endpoints.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client))
         let queue = controller.queue
         informers.endpoints.onChange { queue.add($0.object.namespacedName) }

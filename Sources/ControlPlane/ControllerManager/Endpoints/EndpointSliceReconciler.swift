@@ -19,7 +19,7 @@ struct EndpointSliceReconciler: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "endpointslice-controller", simulation: client.simulation,
+            "endpointslice-controller", of: Service.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client))
         let queue = controller.queue
         feedServices(queue, informers)

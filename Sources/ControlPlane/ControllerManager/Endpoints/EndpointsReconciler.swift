@@ -15,7 +15,7 @@ struct EndpointsReconciler: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "endpoint-controller", simulation: client.simulation,
+            "endpoint-controller", of: Service.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client))
         feedServices(controller.queue, informers)
         controller.start(informers, in: &group)
@@ -28,6 +28,7 @@ struct EndpointsReconciler: Reconciler {
         guard ServiceEndpoints.isManaged(service) else { return .done }
         let pods = informers.pods.list(namespace: name.namespace)
         let backends = ServiceEndpoints(service, pods: pods)
+        backends.record(in: client.simulation.history)
         let subsets = Self.subsets(backends)
         let present = informers.endpoints.get(name)
         var wanted = present ?? Endpoints(namespace: name.namespace, name: name.name)

@@ -1,3 +1,4 @@
+import Simulation
 import API
 import Client
 
@@ -17,6 +18,15 @@ struct ServiceEndpoints: Sendable {
             return pod.metadata.namespace == service.metadata.namespace && !pod.isTerminal
                 && pod.status.podIP != nil && selector.allSatisfy { labels[$0.key] == $0.value }
         }
+    }
+
+    /// Adds the result of the selector to the current reconcile.
+    func record(in history: History) {
+        let selector = service.spec.selector.map { "\($0.key)=\($0.value)" }.sorted().joined(
+            separator: ",")
+        let ready = pods.count(where: \.isReady)
+        history.found("pods with \(selector): \(pods.count) have an address, \(ready) ready")
+        if ready == 0 { history.waits(for: "a ready pod with \(selector)") }
     }
 
     /// Whether the controllers manage the service's endpoints.

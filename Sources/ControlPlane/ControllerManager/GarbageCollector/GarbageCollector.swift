@@ -153,16 +153,26 @@ final class GarbageCollector: Sendable {
 
     private func work() async {
         while let uid = try? await queue.next() {
-            do throws(Status) {
-                try await process(uid)
-                queue.forget(uid)
-            } catch {
-                if error.reason != .notFound {
-                    simulation.note("garbage-collector", "\(uid): \(error.message)")
-                    queue.addRateLimited(uid)
+            if let node = graph.value.node(uid) {
+                await simulation.reconcile(
+                    .init(node.kind.kind, node.name), by: "garbage-collector",
+                    because: queue.cause(of: uid)
+                ) {
+                    await processOrRetry(uid)
                 }
             }
             queue.done(uid)
+        }
+    }
+
+    private func processOrRetry(_ uid: String) async {
+        do throws(Status) {
+            try await process(uid)
+            queue.forget(uid)
+        } catch {
+            if error.reason == .notFound { return }
+            simulation.note("garbage-collector", "\(uid): \(error.message)")
+            queue.addRateLimited(uid)
         }
     }
 
@@ -179,6 +189,8 @@ final class GarbageCollector: Sendable {
                     if try await exists(owner, for: node) {
                         present.insert(owner.uid)
                     } else {
+                        simulation.history.found(
+                            "its owner \(owner.kind.lowercased())/\(owner.name) is gone")
                         absent.insert(owner.uid)
                     }
                 }

@@ -49,10 +49,9 @@ struct ResourceMonitor: Sendable {
             while let event = try await stream.next() {
                 if event.type == .error { throw Status(event.object) ?? .expired("watch failed") }
                 version = event.object["metadata"]["resourceVersion"].string ?? version
-                switch event.type {
-                case .deleted: apply(.remove(event.object))
-                case .added, .modified: apply(.put(event.object))
-                default: continue
+                if event.type == .bookmark { continue }
+                Cause.$current.withValue(event.cause) {
+                    apply(event.type == .deleted ? .remove(event.object) : .put(event.object))
                 }
             }
             try await client.simulation.sleep(for: .milliseconds(100))

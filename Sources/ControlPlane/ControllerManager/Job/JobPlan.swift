@@ -320,3 +320,12 @@ struct JobPlan: Sendable {
         }
     }
 }
+
+extension JobPlan {
+    /// Adds the counts that the plan is based on to the current reconcile.
+    func record(in history: History) {
+        history.found(
+            "pods: \(active.count) active, \(succeeded.count) succeeded, \(failed.count) failed")
+        if !active.isEmpty { history.waits(for: "its pods to end") }
+    }
+}

@@ -25,7 +25,7 @@ struct JobReconciler: Reconciler {
         let finalizers = JobFinalizers(client: client)
         let failures = JobFailures(client.simulation)
         let controller = Controller(
-            "job-controller", simulation: client.simulation,
+            "job-controller", of: Job.kind, simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client,
                 pods: PodControl(client: client, events: events), events: events,
@@ -86,6 +86,7 @@ struct JobReconciler: Reconciler {
         var plan = JobPlan(
             job: job, pods: own, now: client.simulation.now,
             earlierFailures: failures.before(own, of: name), isTracked: finalizers.isTracked)
+        plan.record(in: client.simulation.history)
         guard expectations.areFulfilled(name) else { return .done }
         let failure = try await carryOut(&plan)
         let noted = try await report(plan.status(), of: job)

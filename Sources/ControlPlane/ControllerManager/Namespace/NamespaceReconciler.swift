@@ -18,7 +18,7 @@ struct NamespaceReconciler: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "namespace-controller", simulation: client.simulation,
+            "namespace-controller", of: Namespace.kind, simulation: client.simulation,
             reconciler: Self(client: client, builtIn: NamespaceContent.resources(of: .shared)))
         let queue = controller.queue
         informers.namespaces.onChange { change in
@@ -44,6 +44,12 @@ struct NamespaceReconciler: Reconciler {
         guard namespace.spec.finalizers.contains("kubernetes") else { return .done }
         let left = try await deleteContent(of: name.name)
         try await report(left, on: namespace)
+        for (resource, count) in left.remaining.sorted(by: <) {
+            client.simulation.history.found("\(resource.prefix { $0 != "." }): \(count) left")
+        }
+        if let finalizer = left.finalizers.keys.min() {
+            client.simulation.history.waits(for: "the removal of the finalizer \(finalizer)")
+        }
         if !left.isEmpty { return .requeue(after: left.estimate) }
         try await finalize(name.name)
         return .done

@@ -27,7 +27,7 @@ final class NodeLifecycle: Sendable {
         let events = EventRecorder(client: client, component: "node-controller")
         let lifecycle = NodeLifecycle(informers, client, events)
         let controller = Controller(
-            "node-lifecycle-controller", simulation: client.simulation,
+            "node-lifecycle-controller", of: Node.kind, simulation: client.simulation,
             reconciler: NodeTaintReconciler(informers: informers, client: client))
         let queue = controller.queue
         informers.nodes.onChange { queue.add($0.object.namespacedName) }
@@ -88,13 +88,29 @@ final class NodeLifecycle: Sendable {
             ready == nil ? Defaults.nodeStartupGracePeriod : Defaults.nodeMonitorGracePeriod
         let silence = known.lastSign.duration(to: now)
         if silence > grace, ready?.status != "Unknown" {
-            let wasReady = ready?.isTrue ?? false
-            node = try await client.updateStatus(NodeHealth.markUnknown(node, now: now))
-            // A kubelet that itself reports not to be ready looks after its pods' conditions.
-            guard wasReady else { return }
-            tellNotReady(node)
-            try await markPods(of: name)
+            let silent = node
+            node = try await simulation.reconcile(
+                .init(Node.kind, node.namespacedName), by: "node-lifecycle-controller", because: nil
+            ) {
+                () async -> Result<Node, Status> in
+                simulation.history.found(
+                    "no heartbeat for \(Int(silence.inSeconds)) s; the limit is \(Int(grace.inSeconds)) s"
+                )
+                do throws(Status) { return .success(try await markUnknown(silent)) } catch {
+                    return .failure(error)
+                }
+            }.get()
         }
+    }
+
+    private func markUnknown(_ node: Node) async throws(Status) -> Node {
+        let marked = try await client.updateStatus(
+            NodeHealth.markUnknown(node, now: simulation.now))
+        // A kubelet that itself reports not to be ready looks after its pods' conditions.
+        guard node.status[condition: "Ready"]?.isTrue ?? false else { return marked }
+        tellNotReady(marked)
+        try await markPods(of: node.metadata.name)
+        return marked
     }
 
     // MARK: - Taints that evict

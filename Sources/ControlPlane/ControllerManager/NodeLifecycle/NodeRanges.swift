@@ -27,7 +27,8 @@ struct NodeRanges: Reconciler {
             nodes: informers.nodes, client: client, ranges: ranges,
             given: Confined(client.simulation, [:]))
         let controller = Controller(
-            "node-ipam-controller", simulation: client.simulation, reconciler: reconciler)
+            "node-ipam-controller", of: Node.kind, simulation: client.simulation,
+            reconciler: reconciler)
         let queue = controller.queue
         informers.nodes.onChange { change in
             if case .deleted(let node) = change {

@@ -19,7 +19,7 @@ struct NodeTTL: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "ttl-controller", simulation: client.simulation,
+            "ttl-controller", of: Node.kind, simulation: client.simulation,
             reconciler: Self(nodes: informers.nodes, client: client))
         let queue = controller.queue
         informers.nodes.onChange { queue.add($0.object.namespacedName) }

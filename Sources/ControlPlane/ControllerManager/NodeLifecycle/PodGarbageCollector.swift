@@ -9,11 +9,13 @@ import Simulation
 struct PodGarbageCollector: Sendable {
     let informers: Informers
     let client: KubeClient
+    /// How many finished pods are kept (`--terminated-pod-gc-threshold`); 0 or less keeps all.
+    let threshold: Int
 
     static func start(
-        _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
+        _ informers: Informers, client: KubeClient, threshold: Int, in group: inout TaskGroup<Void>
     ) {
-        let collector = Self(informers: informers, client: client)
+        let collector = Self(informers: informers, client: client, threshold: threshold)
         group.addTask { await collector.run() }
     }
 
@@ -22,7 +24,7 @@ struct PodGarbageCollector: Sendable {
         var suspects: Set<String> = []
         await Routine(client.simulation, every: Defaults.podCollectionPeriod).run {
             let pods = informers.pods.list()
-            for pod in Self.surplus(of: pods) { await remove(pod) }
+            for pod in Self.surplus(of: pods, threshold: threshold) { await remove(pod) }
             var missing: Set<String> = []
             for pod in pods {
                 guard let node = pod.spec.nodeName else {
@@ -42,7 +44,7 @@ struct PodGarbageCollector: Sendable {
         of pods: [Pod], threshold: Int = Defaults.terminatedPodThreshold
     ) -> [Pod] {
         let ended = pods.filter(\.isTerminal)
-        guard ended.count > threshold else { return [] }
+        guard threshold > 0, ended.count > threshold else { return [] }
         func rank(_ pod: Pod) -> (Int, String, String) {
             (pod.status.reason == "Evicted" ? 0 : 1, pod.creation, pod.metadata.name)
         }

@@ -20,7 +20,8 @@ struct TaintEvictionReconciler: Reconciler {
             informers: informers, client: client, events: events,
             waiting: Confined(client.simulation, [:]))
         let controller = Controller(
-            "taint-eviction-controller", simulation: client.simulation, reconciler: reconciler)
+            "taint-eviction-controller", of: Pod.kind, simulation: client.simulation,
+            reconciler: reconciler)
         let queue = controller.queue
         informers.pods.onChange { change in
             guard change.object.spec.nodeName != nil else { return }

@@ -17,7 +17,8 @@ struct ClusterRoleAggregation: Reconciler {
     ) {
         let roles = informers.clusterRoles
         let controller = Controller(
-            "clusterrole-aggregation-controller", simulation: client.simulation,
+            "clusterrole-aggregation-controller", of: ClusterRole.kind,
+            simulation: client.simulation,
             reconciler: Self(roles: roles, client: client))
         let queue = controller.queue
         roles.onChange { _ in

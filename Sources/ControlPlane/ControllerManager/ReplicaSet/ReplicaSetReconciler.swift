@@ -18,7 +18,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
         let events = EventRecorder(client: client, component: Owner.controllerName)
         let expectations = Expectations(client.simulation)
         let controller = Controller(
-            Owner.controllerName, simulation: client.simulation,
+            Owner.controllerName, of: Owner.kind, simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client,
                 pods: PodControl(client: client, events: events), expectations: expectations))
@@ -61,6 +61,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
         let own = try await Ownership(client: client, owner: set, selector: set.spec.selector)
             .claimAll(candidates)
         let active = own.filter(\.isActive)
+        record(active, of: set, isSettled: isSettled)
         var failure: Status?
         if isSettled, !set.metadata.isBeingDeleted {
             do { try await scale(set, active) } catch { failure = error }
@@ -76,6 +77,14 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             return .requeue(after: .seconds(set.spec.minReadySeconds))
         }
         return .done
+    }
+
+    private func record(_ active: [Pod], of set: Owner, isSettled: Bool) {
+        let (history, wanted) = (client.simulation.history, set.spec.replicas)
+        let ready = active.count(where: \.isReady)
+        history.found("pods: \(wanted) wanted, \(active.count) active, \(ready) ready")
+        if !isSettled { history.waits(for: "the watch events of its own last writes") }
+        if ready < active.count { history.waits(for: "its pods to become ready") }
     }
 
     private func scale(_ set: Owner, _ active: [Pod]) async throws(Status) {

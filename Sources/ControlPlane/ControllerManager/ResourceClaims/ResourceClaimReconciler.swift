@@ -34,7 +34,7 @@ struct ResourceClaimReconciler: Reconciler {
     ) {
         let events = EventRecorder(client: client, component: "resource_claim")
         let controller = Controller(
-            "resource-claim-controller", simulation: client.simulation,
+            "resource-claim-controller", of: Pod.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client, events: events))
         let queue = controller.queue
         informers.pods.onChange { change in

@@ -19,7 +19,7 @@ struct ResourceQuotaReconciler: Reconciler {
     ) {
         let quotas = informers.quotas
         let controller = Controller(
-            "resourcequota-controller", simulation: client.simulation,
+            "resourcequota-controller", of: ResourceQuota.kind, simulation: client.simulation,
             reconciler: Self(quotas: quotas, client: client, catalog: .shared))
         let queue = controller.queue
         quotas.onChange { change in

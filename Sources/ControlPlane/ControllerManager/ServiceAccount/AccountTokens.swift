@@ -31,7 +31,7 @@ struct AccountTokens: Reconciler {
         sign: @escaping ControllerManagerProcess.TokenSigner, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "serviceaccount-token-controller", simulation: client.simulation,
+            "serviceaccount-token-controller", of: Secret.kind, simulation: client.simulation,
             reconciler: Self(
                 secrets: informers.tokenSecrets, accounts: informers.serviceAccounts,
                 client: client, authority: authority, sign: sign))

@@ -21,7 +21,7 @@ struct RootCAPublisher: Reconciler {
         in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "root-ca-cert-publisher", simulation: client.simulation,
+            "root-ca-cert-publisher", of: Namespace.kind, simulation: client.simulation,
             reconciler: Self(
                 namespaces: informers.namespaces, configMaps: informers.configMaps, client: client,
                 certificate: certificate))

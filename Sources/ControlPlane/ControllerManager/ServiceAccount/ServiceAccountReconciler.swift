@@ -13,7 +13,7 @@ struct ServiceAccountReconciler: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "serviceaccount-controller", simulation: client.simulation,
+            "serviceaccount-controller", of: Namespace.kind, simulation: client.simulation,
             reconciler: Self(
                 namespaces: informers.namespaces, accounts: informers.serviceAccounts,
                 client: client))

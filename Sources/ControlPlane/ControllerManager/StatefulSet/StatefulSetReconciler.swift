@@ -15,7 +15,7 @@ struct StatefulSetReconciler: Reconciler {
     ) {
         let events = EventRecorder(client: client, component: "statefulset-controller")
         let controller = Controller(
-            "statefulset-controller", simulation: client.simulation,
+            "statefulset-controller", of: StatefulSet.kind, simulation: client.simulation,
             reconciler: Self(informers: informers, client: client, events: events))
         let queue = controller.queue
         informers.statefulSets.onChange { queue.add($0.object.namespacedName) }
@@ -45,6 +45,11 @@ struct StatefulSetReconciler: Reconciler {
         let plan = StatefulSetPlan(
             set, pods: own, current: current.metadata.name, update: update.metadata.name,
             now: client.simulation.now)
+        client.simulation.history.found("pods: \(set.ordinals.count) wanted, \(own.count) exist")
+        if let pod = own.first(where: { !$0.isReady || $0.metadata.isBeingDeleted }) {
+            let goal = pod.metadata.isBeingDeleted ? "end" : "become ready"
+            client.simulation.history.waits(for: "pod/\(pod.metadata.name) to \(goal)")
+        }
         for pod in own { try await settleClaims(of: pod, in: set) }
         var failure: Status?
         do {

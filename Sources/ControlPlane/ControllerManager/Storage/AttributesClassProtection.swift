@@ -14,7 +14,8 @@ struct AttributesClassProtection: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "volumeattributesclass-protection-controller", simulation: client.simulation,
+            "volumeattributesclass-protection-controller", of: VolumeAttributesClass.kind,
+            simulation: client.simulation,
             reconciler: Self(informers: informers, client: client))
         let queue = controller.queue
         @Sendable func add<Kind: APIObject>(classesOf change: Informer<Kind>.Change) {

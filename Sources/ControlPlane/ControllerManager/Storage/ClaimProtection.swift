@@ -15,7 +15,8 @@ struct ClaimProtection: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "pvc-protection-controller", simulation: client.simulation,
+            "pvc-protection-controller", of: PersistentVolumeClaim.kind,
+            simulation: client.simulation,
             reconciler: Self(claims: informers.claims, pods: informers.pods, client: client))
         let queue = controller.queue
         informers.claims.onChange { change in
@@ -63,7 +64,7 @@ struct VolumeProtection: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "pv-protection-controller", simulation: client.simulation,
+            "pv-protection-controller", of: PersistentVolume.kind, simulation: client.simulation,
             reconciler: Self(volumes: informers.volumes, client: client))
         let queue = controller.queue
         informers.volumes.onChange { change in

@@ -15,7 +15,7 @@ struct EphemeralVolumes: Reconciler {
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let controller = Controller(
-            "ephemeral-volume-controller", simulation: client.simulation,
+            "ephemeral-volume-controller", of: Pod.kind, simulation: client.simulation,
             reconciler: Self(pods: informers.pods, claims: informers.claims, client: client))
         let queue = controller.queue
         informers.pods.onChange { change in

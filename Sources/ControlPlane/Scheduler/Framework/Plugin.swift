@@ -5,7 +5,11 @@ package struct Rejection: Hashable, Sendable {
     /// Whether evicting other pods could make room.
     package var isResolvable: Bool
 
-    package init(_ reasons: [String], isResolvable: Bool) {
+    /// The values that the plugin compared, for `why`.
+    package var details: [String]
+
+    package init(_ reasons: [String], isResolvable: Bool, details: [String] = []) {
+        self.details = details
         self.reasons = reasons
         self.isResolvable = isResolvable
     }

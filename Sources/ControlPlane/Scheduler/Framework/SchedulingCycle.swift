@@ -48,7 +48,13 @@ package struct SchedulingCycle: Sendable {
     // LAB: scheduler-cycle
     /// `draw(n)` gives a number below n; it decides between nodes with the same score.
     package func decide(_ pod: PodInfo, in cluster: Snapshot, draw: (Int) -> Int) -> Decision {
-        let rejections = filter(pod, in: cluster)
+        decide(pod, in: cluster, rejections: filter(pod, in: cluster), draw: draw)
+    }
+
+    /// The same after `filter` has given `rejections`.
+    func decide(_ pod: PodInfo, in cluster: Snapshot, rejections: [Rejection?], draw: (Int) -> Int)
+        -> Decision
+    {
         var feasible = zip(cluster.nodes, rejections).filter { $0.1 == nil }.map(\.0)
         guard !feasible.isEmpty else {
             return makeRoom(for: pod, in: cluster, rejections.compactMap(\.self))

@@ -11,7 +11,9 @@ struct NodeAffinityPlugin: FilterPlugin, ScorePlugin {
         pod.pod.spec.wants(node.node)
             ? nil
             : Rejection(
-                ["node(s) didn't match Pod's node affinity/selector"], isResolvable: false)
+                ["node(s) didn't match Pod's node affinity/selector"], isResolvable: false,
+                details: pod.pod.spec.nodeSelector.filter { node.labels[$0.key] != $0.value }
+                    .map { "label \($0.key)=\($0.value) is missing" }.sorted())
     }
 
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {

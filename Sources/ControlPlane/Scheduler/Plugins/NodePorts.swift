@@ -7,11 +7,12 @@ struct NodePortsFilter: FilterPlugin {
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         let wanted = pod.pod.spec.hostPorts
         guard !wanted.isEmpty else { return nil }
-        let conflict = node.usedPorts.keys.contains { used in
-            wanted.contains { $0.conflicts(with: used) }
+        let taken = wanted.filter { port in
+            node.usedPorts.keys.contains { port.conflicts(with: $0) }
         }
-        guard conflict else { return nil }
+        guard !taken.isEmpty else { return nil }
         return Rejection(
-            ["node(s) didn't have free ports for the requested pod ports"], isResolvable: true)
+            ["node(s) didn't have free ports for the requested pod ports"], isResolvable: true,
+            details: taken.map { "host port \($0.port) is in use" })
     }
 }

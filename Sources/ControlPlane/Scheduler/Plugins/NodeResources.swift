@@ -16,15 +16,22 @@ struct NodeResourcesFit: FilterPlugin, ScorePlugin {
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         let (wanted, has, taken) = (pod.requests, node.allocatable, node.requested)
-        var reasons: [String] = []
+        var (reasons, details): ([String], [String]) = ([], [])
         // Preemption cannot help if a request exceeds the node's allocatable amount.
         var isResolvable = true
         func check(_ name: String, _ wanted: Int, _ has: Int, _ taken: Int) {
             guard wanted > 0, wanted > has - taken else { return }
             reasons.append("Insufficient \(name)")
             if wanted > has { isResolvable = false }
+            let amounts = [wanted, has - taken, has].map {
+                name == "cpu" ? Quantity(milli: $0) : Quantity($0, format: .binarySI)
+            }
+            details.append("\(name): \(amounts[0]) requested, \(amounts[1]) of \(amounts[2]) free")
         }
-        if node.pods.count + 1 > node.podsMax { reasons.append("Too many pods") }
+        if node.pods.count + 1 > node.podsMax {
+            reasons.append("Too many pods")
+            details.append("pods: \(node.pods.count) of \(node.podsMax)")
+        }
         check("cpu", wanted.milliCPU, has.milliCPU, taken.milliCPU)
         check("memory", wanted.memory, has.memory, taken.memory)
         check(
@@ -33,7 +40,8 @@ struct NodeResourcesFit: FilterPlugin, ScorePlugin {
         for (name, amount) in wanted.others.sorted(by: { $0.key < $1.key }) {
             check(name, amount, has.others[name] ?? 0, taken.others[name] ?? 0)
         }
-        return reasons.isEmpty ? nil : Rejection(reasons, isResolvable: isResolvable)
+        return reasons.isEmpty
+            ? nil : Rejection(reasons, isResolvable: isResolvable, details: details)
     }
 
     /// The share of CPU and memory that stays free, or that is taken, averaged.

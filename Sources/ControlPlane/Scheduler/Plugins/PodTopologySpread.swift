@@ -115,7 +115,9 @@ private struct PodTopologySpreadFilter: FilterPlugin {
                 return Rejection([text + " (missing required label)"], isResolvable: false)
             }
             let count = (spread.counts[place] ?? 0) + (spread.countsItself ? 1 : 0)
-            if count - minimum > spread.maxSkew { return Rejection([text], isResolvable: true) }
+            guard count - minimum > spread.maxSkew else { continue }
+            let skew = "skew \(count) - \(minimum) in \(place) exceeds maxSkew \(spread.maxSkew)"
+            return Rejection([text], isResolvable: true, details: [skew])
         }
         return nil
     }

@@ -12,7 +12,9 @@ struct TaintToleration: FilterPlugin, ScorePlugin {
         for taint in node.node.spec.taints
         where taint.effect == "NoSchedule" || taint.effect == "NoExecute" {
             if !tolerations.contains(where: { $0.tolerates(taint) }) {
-                return Rejection(["node(s) had untolerated taint(s)"], isResolvable: false)
+                return Rejection(
+                    ["node(s) had untolerated taint(s)"], isResolvable: false,
+                    details: ["taint \(taint.key):\(taint.effect)"])
             }
         }
         return nil

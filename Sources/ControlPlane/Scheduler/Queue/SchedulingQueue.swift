@@ -18,6 +18,8 @@ package struct SchedulingQueue: Sendable {
         var attempts = 0
         /// When the last attempt ended.
         var lastAttempt: SimulatedInstant
+        /// What led to the next attempt.
+        var cause = Cause.current
     }
     private struct Turn: Sendable {
         var name: NamespacedName
@@ -66,7 +68,7 @@ package struct SchedulingQueue: Sendable {
                 || waiting.pod.metadata.labels != pod.metadata.labels
             waiting.pod = pod
             unschedulable[name] = isNew ? nil : waiting
-            if isNew { backoff[name] = waiting }
+            if isNew { retry(name, waiting) }
             return
         }
         activate(name, Waiting(pod: pod, sequence: nextSequence, lastAttempt: now))
@@ -94,6 +96,9 @@ package struct SchedulingQueue: Sendable {
         return nil
     }
 
+    /// Why the popped pod is attempted; nil for a timer.
+    func cause(of name: NamespacedName) -> Cause? { inFlight[name]?.cause }
+
     /// The popped pod has its node.
     package mutating func done(_ name: NamespacedName) { inFlight[name] = nil }
 
@@ -105,6 +110,7 @@ package struct SchedulingQueue: Sendable {
         guard var waiting = inFlight.removeValue(forKey: name) else { return }
         waiting.attempts += 1
         waiting.lastAttempt = now
+        waiting.cause = nil
         if retries || changedInFlight {
             backoff[name] = waiting
         } else {
@@ -122,7 +128,7 @@ package struct SchedulingQueue: Sendable {
         if inFlight.values.contains(where: { mayHelp?($0.pod) ?? true }) { changedInFlight = true }
         for (name, waiting) in unschedulable where mayHelp?(waiting.pod) ?? true {
             unschedulable[name] = nil
-            backoff[name] = waiting
+            retry(name, waiting)
         }
         flush(at: now)
     }
@@ -134,6 +140,11 @@ package struct SchedulingQueue: Sendable {
             $0.lastAttempt.advanced(by: Defaults.unschedulableTimeout)
         }
         return (ends + flushes).min()
+    }
+
+    private mutating func retry(_ name: NamespacedName, _ waiting: Waiting) {
+        backoff[name] = waiting
+        backoff[name]?.cause = Cause.current
     }
 
     private mutating func activate(_ name: NamespacedName, _ waiting: Waiting) {

@@ -59,3 +59,19 @@ package final class WatchStream: Sendable {
         onStop()
     }
 }
+
+extension WatchEvent {
+    /// The event as the cause of what its receiver does.
+    package var cause: Cause {
+        .event(
+            type: type.rawValue, resourceVersion: object["metadata"]["resourceVersion"].string ?? ""
+        )
+    }
+}
+
+extension History.Subject {
+    /// The object of `kind` that is called `name`.
+    package init(_ kind: String, _ name: NamespacedName) {
+        self.init(kind: kind, namespace: name.namespace, name: name.name)
+    }
+}

@@ -19,6 +19,8 @@ final class StatusManager: Sendable {
         var isQueued = false
         /// Statuses of static pods are written to their mirrors, if these are there.
         var isStatic = false
+        /// The sync that produced the status.
+        var cause: Cause?
     }
     private let client: KubeClient
     private let entries: Confined<[String: Entry]>
@@ -88,6 +90,7 @@ final class StatusManager: Sendable {
         let mustDelete = entry.canBeDeleted && entry.pod.metadata.isBeingDeleted
         guard mustDelete || entry.status != entry.written else { return }
         entries.value[uid]?.isQueued = true
+        entries.value[uid]?.cause = Cause.current ?? entry.cause
         queue.send(uid)
     }
 
@@ -96,9 +99,10 @@ final class StatusManager: Sendable {
         while let uid = try? await queue.next() {
             entries.value[uid]?.isQueued = false
             guard let entry = entries.value[uid] else { continue }
-            do { try await write(entry) } catch {
-                if error.reason == .notFound || error.reason == .conflict { continue }
-                retry(uid)
+            await Cause.$current.withValue(entry.cause) {
+                do throws(Status) { try await write(entry) } catch {
+                    if error.reason != .notFound, error.reason != .conflict { retry(uid) }
+                }
             }
         }
     }

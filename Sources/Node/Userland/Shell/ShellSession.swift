@@ -139,7 +139,11 @@ package final class ShellSession: Sendable {
         let wasInterrupted = Confined(simulation, false)
         let children = Confined<[RunningProcess]>(simulation, [])
         let lastJob = interpreter.state.lastBackground
-        let task = simulation.spawn("shell line") { _ = await self.run(line: line) }
+        let task = simulation.spawn("shell line") {
+            // The first line stands for a command of several.
+            let first = String((self.input.value.pending + line).prefix { $0 != "\n" })
+            _ = await simulation.command(first) { await self.run(line: line) }
+        }
         let token = terminal.interrupts.push { [interpreter] in
             wasInterrupted.value = true
             terminal.show("^C\n".bytes)

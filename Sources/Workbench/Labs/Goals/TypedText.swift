@@ -77,7 +77,7 @@ struct TypedText {
     // MARK: - Reading commands
 
     private static let clients: Set<String> = [
-        "kubectl", "etcdctl", "curl", "wget", "trace", "timeline", "ssh", "crictl",
+        "kubectl", "etcdctl", "curl", "wget", "trace", "why", "step", "timeline", "ssh", "crictl",
     ]
     private static let sendingWords: Set<String> = [
         "create", "apply", "run", "patch", "label", "annotate", "set", "edit", "replace", "put",

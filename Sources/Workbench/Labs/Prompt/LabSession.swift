@@ -176,6 +176,7 @@ package final class LabSession {
     }
 
     private func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
+        session.control.holdsReconciles = plan.release > 1
         isReplaying = true
         hidden = HiddenOutput()
         session.replay(entries, until: end) { entry in track(entry.input, at: entry.terminal) }

@@ -2,7 +2,7 @@
 enum Look {
     private static let programs: Set<String> = [
         "cat", "clear", "date", "env", "grep", "head", "history", "less", "ls", "man", "more",
-        "printenv", "pwd", "tail", "wc", "which",
+        "printenv", "pwd", "tail", "wc", "which", "why",
     ]
     private static let kubectlVerbs: Set<String> = [
         "api-resources", "api-versions", "cluster-info", "describe", "events", "explain", "get",

@@ -1,0 +1,90 @@
+/// Why a task acts. Numbers are the ids of entries in the `History`.
+package enum Cause: Sendable, Hashable {
+    case command(Int)
+    case reconcile(Int)
+    /// A watch event of `type`, such as `ADDED`, for the write that has this version.
+    case event(type: String, resourceVersion: String)
+    /// An informer has listed its objects, at its start or after its watch broke.
+    case list
+
+    /// The cause of what the current task does; nil for timers and for clients on a socket.
+    @TaskLocal package static var current: Cause?
+}
+
+extension History {
+    /// Builds lines of text when they are asked for.
+    package typealias Lines = @Sendable () -> [String]
+
+    /// One step in the history.
+    package struct Entry: Sendable {
+        /// Ids grow in the order in which entries are added.
+        package let id: Int
+        package let instant: SimulatedInstant
+        package let cause: Cause?
+        package internal(set) var action: Action
+    }
+
+    /// What happened in an entry.
+    package enum Action: Sendable {
+        /// A line was typed at a shell.
+        case command(String)
+        case write(Write)
+        case reconcile(Reconcile)
+
+        /// The object that was written or reconciled.
+        package var subject: Subject? {
+            switch self {
+            case .command: nil
+            case .write(let write): write.subject
+            case .reconcile(let reconcile): reconcile.subject
+            }
+        }
+    }
+
+    /// An API object, by name.
+    package struct Subject: Sendable, Hashable, CustomStringConvertible {
+        package let kind: String
+        package let namespace: String
+        package let name: String
+
+        /// `namespace` is empty for cluster-scoped kinds.
+        package init(kind: String, namespace: String, name: String) {
+            (self.kind, self.namespace, self.name) = (kind, namespace, name)
+        }
+
+        /// `pod/web`
+        package var description: String { "\(kind.lowercased())/\(name)" }
+    }
+
+    /// A change that the API server has stored.
+    package struct Write: Sendable {
+        /// How the object changed.
+        package enum Verb: String, Sendable { case created, updated, deleted }
+
+        package let verb: Verb
+        package let subject: Subject
+        package let revision: Int64
+        package let user: String
+        /// The fields that an update changed.
+        package let changes: Lines
+
+        /// A write by `user` that etcd has stored at `revision`.
+        package init(
+            _ verb: Verb, _ subject: Subject, revision: Int64, user: String,
+            changes: @escaping Lines
+        ) {
+            (self.verb, self.subject, self.revision) = (verb, subject, revision)
+            (self.user, self.changes) = (user, changes)
+        }
+    }
+
+    /// One pass of a controller, the scheduler or a kubelet over one object.
+    package struct Reconcile: Sendable {
+        package let component: String
+        package let subject: Subject
+        package internal(set) var findings: [String] = []
+        package internal(set) var details: Lines?
+        /// What must happen before the component can go on; nil if it is done.
+        package internal(set) var awaited: String?
+    }
+}
