@@ -15,6 +15,9 @@ struct Informers: Sendable {
     /// The one that `BootstrapSigner` signs.
     let clusterInfo: Informer<ConfigMap>
     let pods: Informer<Pod>
+    /// The pods that have not ended, by namespace. Up to 12,500 that have ended are kept besides.
+    let livePods: InformerIndex<String, Pod>
+    private let podsByController: InformerIndex<History.Subject, Pod>
     let nodes: Informer<Node>
     let leases: Informer<Lease>
     let services: Informer<Service>
@@ -54,6 +57,14 @@ struct Informers: Sendable {
             namespace: BootstrapSigner.map.namespace,
             fieldSelector: "metadata.name=" + BootstrapSigner.map.name)
         pods = all.make()
+        livePods = InformerIndex(pods, client.simulation) {
+            $0.isTerminal ? nil : $0.metadata.namespace
+        }
+        podsByController = InformerIndex(pods, client.simulation) { pod in
+            let owner = pod.metadata.controller
+            return .init(
+                kind: owner?.kind ?? "", namespace: pod.metadata.namespace, name: owner?.name ?? "")
+        }
         nodes = all.make()
         leases = all.make(namespace: "kube-node-lease")
         services = all.make()
@@ -78,5 +89,13 @@ struct Informers: Sendable {
         autoscalers = all.make()
         resourceClaims = all.make()
         resourceClaimTemplates = all.make()
+    }
+
+    /// The pods that the `kind` called `name` controls or could adopt, in the order of their names.
+    func pods(claimableBy kind: String, _ name: NamespacedName) -> [Pod] {
+        let own = podsByController[.init(kind, name)]
+        let orphans = podsByController[.init(kind: "", namespace: name.namespace, name: "")]
+        return orphans.isEmpty
+            ? own : (own + orphans).sorted { $0.metadata.name < $1.metadata.name }
     }
 }

@@ -121,8 +121,8 @@ struct DeploymentReconciler: Reconciler {
             return try await report(history, newSet: history.newSet, isRollout: true)
         }
         let oldNames = Set(history.oldSets.map(\.metadata.uid))
-        let isWaiting = informers.pods.list(namespace: history.deployment.metadata.namespace)
-            .contains { !$0.isTerminal && oldNames.contains($0.metadata.controller?.uid ?? "") }
+        let isWaiting = informers.livePods[history.deployment.metadata.namespace]
+            .contains { oldNames.contains($0.metadata.controller?.uid ?? "") }
         if isWaiting {
             return try await report(history, newSet: history.newSet, isRollout: true)
         }

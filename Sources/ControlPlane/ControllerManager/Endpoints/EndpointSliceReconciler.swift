@@ -37,7 +37,7 @@ struct EndpointSliceReconciler: Reconciler {
             ServiceEndpoints.isManaged(service)
         else { return .done }
         let backends = ServiceEndpoints(
-            service, pods: informers.pods.list(namespace: name.namespace))
+            service, pods: informers.livePods[name.namespace])
         let wanted = Self.slices(backends, zoneOf: zone)
         // Bypasses the cache: slices have generated names, so the server would accept a duplicate.
         let own: ObjectList<EndpointSlice> = try await client.list(

@@ -26,7 +26,7 @@ struct EndpointsReconciler: Reconciler {
             return try await remove(name)
         }
         guard ServiceEndpoints.isManaged(service) else { return .done }
-        let pods = informers.pods.list(namespace: name.namespace)
+        let pods = informers.livePods[name.namespace]
         let backends = ServiceEndpoints(service, pods: pods)
         backends.record(in: client.simulation.history)
         let subsets = Self.subsets(backends)

@@ -57,7 +57,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let set = Owner.informer(in: informers).get(name) else { return .done }
         let isSettled = expectations.areFulfilled(name)
-        let candidates = informers.pods.list(namespace: name.namespace).filter { !$0.isTerminal }
+        let candidates = informers.livePods[name.namespace]
         let own = try await Ownership(client: client, owner: set, selector: set.spec.selector)
             .claimAll(candidates)
         let active = own.filter(\.isActive)
@@ -93,7 +93,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             try await create(min(missing, Defaults.burstReplicas), for: set)
         } else if missing < 0 {
             let count = min(-missing, Defaults.burstReplicas)
-            let neighbours = informers.pods.list(namespace: set.metadata.namespace)
+            let neighbours = informers.livePods[set.metadata.namespace]
                 .filter { $0.isActive && $0.metadata.controller?.kind == Owner.kind }
             let victims = ReplicaSetPlan.victims(
                 count, among: active, neighbours: related(set, neighbours))

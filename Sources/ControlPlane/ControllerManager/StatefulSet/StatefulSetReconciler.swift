@@ -36,7 +36,7 @@ struct StatefulSetReconciler: Reconciler {
         guard let set = informers.statefulSets.get(name), !set.metadata.isBeingDeleted else {
             return .done
         }
-        let candidates = informers.pods.list(namespace: name.namespace).filter {
+        let candidates = informers.pods(claimableBy: StatefulSet.kind, name).filter {
             $0.metadata.controller != nil || set.ordinal(of: $0) != nil
         }
         let own = try await Ownership(client: client, owner: set, selector: set.selector)

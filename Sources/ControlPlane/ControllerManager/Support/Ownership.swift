@@ -13,7 +13,7 @@ struct Ownership<Owner: APIObject>: Sendable {
     enum Claim { case keep, adopt, release, ignore }
 
     func claim<Kind: APIObject>(_ object: Kind) -> Claim {
-        let matches = selector.matches(object.metadata.labels)
+        var matches: Bool { selector.matches(object.metadata.labels) }
         if let reference = object.metadata.controller {
             if reference.uid != owner.metadata.uid { return .ignore }
             if matches { return .keep }

@@ -1,0 +1,31 @@
+package import API
+package import Simulation
+
+/// An informer's objects grouped by a key, so that a reconcile need not scan them all.
+///
+/// Upstream: client-go tools/cache/index.go.
+package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Sendable {
+    private let groups: Confined<[Key: OrderedObjects<Kind>]>
+
+    /// Objects for which `key` is nil are left out. **Order**: before handlers that read the index.
+    package init(
+        _ informer: Informer<Kind>, _ simulation: Simulation,
+        key: @escaping @Sendable (Kind) -> Key?
+    ) {
+        groups = Confined(simulation, [:])
+        let keys = Confined<[NamespacedName: Key]>(simulation, [:])
+        informer.onChange { [groups] change in
+            let name = change.object.namespacedName
+            let new: Key? = if case .deleted = change { nil } else { key(change.object) }
+            if let old = keys.value[name], old != new {
+                _ = groups.value[old]?.remove(name)
+                if groups.value[old]?.count == 0 { groups.value[old] = nil }
+            }
+            keys.value[name] = new
+            if let new { _ = groups.value[new, default: OrderedObjects()].put(change.object, name) }
+        }
+    }
+
+    /// The objects with `key`, in the order of their names.
+    package subscript(key: Key) -> [Kind] { groups.value[key]?.objects ?? [] }
+}
