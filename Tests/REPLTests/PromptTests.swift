@@ -47,6 +47,26 @@ struct PromptTests {
         }
     }
 
+    @Test("undo after a long jump restores files and keeps the history and the exit code")
+    func undoAfterJump() throws {
+        try withTerminal([]) { terminal, folder in
+            for line in [
+                "echo 1 > kept; clock advance 36h", "echo 2 > gone", "undo", "rm kept", "undo",
+            ] {
+                terminal.send(line + "\r")
+                try terminal.expect(Self.prompt)
+            }
+            #expect(
+                try FileManager.default.contentsOfDirectory(atPath: folder + "/work") == ["kept"])
+            terminal.send("\u{1b}[A\u{1b}[A; clock\r")
+            #expect(try terminal.expect("2023-03-17T18:").contains("rm kept"))
+            try terminal.expect(Self.prompt)
+            terminal.send("exit 7\r")
+            try terminal.expect("logout")
+            #expect(terminal.wait() == 7)
+        }
+    }
+
     private func complete(_ terminal: PseudoTerminal) throws {
         terminal.send("kubectl create depl\tweb --ima\tnginx\r")
         try terminal.expect("deployment.apps/web created\n")

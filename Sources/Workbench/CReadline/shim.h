@@ -1,5 +1,6 @@
 #include <signal.h>
 #include <stdio.h>
+#include <sys/prctl.h>
 #include <readline/readline.h>
 #include <readline/history.h>
 
@@ -75,3 +76,6 @@ static inline void creadline_show_line_again(void) {
     rl_on_new_line();
     rl_redisplay();
 }
+
+/* Hangs up this process when its parent ends. Swift cannot call prctl, which is variadic. */
+static inline void creadline_end_with_parent(void) { prctl(PR_SET_PDEATHSIG, SIGHUP); }

@@ -9,4 +9,9 @@ package enum Defaults {
     package static let commandOutputBytes = 128 << 20
     /// The largest text that is paged; the rest is left out. **Unit**: bytes.
     package static let pagedBytes = 32 << 20
+
+    /// The processor time between two snapshots, and so about the longest replay after `undo`.
+    static let snapshotInterval: Duration = .seconds(1)
+    /// **Unit**: snapshots, each a waiting process; later ones are not taken.
+    static let snapshotsMax = 32
 }

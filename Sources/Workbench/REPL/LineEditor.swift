@@ -19,6 +19,8 @@ final class LineEditor {
         Completion(start: cursor, candidates: [])
     }
     private var history: HistoryFile?
+    /// The lines that this run has added to the history.
+    private(set) var typed: [String] = []
 
     /// `isPlain` is for screen readers: nothing is ever drawn again.
     init(isPlain: Bool = false, history: HistoryFile? = nil, onIdle: @escaping () -> Void) {
@@ -68,9 +70,16 @@ final class LineEditor {
         creadline_show_line_again()
     }
 
+    /// Continues `typed` to `lines`, which the history file has already.
+    func recall(_ lines: [String]) {
+        for line in lines.dropFirst(typed.count) { add_history(line) }
+        typed = lines
+    }
+
     private func remember(_ line: String) {
         if let last = creadline_last_line(), String(cString: last) == line { return }
         add_history(line)
+        typed.append(line)
         history?.append(line)
     }
 }

@@ -69,6 +69,7 @@ package final class PromptLoop {
         labSession.columns = { FullScreen.Size.current.columns }
         if let lab { Screen.show(appearance.paint(labSession.open(lab))) }
         pacer.restart(at: session.simulation.now)
+        let snapshots = givesBack ? nil : SessionSnapshots(labSession, editor: editor)
         while true {
             let terminal = session.terminal(session.control.terminal)
             waitForPrompt(terminal)
@@ -77,8 +78,8 @@ package final class PromptLoop {
             }
             let before = ObjectIdentifier(session)
             labSession.finished(at: terminal.name)
-            if before != ObjectIdentifier(session) {
-                // `undo` and `reset` make another session.
+            if before != ObjectIdentifier(session) || snapshots?.takeIfDue() == true {
+                // `undo` or `reset` has set the clock back.
                 pacer.restart(at: session.simulation.now)
                 continue
             }

@@ -31,7 +31,7 @@ package struct SessionRecording: Sendable, Hashable {
 }
 
 /// Something that came into a session, where and when.
-package struct InputLogEntry: Sendable, Hashable {
+package struct InputLogEntry: Sendable, Hashable, Codable {
     package var instant: SimulatedInstant
     /// The terminal that it belongs to; empty for the first one and for what belongs to none.
     package var terminal: String
@@ -43,7 +43,7 @@ package struct InputLogEntry: Sendable, Hashable {
 }
 
 /// What can come into a session.
-package enum SessionInput: Sendable, Hashable {
+package enum SessionInput: Sendable, Hashable, Codable {
     /// A terminal is opened.
     case open
     case line(String)

@@ -38,13 +38,13 @@ package struct Workspace: Sendable {
     private var said: Set<String> = []
 
     /// The contents of one file on both sides; nil where there was none.
-    private struct Sides {
+    fileprivate struct Sides: Codable {
         var outside: [UInt8]?
         var inside: [UInt8]?
     }
 
     /// Why a file of the folder is not in the session.
-    private enum Reason: Hashable {
+    fileprivate enum Reason: Hashable, Codable {
         case tooMany
         /// A proof that came into the session would be in the next proof again.
         case savedSession
@@ -338,5 +338,24 @@ package struct Workspace: Sendable {
     /// What an editor left; nil if it left nothing that may be read.
     package func contents(of name: String) -> [UInt8]? {
         try? folder.read(name, limit: Defaults.workspaceFileBytes)
+    }
+}
+
+extension Workspace {
+    /// What a workspace knows of its last exchange; an older copy of the process needs it.
+    package struct Memory: Codable {
+        fileprivate var mirrored: [String: Sides]
+        fileprivate var leftOut: [String: Reason]
+        fileprivate var refused: [String: [UInt8]]
+        fileprivate var said: Set<String>
+    }
+
+    /// The state of the mirror.
+    package var memory: Memory {
+        get { Memory(mirrored: mirrored, leftOut: leftOut, refused: refused, said: said) }
+        set {
+            (mirrored, leftOut) = (newValue.mirrored, newValue.leftOut)
+            (refused, said, isRead) = (newValue.refused, newValue.said, true)
+        }
     }
 }

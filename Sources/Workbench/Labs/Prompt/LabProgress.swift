@@ -33,7 +33,10 @@ package final class LabProgress: Sendable {
     /// What has been done in this session.
     package var book: ProgressBook { state.value.book }
     /// **Order**: sorted.
-    package var spent: [String] { state.value.spent.sorted() }
+    package internal(set) var spent: [String] {
+        get { state.value.spent.sorted() }
+        set { state.value.spent = Set(newValue) }
+    }
 
     package func open(_ lab: Lab) {
         state.value.matcher = StepFollower(lab)

@@ -1,10 +1,22 @@
 import Cluster
 import Session
-import Simulation
+package import Simulation
 import Transcript
 
-/// Undo and reset: a shortened recording is replayed into a new session.
+/// Undo and reset: a shortened recording is replayed, from a snapshot or into a new session.
 extension LabSession {
+    /// Where `undo` or `reset` goes, and what it does not take back.
+    package struct Rewind: Codable {
+        /// How many entries of the recording stay.
+        package let index: Int
+        package let instant: SimulatedInstant
+        /// Those entries, and then the files that came from outside since.
+        let entries: [InputLogEntry]
+        let spent: [String]
+        let workspace: Workspace.Memory?
+        let message: String
+    }
+
     /// Takes back the last command that changed something.
     ///
     /// A stay in a container counts as one command once it is over, so that the learner stands at the
@@ -40,15 +52,18 @@ extension LabSession {
 
     /// Makes the session again as it was before entry `index`, at `instant`.
     private func rewind(to index: Int, _ instant: SimulatedInstant, saying what: String) {
-        guard !storage.isKept else { return say("## \(texts.keptOnDisk)\n") }
+        guard canRewind else { return say("## \(texts.keptOnDisk)\n") }
         let log = session.inputLog
         let count = follower.marks.count { $0.index >= index && !$0.isOwn && $0.isLine }
-        do throws(ClusterError) {
-            try rebuild(
-                entries: Array(log[..<index]) + Self.filesFromOutside(log[index...], at: instant),
-                until: instant)
-        } catch { return say("## " + texts.cannotRebuild(error.description) + "\n") }
-        say("## " + texts.tookBack(count, what) + "\n")
+        let rewind = Rewind(
+            index: index, instant: instant,
+            entries: Array(log[..<index]) + Self.filesFromOutside(log[index...], at: instant),
+            spent: progress.spent, workspace: workspace?.memory,
+            message: "## " + texts.tookBack(count, what) + "\n")
+        returnToSnapshot?(rewind)
+        do throws(ClusterError) { try rebuild(rewind) } catch {
+            say("## " + texts.cannotRebuild(error.description) + "\n")
+        }
     }
 
     /// The learner's own files stay as they are: no word of ours takes back what an editor outside

@@ -42,6 +42,8 @@ package final class LabSession {
     var goesOn = false
     /// Asks the learner a question with yes or no; nil where nobody can answer.
     package var ask: ((String) -> Bool)?
+    /// Continues in a snapshot that `Rewind` can start from; returns only if there is none.
+    package var returnToSnapshot: ((Rewind) -> Void)?
     private var hidden = HiddenOutput()
     /// How many columns Kubarium's own lines may have.
     package var columns: () -> Int = { 100 }
@@ -156,16 +158,32 @@ package final class LabSession {
 
     // MARK: - Making it again
 
-    /// Rebuilds the session and the progress from their initial settings and `entries`.
-    func rebuild(
-        entries: [InputLogEntry], until end: SimulatedInstant
-    ) throws(ClusterError) {
-        plan.spent = Array(Set(plan.spent + progress.spent)).sorted()
-        (session, progress) = try workbench.session(
-            seed: plan.seed, pace: plan.pace, spent: plan.spent)
+    /// Rebuilds the session and the progress from their initial settings.
+    func rebuild(_ rewind: Rewind) throws(ClusterError) {
+        (session, progress) = try workbench.session(seed: plan.seed, pace: plan.pace)
         startOver()
-        replay(entries, until: end)
+        complete(rewind)
     }
+
+    /// Replays the entries of `rewind` that this session has not had yet, without showing them.
+    package func complete(_ rewind: Rewind) {
+        (plan.spent, progress.spent) = (rewind.spent, rewind.spent)
+        if let memory = rewind.workspace { workspace?.memory = memory }
+        for terminal in session.openTerminals { terminal.onShown { _ in } }
+        session.onTerminal = nil
+        replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
+        say(rewind.message)
+    }
+
+    /// Writes the files and the progress of a command that has ended.
+    package func save() {
+        workspace?.exportFiles(from: session.master.files)
+        sayNotesOfWorkspace()
+        keep()
+    }
+
+    /// Whether the session can be taken back; one with a stored cluster cannot.
+    package var canRewind: Bool { !storage.isKept }
 
     /// Forgets what followed the session before.
     private func startOver() {
@@ -316,9 +334,7 @@ package final class LabSession {
             return
         }
         feed(.told, to: name)
-        workspace?.exportFiles(from: session.master.files)
-        sayNotesOfWorkspace()
-        keep()
+        save()
         if name.isEmpty, terminal.hasEnded { comeBack() }
     }
 

@@ -1,0 +1,53 @@
+import Labs
+import Session
+import Simulation
+
+/// Takes snapshots of a session between commands, and lets `undo` and `reset` start from them.
+@MainActor
+final class SessionSnapshots {
+    private struct Mark {
+        let session: LearnerSession
+        let index: Int
+        let instant: SimulatedInstant
+    }
+
+    private struct Message: Codable {
+        let rewind: LabSession.Rewind
+        /// Typed lines stay in the line editor's history, although they are taken back.
+        let typed: [String]
+    }
+
+    private let labSession: LabSession
+    private let editor: LineEditor
+    private let snapshots = ProcessSnapshots<Mark, Message>()
+
+    init(_ labSession: LabSession, editor: LineEditor) {
+        (self.labSession, self.editor) = (labSession, editor)
+        labSession.returnToSnapshot = { [weak self] in self?.restore($0) }
+    }
+
+    /// Takes a snapshot if one is due. True if the session has just returned to it.
+    func takeIfDue() -> Bool {
+        guard labSession.canRewind, snapshots.isDue else { return false }
+        let session = labSession.session
+        let mark = Mark(
+            session: session, index: session.inputLog.count, instant: session.simulation.now)
+        guard let message = snapshots.take(at: mark) else { return false }
+        // The snapshot has received each Ctrl-C of the time between.
+        _ = KeyboardSignals.takeInterrupt()
+        editor.recall(message.typed)
+        labSession.complete(message.rewind)
+        labSession.save()
+        return true
+    }
+
+    private func restore(_ rewind: LabSession.Rewind) {
+        let latest = snapshots.marks.lastIndex {
+            $0.session === labSession.session && $0.index <= rewind.index
+                && $0.instant <= rewind.instant
+        }
+        if let latest {
+            snapshots.restore(latest, with: Message(rewind: rewind, typed: editor.typed))
+        }
+    }
+}
