@@ -1,3 +1,4 @@
+import Encoding
 import API
 import Simulation
 import Testing

@@ -7,7 +7,6 @@ package import Simulation
 /// I0315 22:10:07.512034       1 leaderelection.go:271] successfully acquired lease ...
 /// ```
 /// Upstream: klog's header.
-/// Differs: the process id in klog lines is always 1, as in a container.
 package enum Klog {
     package enum Severity: String, Sendable {
         case info = "I"
@@ -16,13 +15,16 @@ package enum Klog {
 
     /// `source` is upstream's file and line.
     package static func line(
-        _ severity: Severity, at instant: SimulatedInstant, _ source: String, _ text: String
+        _ severity: Severity, at instant: SimulatedInstant, _ source: String, _ text: String,
+        processID: Int = 1, secondsFromUTC: Int = 0
     ) -> String {
-        let now = CivilTime(instant)
+        let now = CivilTime(instant, secondsFromUTC: secondsFromUTC)
+        let process =
+            String(repeating: " ", count: max(0, 7 - String(processID).count)) + String(processID)
         let micros = Int(instant.nanosecondsSinceEpoch / 1_000 % 1_000_000)
         return "\(severity.rawValue)\(padded(now.month, 2))\(padded(now.day, 2)) "
             + "\(padded(now.hour, 2)):\(padded(now.minute, 2)):\(padded(now.second, 2))."
-            + "\(padded(micros, 6))       1 \(source)] \(text)"
+            + "\(padded(micros, 6)) \(process) \(source)] \(text)"
     }
 
     /// Where a component's log goes, and how much of it is written.

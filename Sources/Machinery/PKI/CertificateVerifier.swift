@@ -1,3 +1,4 @@
+import Encoding
 import Foundation
 package import Simulation
 import SwiftASN1
@@ -183,5 +184,13 @@ package struct CertificateVerifier: Sendable {
         guard pattern.hasPrefix("*.") else { return pattern == hostname }
         guard let dot = hostname.firstIndex(of: ".") else { return false }
         return hostname[dot...] == pattern.dropFirst()
+    }
+}
+
+extension CertificateVerifier {
+    /// `sha256:` and the hash of the certificate's public key, as `kubeadm join` pins it (RFC 7469).
+    package static func publicKeyPin(ofDER der: [UInt8]) -> String? {
+        let key = try? Certificate(derEncoded: der).publicKey.serializeAsPEM()
+        return key.map { "sha256:" + Digest.sha256.hex($0.derBytes) }
     }
 }

@@ -38,7 +38,7 @@ package indirect enum KubectlError: Error, Sendable {
     }
 
     /// The bare text, for wrapping into another one: `pods "x" not found`.
-    var text: String {
+    package var text: String {
         switch self {
         case .message(let text), .bare(let text): text
         case .server(let status): status.message

@@ -25,7 +25,7 @@ struct IdentityLease: Sendable {
     init(_ registry: Registry, hostname: String) {
         (self.registry, self.hostname) = (registry, hostname)
         let digest = Digest.sha256.bytes(of: Array(hostname.utf8)).prefix(16)
-        name = "apiserver-" + Self.base32(digest)
+        name = "apiserver-" + Base32.encode(digest).lowercased()
         random = registry.simulation.random("identity lease")
     }
 
@@ -59,23 +59,6 @@ struct IdentityLease: Sendable {
             lease.spec.renewTime = CivilTime(registry.simulation.now).rfc3339(fractionDigits: 6)
             return lease.value
         }
-    }
-
-    /// Five bits a letter (RFC 4648), in lower case and without padding.
-    private static func base32(_ bytes: some Sequence<UInt8>) -> String {
-        let alphabet = Array("abcdefghijklmnopqrstuvwxyz234567")
-        var text = ""
-        var (rest, bits) = (0, 0)
-        for byte in bytes {
-            (rest, bits) = (rest << 8 | Int(byte), bits + 8)
-            while bits >= 5 {
-                bits -= 5
-                text.append(alphabet[rest >> bits & 31])
-            }
-            rest &= 1 << bits - 1
-        }
-        if bits > 0 { text.append(alphabet[rest << (5 - bits) & 31]) }
-        return text
     }
 
     // MARK: - Those of others

@@ -1,3 +1,4 @@
+import Encoding
 import API
 
 /// `kubectl config`: shows and changes the kubeconfig.

@@ -1,3 +1,4 @@
+import Encoding
 import API
 
 /// The commands that tell about the client and the server: `version`, `cluster-info`, `api-...`.

@@ -1,3 +1,4 @@
+import Encoding
 import API
 
 /// An earlier template of a workload.

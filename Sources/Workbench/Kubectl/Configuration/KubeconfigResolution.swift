@@ -253,3 +253,12 @@ struct KubeconfigResolution {
         return config
     }
 }
+
+extension KubectlConfig {
+    /// The current context of the kubeconfig that `environment` names, for other programs than kubectl.
+    package static func load(in environment: KubectlEnvironment) throws(KubectlError)
+        -> KubectlConfig
+    {
+        try KubeconfigResolution(environment, FlagValues()).config()
+    }
+}

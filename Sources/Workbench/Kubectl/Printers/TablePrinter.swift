@@ -1,3 +1,4 @@
+import Encoding
 import API
 
 /// Prints the tables that the server made, with the columns that were asked for.

@@ -5,7 +5,7 @@
 /// tab belongs to no column.
 ///
 /// Upstream: Go text/tabwriter; `remembersWidths` is that of kubectl's own copy, for watches.
-struct TabWriter {
+package struct TabWriter {
     private let minimumWidth: Int
     private let padding: Int
     private let remembersWidths: Bool
@@ -14,31 +14,33 @@ struct TabWriter {
     private var pending = ""
     private var remembered: [Int] = []
 
-    init(minimumWidth: Int, padding: Int, remembersWidths: Bool = false) {
+    package init(minimumWidth: Int, padding: Int, remembersWidths: Bool = false) {
         self.minimumWidth = minimumWidth
         self.padding = padding
         self.remembersWidths = remembersWidths
     }
 
     /// As `kubectl get` prints tables: three spaces between columns, six characters at least.
-    static var table: TabWriter { TabWriter(minimumWidth: 6, padding: 3, remembersWidths: true) }
+    package static var table: TabWriter {
+        TabWriter(minimumWidth: 6, padding: 3, remembersWidths: true)
+    }
     /// As `kubectl describe` prints.
-    static var description: TabWriter { TabWriter(minimumWidth: 0, padding: 2) }
+    package static var description: TabWriter { TabWriter(minimumWidth: 0, padding: 2) }
 
-    static func align(_ text: String, _ writer: TabWriter = .description) -> String {
+    package static func align(_ text: String, _ writer: TabWriter = .description) -> String {
         var writer = writer
         writer.write(text)
         return writer.flush()
     }
 
-    mutating func write(_ text: String) { pending += TerminalText.escaped(text) }
+    package mutating func write(_ text: String) { pending += TerminalText.escaped(text) }
 
-    mutating func write(row cells: [String]) {
+    package mutating func write(row cells: [String]) {
         write(cells.joined(separator: "\t") + "\n")
     }
 
     /// Returns the text written so far, aligned, and empties the buffer.
-    mutating func flush() -> String {
+    package mutating func flush() -> String {
         guard !pending.isEmpty else { return "" }
         let endsInNewline = pending.hasSuffix("\n")
         var lines = pending.split(separator: "\n", omittingEmptySubsequences: false).map {

@@ -1,6 +1,3 @@
-import API
-import Encoding
-
 /// Escapes text from objects so that it is safe to print on a terminal.
 ///
 /// Names of roles, annotations and messages may hold control characters. Printed as they are, these
@@ -9,11 +6,11 @@ import Encoding
 /// Upstream: cli-runtime pkg/printers/terminal.go.
 /// Differs: upstream kubectl replaces only escapes and carriage returns in its output; this one
 /// replaces other control characters too.
-enum TerminalText {
+package enum TerminalText {
     /// `text` with `^[` for an escape, `\r` for a carriage return and `\x07` for a bell.
     ///
     /// Newlines and tabs stay.
-    static func escaped(_ text: String) -> String {
+    package static func escaped(_ text: String) -> String {
         guard text.utf8.contains(where: mayBeControl) else { return text }
         var result = ""
         for scalar in text.unicodeScalars {
