@@ -139,13 +139,24 @@ let node: [Target] =
         "ContainerRuntime", in: "Node",
         imports: ["Encoding", "Machine", "PKI", "PodNetwork", "Simulation", "Userland"])
     + component(
+        "CNI", in: "Node",
+        imports: ["API", "ContainerRuntime", "Encoding", "Machine", "PodNetwork", "Simulation"],
+        tests: nil)
+    + component(
+        "NodeTools", in: "Node",
+        imports: [
+            "API", "ContainerRuntime", "Encoding", "Machine", "PodNetwork", "Simulation",
+            "Userland",
+        ], tests: nil)
+    + component(
         "Kubelet", in: "Node",
         imports: [
             "API", "Client", "ContainerRuntime", "Encoding", "Kinds", "Machine", "PKI",
             "PodNetwork", "Simulation", "Userland",
         ])
     + component(
-        "Proxy", in: "Node", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"])
+        "Proxy", in: "Node", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"],
+        tests: ["NodeTools", "TestSupport"])
 
 let addOns: [Target] =
     component(
@@ -163,8 +174,9 @@ let workbench: [Target] =
     + component(
         "Cluster", in: "Workbench",
         imports: [
-            "API", "APIServer", "Client", "ContainerRuntime", "ControllerManager", "DNS",
-            "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "PKI", "PodNetwork", "Proxy",
+            "API", "APIServer", "CNI", "Client", "ContainerRuntime", "ControllerManager", "DNS",
+            "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI", "PodNetwork",
+            "Proxy",
             "Scheduler", "Simulation", "Userland",
         ], tests: ["ManifestFuzz"])
     + component(

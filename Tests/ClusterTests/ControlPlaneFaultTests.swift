@@ -94,7 +94,7 @@ struct ControlPlaneFaultTests {
         try without("kube-apiserver") { client in
             let error = await #expect(throws: Status.self) { try await client.list(Pod.self) }
             #expect(error?.message.contains("connect: connection refused") == true)
-            let runtime = try #require(cluster.nodes[1].runtime)
+            let runtime = cluster.nodes[1].runtime
             #expect(runtime.containers(ofPod: nil).contains { $0.state == .running })
         } after: { client in
             let pods = try await client.list(Pod.self, namespace: "kube-system").items

@@ -28,7 +28,7 @@ struct LeaderElectionTests {
 
     /// Ends the scheduler's container, and waits until another one leads. Returns how long that took.
     private func restartScheduler(gracePeriod: Duration) async throws -> Duration {
-        let runtime = try #require(cluster.controlPlane.runtime)
+        let runtime = cluster.controlPlane.runtime
         let container = try #require(
             runtime.containers(ofPod: nil).first {
                 $0.name == "kube-scheduler" && $0.state == .running
@@ -118,9 +118,9 @@ struct LeaderElectionTests {
             let manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml"
             try files.rename(manifest, to: "/tmp/moved.yaml")
             try await cluster.simulation.sleep(for: .seconds(60))
-            let ended = (runtime?.containers(ofPod: nil) ?? []).filter { $0.exitCode == 1 }
+            let ended = runtime.containers(ofPod: nil).filter { $0.exitCode == 1 }
             let logs = ended.sorted { $0.name < $1.name }.map { container in
-                let lines = runtime?.log(container.id)?.entries() ?? []
+                let lines = runtime.log(container.id)?.entries() ?? []
                 return String(decoding: lines.flatMap(\.bytes), as: UTF8.self)
             }
             #expect(ended.count == 2)

@@ -58,7 +58,7 @@ struct RuntimeFixture {
         }
         registry = ImageRegistry(simulation)
         try StandardImages(BaseImages(simulation, applets: programs.names)).register(in: registry)
-        plugin = CalicoPlugin(network: network, ipam: ipam, host: host)
+        plugin = CalicoPlugin(ipam: ipam)
         runtime = NodeRuntime(
             simulation,
             .init(registry: registry, programs: programs, plugin: plugin, host: host))

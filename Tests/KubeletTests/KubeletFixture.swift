@@ -45,7 +45,7 @@ final class KubeletFixture: Sendable {
             .init(
                 registry: registry, programs: programs,
                 plugin: CalicoPlugin(
-                    network: network, ipam: ipam, host: namespace,
+                    ipam: ipam,
                     annotate: CalicoAnnotator(client).annotate),
                 host: namespace))
         kubelet = KubeletProcess(

@@ -37,11 +37,9 @@ struct ProxyPlanTests {
             slices: [
                 slice([endpoint("10.244.2.7", ready: true), endpoint("10.244.1.5", ready: false)])
             ], node: "n1")
-        let rule = try #require(plan.services.first)
-        #expect(plan.services.count == 1)
-        #expect(rule.frontend.description == "10.96.0.20:80")
-        #expect(rule.backends.map(\.description) == ["10.244.2.7:8080"])
-        #expect(plan.nodePorts.map(\.frontend.port) == [30080])
+        #expect(plan.ports.map(\.clusterIP.description) == ["10.96.0.20:80"])
+        #expect(plan.ports.first?.endpoints.map(\.description) == ["10.244.2.7:8080"])
+        #expect(plan.ports.first?.nodePort == 30080)
     }
 
     @Test("terminating endpoints serve when there is no ready one; without any it rejects")
@@ -49,9 +47,9 @@ struct ProxyPlanTests {
         let web = service(["clusterIP": "10.96.0.20", "ports": ports])
         let ending = ProxyPlan(
             services: [web], slices: [slice([endpoint("10.244.1.5", ready: false)])], node: "n1")
-        #expect(ending.services.first?.backends.count == 1)
+        #expect(ending.ports.first?.endpoints.count == 1)
         let empty = ProxyPlan(services: [web], slices: [], node: "n1")
-        #expect(empty.services.first?.backends == [])
+        #expect(empty.ports.first?.endpoints == [])
     }
 
     @Test("the Local policies keep to the node's own endpoints")
@@ -65,15 +63,13 @@ struct ProxyPlanTests {
             endpoint("10.244.2.7", ready: true, node: "n2"),
         ])
         let plan = ProxyPlan(services: [web], slices: [both], node: "n2")
-        // Those inside may use all, whoever comes from outside only what is here.
-        #expect(plan.services.map(\.backends.count) == [2, 2])
-        #expect(plan.nodePorts.first?.backends.count == 2)
-        #expect(plan.nodePorts.first?.outsideBackends?.map(\.description) == ["10.244.2.7:8080"])
+        #expect(plan.ports.first?.internalEndpoints.count == 2)
+        #expect(plan.ports.first?.externalEndpoints.map(\.description) == ["10.244.2.7:8080"])
         var inner = web
         inner.value["spec"]["internalTrafficPolicy"] = "Local"
         let none = ProxyPlan(services: [inner], slices: [both], node: "n3")
-        #expect(none.services.first?.backends == [])
-        #expect(none.services.first?.hasEndpoints == true)
+        #expect(none.ports.first?.internalEndpoints == [])
+        #expect(none.ports.first?.endpoints.count == 2)
     }
 
     @Test("headless and external-name services have no rules")
@@ -83,7 +79,6 @@ struct ProxyPlanTests {
                 service(["clusterIP": "None", "ports": ports]),
                 service(["type": "ExternalName", "externalName": "example.com"]),
             ], slices: [], node: "n1")
-        #expect(plan.services.isEmpty)
-        #expect(plan.nodePorts.isEmpty)
+        #expect(plan.ports.isEmpty)
     }
 }

@@ -116,7 +116,7 @@ struct TidyTests {
     func fidelity() throws {
         let page = Self.root.appendingPathComponent("docs/fidelity.md")
         let text = try String(contentsOf: page, encoding: .utf8)
-        let expected = try Self.differences()
+        let expected = try Self.differences() + Self.nodeCommands()
         let listed = text.components(separatedBy: "<!-- generated -->\n").last ?? ""
         if listed != expected, ProcessInfo.processInfo.environment["REWRITE"] == "1" {
             let head = text.components(separatedBy: "<!-- generated -->\n")[0]
@@ -128,10 +128,21 @@ struct TidyTests {
 
     /// Components in the order in which a learner meets them; the others follow by name.
     static let learnersOrder = [
-        "Kubectl", "Session", "Userland", "Machine", "ContainerRuntime", "Kubelet",
-        "ControllerManager", "Scheduler", "Proxy", "DNS", "PodNetwork", "Cluster", "Etcdctl",
+        "Kubectl", "Session", "Userland", "Machine", "ContainerRuntime", "Kubelet", "NodeTools",
+        "CNI", "ControllerManager", "Scheduler", "Proxy", "DNS", "PodNetwork", "Cluster", "Etcdctl",
         "Etcd", "Kinds", "APIServer",
     ]
+
+    /// The commands that `MachineTests` types on a node, as a table.
+    static func nodeCommands() throws -> String {
+        let file = root.appendingPathComponent("Tests/SessionTests/testdata/node-commands.txt")
+        let rows = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").dropFirst()
+            .map { line in
+                let parts = line.split(separator: ": ", maxSplits: 1)
+                return "| `\(parts[1].replacing("|", with: "\\|"))` | \(parts[0]) |\n"
+            }
+        return "\n## Commands on a node\n\n| command | here |\n| --- | --- |\n" + rows.joined()
+    }
 
     /// Every `Differs:` of the sources, by component.
     static func differences() throws -> String {

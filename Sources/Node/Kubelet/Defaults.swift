@@ -41,4 +41,12 @@ enum Defaults {
 
     /// The longest time that a client may ask for, about 68 years. Longer ones would overflow.
     static let secondsMax = 1 << 31
+    /// How often free memory and disk space are checked. Upstream: `evictionMonitoringPeriod`.
+    static let evictionPeriod: Duration = .seconds(10)
+    /// How long a pressure condition outlasts its cause. Upstream: `evictionPressureTransitionPeriod`.
+    static let pressureTransitionPeriod: Duration = .minutes(5)
+    /// The lowest priority of pods that are never evicted. Upstream: `SystemCriticalPriority`.
+    static let criticalPriority = 2_000_000_000
+    /// **Unit**: bytes of memory that a node uses without any container.
+    static let systemMemoryBytes = 512 << 20
 }

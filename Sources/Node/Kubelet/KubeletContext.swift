@@ -21,8 +21,11 @@ struct KubeletContext: Sendable {
     let probes: ProbeManager
     let allocations: PodAllocations
     let started: SimulatedInstant
+    /// When the eviction manager last found too little of each resource.
+    let lastShortages: Confined<[EvictionThreshold.Resource: SimulatedInstant]>
 
     var simulation: Simulation { client.simulation }
+    var log: KubeletLog { configuration.log }
     var objects: ObjectCache { ObjectCache(client: client) }
 
     init(
@@ -32,12 +35,13 @@ struct KubeletContext: Sendable {
         self.client = client
         self.runtime = runtime
         started = client.simulation.now
+        lastShortages = Confined(client.simulation, [:])
         recorder = EventRecorder(
             client: client, component: "kubelet", host: configuration.nodeName)
         informers = SharedInformers(client)
         services = informers.make()
         nodes = informers.make(fieldSelector: "metadata.name=\(configuration.nodeName)")
-        statuses = StatusManager(client: client)
+        statuses = StatusManager(client: client, log: configuration.log)
         tokens = TokenManager(client: client)
         failures = FailureTable(client.simulation)
         allocations = PodAllocations(
@@ -49,6 +53,21 @@ struct KubeletContext: Sendable {
 
     /// The cached Node object; nil if the API server has no such node.
     var node: Node? { nodes.get(name: configuration.nodeName) }
+
+    /// Why pods cannot get a network; nil if they can.
+    var networkProblem: String? {
+        runtime.networkFailure.map {
+            "container runtime network not ready: NetworkReady=false "
+                + "reason:NetworkPluginNotReady message:Network plugin returns error: \($0)"
+        }
+    }
+
+    /// Logs why a sync of `pod` failed.
+    func logFailure(of pod: Pod, _ text: String) {
+        log.error(
+            "pod_workers.go:1324", "Error syncing pod, skipping",
+            ["err": text, "pod": pod.namespacedName])
+    }
 
     /// What the runtime has of a pod.
     func state(of pod: Pod) -> PodRuntimeState {

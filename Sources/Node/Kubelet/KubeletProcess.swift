@@ -18,7 +18,7 @@ import Simulation
 /// 2. Stopping it (a crash) leaves the containers running; a new one finds them by their pods'
 ///    uids.
 ///
-/// Differs: the kubelet has no eviction, no device manager and no CPU manager.
+/// Differs: the kubelet has no device manager and no CPU manager.
 /// Upstream: kubernetes pkg/kubelet/kubelet.go.
 package final class KubeletProcess: Sendable {
     package let name: String
@@ -50,9 +50,11 @@ package final class KubeletProcess: Sendable {
         context.probes.onChange { workers.hearProbe(uid: $0) }
         context.allocations.onRoom { workers.wake(uid: $0) }
         informer.onChange { [self] change in handle(change) }
+        logSources()
         await withTaskGroup(of: Void.self) { tasks in
             tasks.addTask { await self.followRuntime() }
             tasks.addTask { await self.relist() }
+            tasks.addTask { await EvictionManager(context: self.context, workers: workers).run() }
             tasks.addTask { await self.followManifests() }
             guard !context.configuration.isStandalone else { return }
             tasks.addTask { await self.context.recorder.run() }
@@ -71,6 +73,30 @@ package final class KubeletProcess: Sendable {
         context.probes.stop()
     }
 
+    private func logSources() {
+        let (log, configuration) = (context.log, context.configuration)
+        if !configuration.staticPodPath.isEmpty {
+            log.info(
+                "kubelet.go:376", "Adding static pod path", ["path": configuration.staticPodPath])
+        }
+        if !configuration.staticPodURL.isEmpty {
+            log.info(
+                "kubelet.go:382", "Adding pod URL with HTTP header",
+                ["URL": configuration.staticPodURL])
+        }
+        if !configuration.isStandalone { log.info("kubelet.go:387", "Adding apiserver pod source") }
+        log.info("server.go:1262", "Started kubelet")
+    }
+
+    private func logSyncLoop(_ operation: String, _ pod: Pod) {
+        context.log.info(
+            "kubelet.go:2538", "SyncLoop " + operation,
+            [
+                "source": pod.metadata.annotations[StaticPods.sourceAnnotation] ?? "api",
+                "pod": pod.namespacedName,
+            ], level: 2)
+    }
+
     /// Pods wait for the services, since their containers' environments name them.
     private func followPods() async {
         guard (try? await context.informers.waitUntilSynced()) != nil else { return }
@@ -84,9 +110,16 @@ package final class KubeletProcess: Sendable {
         if StaticPods.isMirror(pod) { return handleMirror(change) }
         switch change {
         case .added, .updated:
+            if case .added = change { logSyncLoop("ADD", pod) }
+            if case .updated(let old, _) = change, pod.metadata.isBeingDeleted,
+                !old.metadata.isBeingDeleted
+            {
+                logSyncLoop("DELETE", pod)
+            }
             workers.update(annotated(pod, source: "api"))
             context.statuses.reconcile(pod)
         case .deleted:
+            logSyncLoop("REMOVE", pod)
             firstSeen.value[pod.metadata.uid] = nil
             workers.remove(uid: pod.metadata.uid)
         }
@@ -125,10 +158,21 @@ package final class KubeletProcess: Sendable {
     private func followManifests() async {
         // A changed manifest is a new pod of the same name; it waits until the old one is gone.
         var waiting: [Pod] = []
+        let (sources, configuration) = (StaticPodSources(context), context.configuration)
+        let hasURL = !configuration.staticPodURL.isEmpty
+        let period = min(
+            configuration.fileCheckFrequency, hasURL ? configuration.httpCheckFrequency : .hours(1))
+        var fromURL: [Pod] = []
         let pause = Confined(context.simulation, Duration.zero)
         await Routine(context.simulation, every: pause.value).run(startingNow: true) {
-            let changes = staticPods.read(seen: timestamp())
+            if hasURL {
+                Routine.turn?.expire()
+                fromURL = await sources.readURL() ?? fromURL
+            }
+            let changes = staticPods.replace(with: sources.readFiles() + fromURL, seen: timestamp)
+            for pod in changes.added { logSyncLoop("ADD", pod) }
             for pod in changes.removed {
+                logSyncLoop("REMOVE", pod)
                 waiting.removeAll { $0.metadata.uid == pod.metadata.uid }
                 workers.remove(uid: pod.metadata.uid)
             }
@@ -144,7 +188,7 @@ package final class KubeletProcess: Sendable {
             // Short until the API server is there, so that mirrors appear soon after it.
             let isCalm =
                 (informer.hasSynced || context.configuration.isStandalone) && waiting.isEmpty
-            pause.value = isCalm ? Defaults.fileCheckFrequency : .seconds(1)
+            pause.value = isCalm ? period : .seconds(1)
         }
     }
 
@@ -172,17 +216,35 @@ package final class KubeletProcess: Sendable {
     private func followRuntime() async {
         while let event = try? await context.runtime.events.next() {
             workers.wake(uid: event.podUID)
+            guard event.kind == .started || event.kind == .stopped,
+                let pod = workers[event.podUID]?.pod
+            else { continue }
+            context.log.info(
+                "kubelet.go:2570", "SyncLoop (PLEG): event for pod",
+                [
+                    "pod": pod.namespacedName,
+                    "event": event.kind == .started ? "ContainerStarted" : "ContainerDied",
+                ], level: 2)
         }
     }
 
     /// Removes sandboxes of pods that nobody knows any more, as after a crash of the kubelet.
     private func relist() async {
         await Routine(context.simulation, every: Defaults.relistPeriod).run {
-            guard informer.hasSynced else { return }
+            guard context.runtime.isServing else {
+                return context.log.error(
+                    "kubelet.go:2451", "Skipping pod synchronization",
+                    ["err": "container runtime is down"])
+            }
             for sandbox in context.runtime.podSandboxes(ofPod: nil)
             where workers[sandbox.config.uid] == nil {
+                // Without the API server, only an older version of a static pod is known to be left over.
+                let successor = workers.pod(
+                    namespace: sandbox.config.namespace, name: sandbox.config.name)
+                guard informer.hasSynced || successor != nil else { continue }
                 await context.runtime.stopPodSandbox(sandbox.id)
                 context.runtime.removePodSandbox(sandbox.id)
+                context.configuration.podDirectories.remove(sandbox.config.uid)
             }
         }
     }

@@ -12,4 +12,13 @@ enum Defaults {
     static let workSlice: Duration = .microseconds(320)
     /// **Unit**: bytes that could be moved in the time of one step of sed or awk.
     static let stepBytes = 16
+
+    /// The first PID of a host's services and containers.
+    static let firstSystemProcess = 20_001
+    /// **Unit**: lines that a host's journal keeps.
+    static let journalLines = 4000
+    /// **Unit**: bytes of one line of the journal. Source: journald.conf(5) `LineMax`.
+    static let journalLineBytes = 48 << 10
+    /// How long a service may take to stop before it is killed. Source: systemd `DefaultTimeoutStopSec`.
+    static let serviceStopLimit: Duration = .seconds(90)
 }

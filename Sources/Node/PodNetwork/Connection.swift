@@ -15,11 +15,14 @@ package final class Connection: ByteSource, ByteSink, Sendable {
     package let remote: Endpoint
     let inbound: Wire
     let outbound: Wire
+    private let onClose: @Sendable () -> Void
     private let tls: Confined<TLSSession?>
 
     init(
-        _ simulation: Simulation, local: Endpoint, remote: Endpoint, inbound: Wire, outbound: Wire
+        _ simulation: Simulation, local: Endpoint, remote: Endpoint, inbound: Wire, outbound: Wire,
+        onClose: @escaping @Sendable () -> Void
     ) {
+        self.onClose = onClose
         (self.local, self.remote, self.inbound, self.outbound) = (local, remote, inbound, outbound)
         tls = Confined(simulation, nil)
     }
@@ -47,7 +50,25 @@ package final class Connection: ByteSource, ByteSink, Sendable {
 
     /// Closes both directions.
     package func close() {
+        onClose()
         outbound.end()
         inbound.breakOff()
+    }
+
+    /// Passes on all that arrives on either connection to the other, then closes both.
+    package func splice(with other: Connection) async {
+        await withDiscardingTaskGroup { group in
+            for (from, to) in [(self, other), (other, self)] {
+                group.addTask {
+                    while let segment = try? await from.inbound.next(),
+                        (try? await to.outbound.send(segment)) != nil
+                    {}
+                    to.closeWriting()
+                    from.closeReading()
+                }
+            }
+        }
+        close()
+        other.close()
     }
 }

@@ -14,6 +14,8 @@ package final class IPAM: Sendable {
         var blocks: [String: [IPv4Block]] = [:]
         var owned: Set<IPv4Block> = []
         var used: Set<IPv4Address> = []
+        /// By the id of the sandbox that has the address.
+        var holders: [String: IPv4Address] = [:]
         /// Place in its blocks of the address that each node gives out next.
         var next: [String: Int] = [:]
     }
@@ -59,6 +61,21 @@ package final class IPAM: Sendable {
             if !state.value.owned.contains(candidate) { return candidate }
         }
         return nil
+    }
+
+    /// The blocks that `node` gives addresses from.
+    package func blocks(of node: String) -> [IPv4Block] { state.value.blocks[node] ?? [] }
+
+    /// The same as `allocate(on:)`, for an address that `release(of:)` frees.
+    package func allocate(on node: String, for sandboxID: String) -> IPv4Address? {
+        let address = allocate(on: node)
+        state.value.holders[sandboxID] = address
+        return address
+    }
+
+    /// Frees the address of a sandbox, if it has one.
+    package func release(of sandboxID: String) {
+        if let address = state.value.holders.removeValue(forKey: sandboxID) { release(address) }
     }
 
     package func release(_ address: IPv4Address) { state.value.used.remove(address) }

@@ -12,13 +12,16 @@ package final class NetworkNamespace: Sendable {
     /// How far away a host is. **Unit**: time for one way to the machine room.
     let distance: Duration
     private struct State {
-        var addresses: [IPv4Address]
+        var addresses: [IPv4Address] = []
+        var links: [Link] = []
+        var lastLinkIndex = 1
+        var routes: [IPRoute] = []
         var listeners: [Int: [Listener]] = [:]
         var datagramServers: [Endpoint: DatagramHandler] = [:]
         var nextEphemeralPort = 32_768
         var isUp = true
-        var dummyLinks: [String] = []
-        var hostPorts: [(mapping: HostPortMapping, target: Endpoint)] = []
+        var connections: [Int: Socket] = [:]
+        var lastConnection = 0
     }
     private let state: Confined<State>
 
@@ -27,17 +30,17 @@ package final class NetworkNamespace: Sendable {
         @Sendable (_ datagram: [UInt8], _ from: Endpoint) async -> [UInt8]?
 
     init(
-        _ network: SimulatedNetwork, name: String, addresses: [IPv4Address],
+        _ network: SimulatedNetwork, name: String,
         host: NetworkNamespace?, distance: Duration = .zero
     ) {
         self.name = name
         self.distance = distance
         self.network = network
         self.host = host
-        state = Confined(network.simulation, State(addresses: addresses))
+        state = Confined(network.simulation, State())
     }
 
-    /// The addresses of `eth0`; without the loopback address.
+    /// The addresses of all interfaces but `lo`; those of `eth0` come first.
     package var addresses: [IPv4Address] { state.value.addresses }
 
     /// A namespace that is down (its node has lost power) neither sends nor answers.
@@ -46,19 +49,47 @@ package final class NetworkNamespace: Sendable {
         set { state.value.isUp = newValue }
     }
 
-    /// Network devices that lead nowhere, as people add them for tests.
-    package var dummyLinks: [String] {
-        get { state.value.dummyLinks }
-        set { state.value.dummyLinks = newValue }
+    /// The interfaces, in the order of their indexes.
+    package internal(set) var links: [Link] {
+        get { state.value.links }
+        _modify { yield &state.value.links }
     }
 
-    /// A host's ports that lead to its pods, in the order in which they were opened.
-    var hostPorts: [(mapping: HostPortMapping, target: Endpoint)] {
-        get { state.value.hostPorts }
-        set { state.value.hostPorts = newValue }
+    /// The routing table, without what the pod network announces (`SimulatedNetwork.announce`).
+    package var routes: [IPRoute] {
+        get { state.value.routes }
+        _modify { yield &state.value.routes }
     }
 
-    func add(_ address: IPv4Address) { state.value.addresses.append(address) }
+    func takeLinkIndex() -> Int {
+        state.value.lastLinkIndex += 1
+        return state.value.lastLinkIndex
+    }
+
+    func updateAddresses() { state.value.addresses = links.flatMap { $0.addresses.map(\.address) } }
+
+    /// The listening sockets by port, then the open connections by age, as `ss` lists them.
+    package var sockets: [Socket] {
+        state.value.listeners.values.joined().map { Socket(local: $0.local, owner: $0.owner) }
+            .sorted { ($0.local.port, $0.local) < ($1.local.port, $1.local) }
+            + state.value.datagramServers.keys.sorted().map { Socket(transport: .udp, local: $0) }
+            + state.value.connections.sorted { $0.key < $1.key }.map(\.value)
+    }
+
+    /// Lists an open connection; the result takes it off the list.
+    func list(_ socket: Socket) -> @Sendable () -> Void {
+        state.value.lastConnection += 1
+        let id = state.value.lastConnection
+        state.value.connections[id] = socket
+        return { [state] in state.value.connections[id] = nil }
+    }
+
+    /// Takes the connections of a process that has ended off the list.
+    package func forgetConnections(of processID: Int) {
+        for (id, socket) in state.value.connections where socket.owner?.processID == processID {
+            state.value.connections[id] = nil
+        }
+    }
 
     // MARK: - Servers
 
@@ -137,6 +168,7 @@ package final class NetworkNamespace: Sendable {
 /// A port on which a server takes connections.
 package final class Listener: Sendable {
     package let local: Endpoint
+    let owner = Socket.Owner.current
     private let namespace: NetworkNamespace
     private let arrivals: Mailbox<Connection>
 

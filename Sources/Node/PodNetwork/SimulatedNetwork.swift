@@ -4,10 +4,9 @@ package import Simulation
 /// The one network of a cluster: every connection between its hosts and pods is opened here.
 ///
 /// A connection goes through these stages, in order:
-/// 1. the packet rules of the host it leaves from rewrite a Service's address (`PacketRules`);
-/// 2. the address is looked up: the namespace itself, another host, a pod anywhere; a host's port
-///    may lead on to a Service (NodePort) or to one of its pods (`HostPortMapping`);
-/// 3. faults between the two (a partition, a dead host) make it time out;
+/// 1. the packet rules of each host on the way may rewrite, reject or drop it (`PacketRules`);
+/// 2. the host's routing table names the next host or pod (`PacketPath`);
+/// 3. faults between two hosts (a partition, a dead host) make it time out;
 /// 4. the network policies of both pods let it pass, or it times out, too (`PodPolicy`);
 /// 5. the port is looked up: a listener takes it, or it is refused.
 ///
@@ -15,7 +14,10 @@ package import Simulation
 package final class SimulatedNetwork: Sendable {
     package let simulation: Simulation
     private struct State {
-        var namespaces: [NetworkNamespace] = []
+        /// **Shape**: a host's name, then a name below its `/run/netns`.
+        var named: [String: [String: NetworkNamespace]] = [:]
+        var captures: [PacketCapture] = []
+        var blocks: [(block: IPv4Block, host: IPv4Address)] = []
         var owners: [IPv4Address: NetworkNamespace] = [:]
         var rules: [ObjectIdentifier: PacketRules] = [:]
         /// Pairs of host names that cannot reach each other, each way on its own.
@@ -38,34 +40,96 @@ package final class SimulatedNetwork: Sendable {
     package func makeHost(
         _ name: String, addresses: [IPv4Address], distance: Duration = .zero
     ) -> NetworkNamespace {
-        register(
-            NetworkNamespace(
-                self, name: name, addresses: addresses, host: nil, distance: distance))
+        let host = NetworkNamespace(self, name: name, host: nil, distance: distance)
+        configure(host, addresses)
+        for address in addresses { state.value.owners[address] = host }
+        return host
     }
 
-    /// A pod's namespace on `host`; the CNI plugin gives it its address.
-    package func makePod(
-        _ name: String, on host: NetworkNamespace, addresses: [IPv4Address]
-    ) -> NetworkNamespace {
-        register(NetworkNamespace(self, name: name, addresses: addresses, host: host))
-    }
-
-    private func register(_ namespace: NetworkNamespace) -> NetworkNamespace {
-        for address in namespace.addresses { state.value.owners[address] = namespace }
-        state.value.namespaces.append(namespace)
-        return namespace
-    }
-
-    /// Forgets a pod's namespace; its listeners are gone with it.
-    package func remove(_ namespace: NetworkNamespace) {
-        namespace.isUp = false
-        state.value.namespaces.removeAll { $0 === namespace }
-        for address in namespace.addresses where state.value.owners[address] === namespace {
-            state.value.owners[address] = nil
+    /// A host is on a /24 network whose first address is the router.
+    private func configure(_ host: NetworkNamespace, _ addresses: [IPv4Address]) {
+        host.addLink("eth0", .ether)
+        host.setAddresses([], of: "eth0")
+        host.routes = addresses.prefix(1).map {
+            IPRoute(IPRoute.everywhere, via: IPv4Block($0, prefixLength: 24)[1], device: "eth0")
+        }
+        for address in addresses {
+            host.addAddress(InterfaceAddress(address, prefixLength: 24), to: "eth0")
         }
     }
 
-    /// The namespace that has `address`, if any.
+    /// Removes the namespaces, interfaces, routes and rules that `host` has gained since it booted.
+    package func reset(_ host: NetworkNamespace) {
+        for namespace in namespaces(on: host) { remove(namespace) }
+        for link in host.links.dropFirst() { host.removeLink(link.name) }
+        host.changeLink("eth0") { $0.isUp = true }
+        configure(host, host.addresses.filter { owner(of: $0) === host })
+        rules(of: host).reset()
+    }
+
+    /// An empty namespace on `host`, as `ip netns add` makes it.
+    package func makeNamespace(_ name: String, on host: NetworkNamespace) -> NetworkNamespace {
+        let namespace = NetworkNamespace(self, name: name, host: host)
+        state.value.named[host.name, default: [:]][name] = namespace
+        return namespace
+    }
+
+    /// The namespace called `name` on `host`.
+    package func namespace(_ name: String, on host: NetworkNamespace) -> NetworkNamespace? {
+        state.value.named[host.name]?[name]
+    }
+
+    /// The namespaces on `host`, by name.
+    package func namespaces(on host: NetworkNamespace) -> [NetworkNamespace] {
+        (state.value.named[host.name] ?? [:]).values.sorted { $0.name < $1.name }
+    }
+
+    /// Connects `pod` as Calico does: by the veth `device`, a route to it, and a link-local gateway.
+    ///
+    /// Differs: other hosts reach a Calico pod directly, without a tunnel, and its traffic out of the
+    /// cluster is not masqueraded.
+    package func addRouted(_ pod: NetworkNamespace, address: IPv4Address, device: String) {
+        let gateway = IPv4Address(169, 254, 1, 1)
+        pod.host?.addVeth(device, to: pod, as: "eth0", mtu: 1480)
+        pod.host?.routes.append(IPRoute(address.block, device: device))
+        pod.setAddresses([address], of: "eth0")
+        pod.routes = [
+            IPRoute(IPRoute.everywhere, via: gateway, device: "eth0"),
+            IPRoute(gateway.block, device: "eth0"),
+        ]
+        state.value.owners[address] = pod
+    }
+
+    /// Announces to all hosts that the pods of `block` are behind `host`, as Calico does by BGP.
+    package func announce(_ block: IPv4Block, at host: IPv4Address) {
+        if !state.value.blocks.contains(where: { $0.block == block }) {
+            state.value.blocks.append((block, host))
+        }
+    }
+
+    /// The routes to the blocks that other hosts than `host` have announced.
+    package func announcedRoutes(for host: NetworkNamespace) -> [IPRoute] {
+        state.value.blocks.filter { host.host == nil && !host.owns($0.host) }.map {
+            IPRoute($0.block, via: $0.host, device: "eth0", origin: "bird")
+        }
+    }
+
+    /// Deletes a pod's namespace with its interfaces.
+    package func remove(_ namespace: NetworkNamespace) {
+        namespace.isUp = false
+        state.value.named[namespace.host?.name ?? ""]?[namespace.name] = nil
+        for address in namespace.addresses where state.value.owners[address] === namespace {
+            state.value.owners[address] = nil
+        }
+        for link in namespace.links { namespace.removeLink(link.name) }
+    }
+
+    var captures: [PacketCapture] {
+        get { state.value.captures }
+        set { state.value.captures = newValue }
+    }
+
+    /// The host or routed pod that has `address`, if any.
     package func owner(of address: IPv4Address) -> NetworkNamespace? { state.value.owners[address] }
 
     /// The packet rules of a host, which also hold for its pods; kube-proxy writes them.
@@ -94,49 +158,26 @@ package final class SimulatedNetwork: Sendable {
     package func route(
         from source: NetworkNamespace, to remote: Endpoint, transport: PacketRules.Transport = .tcp
     ) throws(SocketError) -> Route {
-        guard source.isUp else { throw .networkUnreachable }
-        var target = remote
-        if !remote.address.isLoopback {
-            try follow(rules(of: source).rewrite(remote, transport, from: source), &target)
-        }
-        let host = source.owns(target.address) ? source : owner(of: target.address)
-        if let host, host.host == nil {
-            // The host that forwards the packet must itself be reachable.
-            let start = source.host ?? source
-            if !host.isUp || isCut(start.name, host.name) { throw .timedOut }
-            // With iptables, the host's own loopback address is forwarded too.
-            try follow(rules(of: host).receive(target.port, transport, from: source), &target)
-            if let pod = host.hostPort(target, transport) { target = pod }
-        }
-        if source.owns(target.address) {
+        var path = PacketPath(from: source, port: 0, to: remote, transport)
+        return try follow(&path, from: source)
+    }
+
+    private func follow(_ path: inout PacketPath, from source: NetworkNamespace) throws(SocketError)
+        -> Route
+    {
+        let namespace = try path.follow()
+        let target = path.packet.destination
+        if namespace === source {
             return Route(namespace: source, endpoint: target, latency: Defaults.loopbackLatency)
         }
-        guard let namespace = owner(of: target.address) else {
-            throw isPodOrServiceAddress(target.address) ? .timedOut : .hostUnreachable
+        guard isAllowed(from: source, to: target, in: namespace, path.packet.transport) else {
+            throw .timedOut
         }
         let (from, to) = (source.host ?? source, namespace.host ?? namespace)
-        if !namespace.isUp || !to.isUp || isCut(from.name, to.name) || isCut(to.name, from.name) {
-            throw .timedOut
-        }
-        guard isAllowed(from: source, to: target, in: namespace, transport) else {
-            throw .timedOut
-        }
         return Route(
             namespace: namespace, endpoint: target,
             latency: from === to
-                ? Defaults.bridgeLatency
-                : Defaults.wireLatency + from.distance + to.distance)
-    }
-
-    private func follow(
-        _ decision: PacketRules.Decision, _ target: inout Endpoint
-    ) throws(SocketError) {
-        switch decision {
-        case .unchanged: break
-        case .to(let endpoint): target = endpoint
-        case .reject: throw .refused
-        case .drop: throw .timedOut
-        }
+                ? Defaults.bridgeLatency : Defaults.wireLatency + from.distance + to.distance)
     }
 
     /// The latency of one message from `source` to the listener at `remote`; nil if it is lost.
@@ -160,29 +201,44 @@ package final class SimulatedNetwork: Sendable {
     func connect(
         from source: NetworkNamespace, to remote: Endpoint
     ) async throws(SocketError) -> Connection {
+        var path = PacketPath(from: source, port: source.ephemeralPort(), to: remote, .tcp)
+        let local = path.packet.source
         let route: Route
-        do { route = try self.route(from: source, to: remote) } catch {
+        do { route = try follow(&path, from: source) } catch {
+            path.captured.show("S")
             try await waitOut(error)
             throw error
         }
+        let (captured, client) = (path.captured, path.packet.source)
+        captured.show("S")
         try await sleep(route.latency * 2)
-        guard let listener = route.namespace.listener(at: route.endpoint) else { throw .refused }
-        let address = source.addresses.first ?? .loopback
-        let local = Endpoint(
-            remote.address.isLoopback ? .loopback : address, source.ephemeralPort())
-        let there = Wire(simulation, latency: route.latency)
-        let back = Wire(simulation, latency: route.latency)
+        guard let listener = route.namespace.listener(at: route.endpoint) else {
+            captured.show("R.", isReply: true)
+            throw .refused
+        }
+        captured.show("S.", isReply: true)
+        captured.show(".")
+        let there = Wire(simulation, latency: route.latency, tap: captured.tap(isReply: false))
+        let back = Wire(simulation, latency: route.latency, tap: captured.tap(isReply: true))
         listener.arrive(
             Connection(
-                simulation, local: route.endpoint, remote: local, inbound: there, outbound: back))
-        return Connection(simulation, local: local, remote: remote, inbound: back, outbound: there)
+                simulation, local: route.endpoint, remote: client, inbound: there, outbound: back,
+                onClose: route.namespace.list(
+                    Socket(local: route.endpoint, remote: client, owner: listener.owner))))
+        return Connection(
+            simulation, local: local, remote: remote, inbound: back, outbound: there,
+            onClose: source.list(Socket(local: local, remote: remote, owner: .current)))
     }
 
     func ask(
         _ datagram: [UInt8], from source: NetworkNamespace, of remote: Endpoint, limit: Duration
     ) async throws(SocketError) -> [UInt8] {
         let route: Route
-        do { route = try self.route(from: source, to: remote, transport: .udp) } catch {
+        var path = PacketPath(from: source, port: source.ephemeralPort(), to: remote, .udp)
+        do {
+            defer { path.captured.show("", datagram) }
+            route = try follow(&path, from: source)
+        } catch {
             if error == .timedOut { try await sleep(limit) }
             throw error
         }
@@ -190,12 +246,12 @@ package final class SimulatedNetwork: Sendable {
         guard let handler = route.namespace.datagramHandler(at: route.endpoint) else {
             throw .refused
         }
-        let from = Endpoint(source.addresses.first ?? .loopback, source.ephemeralPort())
-        guard let answer = await handler(datagram, from) else {
+        guard let answer = await handler(datagram, path.packet.source) else {
             try await sleep(limit)
             throw .timedOut
         }
         try await sleep(route.latency)
+        path.captured.show("", answer, isReply: true)
         return answer
     }
 
@@ -203,9 +259,9 @@ package final class SimulatedNetwork: Sendable {
         !state.value.cuts.isEmpty && state.value.cuts.contains(Cut(from: from, to: to))
     }
 
-    /// Addresses in the cluster's private ranges are routed even when nobody has them; packets to
-    /// them vanish, while the local wire says at once that a neighbour is missing.
-    private func isPodOrServiceAddress(_ address: IPv4Address) -> Bool { address.bits >> 24 == 10 }
+    func isCut(between one: NetworkNamespace, and other: NetworkNamespace) -> Bool {
+        isCut(one.name, other.name) || isCut(other.name, one.name)
+    }
 
     /// How long Linux tries before it reports `error`.
     private func waitOut(_ error: SocketError) async throws(SocketError) {

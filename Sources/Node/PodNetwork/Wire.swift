@@ -16,11 +16,14 @@ final class Wire: Sendable {
     }
     private let simulation: Simulation
     private let latency: Duration
+    private let tap: (@Sendable ([UInt8]?) -> Void)?
     private let state: Confined<State>
     private let readers: WaitQueue
     private let writers: WaitQueue
 
-    init(_ simulation: Simulation, latency: Duration) {
+    /// `tap` is called with the data of each segment, and with nil at the end.
+    init(_ simulation: Simulation, latency: Duration, tap: (@Sendable ([UInt8]?) -> Void)? = nil) {
+        self.tap = tap
         self.simulation = simulation
         self.latency = latency
         state = Confined(simulation, State())
@@ -37,6 +40,7 @@ final class Wire: Sendable {
         if case .bytes(let bytes) = segment {
             if bytes.isEmpty { return }
             state.value.bufferedBytes += bytes.count
+            tap?(bytes)
         }
         state.value.segments.append((simulation.now.advanced(by: latency), segment))
         readers.wakeAll()
@@ -67,6 +71,7 @@ final class Wire: Sendable {
 
     /// Closes the sending side.
     func end() {
+        if !state.value.isEnded { tap?(nil) }
         state.value.isEnded = true
         readers.wakeAll()
         writers.wakeAll()

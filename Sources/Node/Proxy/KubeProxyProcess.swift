@@ -1,3 +1,4 @@
+import Encoding
 import API
 package import Client
 package import PodNetwork
@@ -7,7 +8,7 @@ import Simulation
 ///
 /// ```
 ///   services ─┐
-///             ├─▶ ProxyPlan ─▶ PacketRules.replaceAll
+///             ├─▶ ProxyPlan ─▶ Proxier ─▶ iptables, nftables, ipvs or userspace
 ///   slices  ──┘
 /// ```
 /// The rules stay when the process ends, as iptables' do.
@@ -21,9 +22,16 @@ package final class KubeProxyProcess: Sendable {
     private let nodeName: String
     private let simulation: Simulation
     private let runner: ChangeRunner
+    private let configuration: ProxyConfiguration
+    private let proxier: Proxier
+    /// As of the last change; nil before the first sync.
+    private let ports: Confined<[ProxiedPort]?>
 
     /// `host` is the node's own network namespace.
-    package init(client: KubeClient, host: NetworkNamespace, nodeName: String) {
+    package init(
+        _ configuration: ProxyConfiguration, client: KubeClient, host: NetworkNamespace,
+        nodeName: String
+    ) {
         (self.host, self.nodeName) = (host, nodeName)
         simulation = client.simulation
         // Objects with one of these labels belong to another proxy, or need no proxy.
@@ -34,14 +42,24 @@ package final class KubeProxyProcess: Sendable {
         slices = informers.make(labelSelector: selector)
         health = HealthCheckPorts(host)
         runner = ChangeRunner(simulation)
+        self.configuration = configuration
+        proxier = Proxier(configuration, host: host)
+        ports = Confined(simulation, nil)
     }
 
     /// Runs until the task is cancelled.
     package func run() async {
+        await Klog.info(0, "server_linux.go:132", "Using \(configuration.mode) Proxier", [:])
         services.onChange { [runner] _ in runner.changed() }
         slices.onChange { [runner] _ in runner.changed() }
         await withTaskGroup(of: Void.self) { group in
             informers.run(in: &group)
+            group.addTask { [self] in await serveMode() }
+            group.addTask { [self] in
+                await Routine(simulation, every: self.configuration.syncPeriod).run {
+                    if let ports = ports.value { proxier.sync(ports) }
+                }
+            }
             group.addTask { [self] in
                 do {
                     try await informers.waitUntilSynced()
@@ -54,14 +72,25 @@ package final class KubeProxyProcess: Sendable {
             }
         }
         health.replaceAll([])
+        proxier.stop()
+    }
+
+    private func serveMode() async {
+        guard let listener = try? host.listen(Defaults.metricsPort, on: .loopback) else { return }
+        defer { listener.close() }
+        let pages = ["/proxyMode": configuration.mode.rawValue, "/healthz": "ok"]
+        await HTTPServer(simulation) { request, _ in
+            pages[request.target].map { .health(isHealthy: true, $0) } ?? HTTPResponse(status: 404)
+        }.serve(listener)
     }
 
     private func sync() {
         let plan = ProxyPlan(services: services.list(), slices: slices.list(), node: nodeName)
-        host.network.rules(of: host).replaceAll(services: plan.services, nodePorts: plan.nodePorts)
+        ports.value = plan.ports
+        proxier.sync(plan.ports)
         health.replaceAll(plan.healthChecks)
         simulation.note(
             name,
-            "\(nodeName): \(plan.services.count) service rules, \(plan.nodePorts.count) node ports")
+            "\(nodeName): \(plan.ports.count) service ports")
     }
 }

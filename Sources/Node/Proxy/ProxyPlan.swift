@@ -1,21 +1,20 @@
-package import API
+import API
 import Encoding
-package import PodNetwork
+import PodNetwork
 
-/// Computes the packet rules of one node from the services and their endpoints.
+/// Lists the ports that one node has to proxy, from the services and their endpoints.
 ///
 /// Worked example: a service `web` (10.96.0.20:80) with slices for 10.244.1.5:8080 (ready) and
-/// 10.244.2.7:8080 (not ready) becomes one rule 10.96.0.20:80 → [10.244.1.5:8080].
+/// 10.244.2.7:8080 (not ready) becomes one port 10.96.0.20:80 → [10.244.1.5:8080].
 ///
 /// Upstream: kubernetes pkg/proxy/iptables/proxier.go syncProxyRules, pkg/proxy/topology.go.
-/// Differs: kube-proxy ignores topology hints and treats load balancer addresses as external IPs.
-package struct ProxyPlan: Sendable {
-    package private(set) var services: [PacketRules.ServiceRule] = []
-    package private(set) var nodePorts: [PacketRules.ServiceRule] = []
+/// Differs: kube-proxy ignores topology hints and `loadBalancerSourceRanges`.
+struct ProxyPlan: Sendable {
+    private(set) var ports: [ProxiedPort] = []
     private(set) var healthChecks: [HealthCheckPorts.Check] = []
 
     /// `node` is the node that the rules are for.
-    package init(services: [Service], slices: [EndpointSlice], node: String) {
+    init(services: [Service], slices: [EndpointSlice], node: String) {
         var byService: [NamespacedName: [EndpointSlice]] = [:]
         for slice in slices where slice.addressType == "IPv4" {
             guard let name = slice.metadata.labels["kubernetes.io/service-name"] else { continue }
@@ -38,10 +37,11 @@ package struct ProxyPlan: Sendable {
                 guard let transport = PacketRules.Transport(rawValue: port.protocol) else {
                     continue
                 }
-                add(
+                ports.append(
                     ServicePortView(
                         service: service, port: port, transport: transport, address: address,
-                        slices: slices, node: node))
+                        slices: slices, node: node
+                    ).proxied)
             }
         }
     }
@@ -53,20 +53,6 @@ package struct ProxyPlan: Sendable {
         return Set(endpoints.compactMap(\.addresses.first)).count
     }
 
-    private mutating func add(_ view: ServicePortView) {
-        let spec = view.service.spec
-        services.append(
-            view.rule(at: view.address, isLocal: spec.internalTrafficPolicy == "Local"))
-        // Clients inside the cluster may use all endpoints, whatever the external traffic policy.
-        for address in view.externalAddresses { services.append(view.rule(at: address)) }
-        if let nodePort = view.port.nodePort, nodePort > 0 {
-            var rule = view.rule(at: .any, port: nodePort)
-            if spec.externalTrafficPolicy == "Local" {
-                rule.outsideBackends = view.backends(isLocal: true)
-            }
-            nodePorts.append(rule)
-        }
-    }
 }
 
 /// One port of one service with its backends.
@@ -107,29 +93,26 @@ private struct ServicePortView {
         return (ready.isEmpty ? ending : ready).sorted()
     }
 
-    var externalAddresses: [IPv4Address] {
-        let balancers =
-            service.status["loadBalancer"]["ingress"].array?
-            .compactMap { $0["ip"].string } ?? []
-        return (service.spec.externalIPs + balancers).compactMap { IPv4Address($0) }
-    }
-
-    /// Three hours unless the service says otherwise.
-    private var affinityTimeout: Duration? {
-        guard service.spec.sessionAffinity == "ClientIP" else { return nil }
-        let config = service.value["spec"]["sessionAffinityConfig"]["clientIP"]
-        return .seconds(config["timeoutSeconds"].int ?? 10_800)
-    }
-
-    func rule(
-        at address: IPv4Address, port number: Int? = nil, isLocal: Bool = false
-    ) -> PacketRules.ServiceRule {
-        let suffix = port.name.isEmpty ? "" : ":\(port.name)"
-        var rule = PacketRules.ServiceRule(
-            frontend: PodNetwork.Endpoint(address, number ?? port.port), transport: transport,
-            backends: backends(isLocal: isLocal), affinityTimeout: affinityTimeout,
-            comment: "\(service.namespacedName)\(suffix)")
-        rule.hasEndpoints = !rule.backends.isEmpty || !backends(isLocal: false).isEmpty
-        return rule
+    var proxied: ProxiedPort {
+        let spec = service.spec
+        var proxied = ProxiedPort(
+            service: service.namespacedName.description, portName: port.name, transport: transport,
+            clusterIP: PodNetwork.Endpoint(address, port.port))
+        proxied.externalIPs = spec.externalIPs.compactMap { IPv4Address($0) }
+        proxied.loadBalancerIPs = (service.status["loadBalancer"]["ingress"].array ?? []).compactMap
+        { IPv4Address($0["ip"].string ?? "") }
+        proxied.nodePort = port.nodePort == 0 ? nil : port.nodePort
+        proxied.healthCheckNodePort = spec.healthCheckNodePort == 0 ? nil : spec.healthCheckNodePort
+        if spec.sessionAffinity == "ClientIP" {
+            proxied.affinitySeconds =
+                spec.value["sessionAffinityConfig"]["clientIP"]["timeoutSeconds"].int ?? 10_800
+        }
+        proxied.isInternalLocal = spec.internalTrafficPolicy == "Local"
+        proxied.isExternalLocal = spec.externalTrafficPolicy == "Local"
+        proxied.endpoints = backends(isLocal: false)
+        if proxied.isInternalLocal || proxied.isExternalLocal {
+            proxied.localEndpoints = backends(isLocal: true)
+        }
+        return proxied
     }
 }

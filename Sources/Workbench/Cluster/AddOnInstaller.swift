@@ -137,8 +137,9 @@ struct AddOnInstaller: Sendable {
     private func missing(_ client: KubeClient) async throws -> String? {
         guard cluster.topology.hasNodes else { return try await missingAccount(client) }
         // A kept cluster may have had more nodes; nobody waits for those.
+        let names = Set(cluster.topology.nodes.map(\.name))
         let nodes = try await client.list(Node.self).items.filter {
-            cluster.node($0.metadata.name) != nil
+            names.contains($0.metadata.name)
         }
         if nodes.count < cluster.nodes.count { return "some nodes have not registered" }
         for node in nodes {
@@ -148,7 +149,7 @@ struct AddOnInstaller: Sendable {
             }
         }
         let pods = try await client.list(Pod.self, namespace: "kube-system").items.filter {
-            cluster.node($0.spec.nodeName ?? "") != nil
+            names.contains($0.spec.nodeName ?? "")
         }
         // Static pods, two of DNS, Calico's controllers, and two daemons for each node.
         let expected =

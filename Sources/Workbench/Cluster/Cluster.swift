@@ -34,7 +34,8 @@ package final class Cluster: Sendable {
     /// How the API server reaches the members of `etcdGroup`.
     private let balancer: EtcdBalancer?
     package let images: ImageRegistry
-    package let nodes: [ClusterNode]
+    /// In the order of `Topology.machines`.
+    private let hosts: Confined<[ClusterNode]>
     let server: ServerSlot
     /// The Internet, as far as there is one.
     let outside: OutsideWorld
@@ -74,13 +75,20 @@ package final class Cluster: Sendable {
                 birth: Self.birthplace(
                     external?.record.origin ?? etcdGroup?.origin ?? store.origin, simulation))
         } catch { throw ClusterError(error.description) }
-        nodes = try NodeFactory(
-            simulation: simulation, topology: topology, pki: pki, network: network, server: server
-        ).makeNodes()
-        let master = nodes.first(where: \.plan.isControlPlane) ?? nodes[0]
-        balancer = etcdGroup?.balancer(for: master.network)
+        hosts = Confined(simulation, [])
+        let networks = topology.machines.map { [network] in
+            network.makeHost($0.name, addresses: [$0.address])
+        }
+        balancer = etcdGroup?.balancer(
+            for: networks[topology.nodes.firstIndex(where: \.isControlPlane) ?? 0])
         try registerImages()
-        for node in nodes { node.prepare(self) }
+        do {
+            let factory = try HostFactory(self)
+            hosts.value = try topology.machines.enumerated().map { index, plan in
+                try factory.make(
+                    plan, network: networks[index], isMember: index < topology.nodes.count)
+            }
+        } catch { throw ClusterError("cannot set up the machines: \(error)") }
     }
 
     private static func refusal(of topology: Topology, _ storage: ClusterStorage) -> String? {
@@ -120,10 +128,19 @@ package final class Cluster: Sendable {
 
     var isOnExternalStore: Bool { external != nil }
 
-    /// The node that the learner sits at.
-    package var controlPlane: ClusterNode { nodes.first(where: \.plan.isControlPlane) ?? nodes[0] }
+    /// The machines that the cluster starts with.
+    package var nodes: [ClusterNode] { Array(hosts.value.prefix(topology.nodes.count)) }
 
-    package func node(_ name: String) -> ClusterNode? { nodes.first { $0.plan.name == name } }
+    /// The nodes, and the machine that has not joined at the start.
+    package var machines: [ClusterNode] { hosts.value }
+
+    /// The node that the learner sits at.
+    package var controlPlane: ClusterNode {
+        machines.first(where: \.plan.isControlPlane) ?? machines[0]
+    }
+
+    /// The machine with this host name.
+    package func node(_ name: String) -> ClusterNode? { machines.first { $0.plan.name == name } }
 
     /// The server that answers now; nil while its container does not run.
     package internal(set) var apiServer: APIServerProcess? {
@@ -182,7 +199,7 @@ package final class Cluster: Sendable {
                 await external.record.keepUp(in: external.etcd, simulation)
             }
         }
-        for node in nodes { node.start() }
+        for machine in machines { machine.powerOn() }
         let installer = AddOnInstaller(cluster: self)
         do {
             try simulation.run(limit: Defaults.bootLimit * 2) {

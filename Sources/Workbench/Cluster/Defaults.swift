@@ -12,11 +12,14 @@ enum Defaults {
     ///
     /// Upstream: kubernetes client-go/transport/cache.go, the dialer's timeout.
     static let dialTimeout: Duration = .seconds(30)
-    /// How long a restored cluster's machines take to reboot, counted from the last time recorded
-    /// in the data directory.
+    /// How long a machine takes to reboot; for a restored cluster, counted from the last time
+    /// recorded in the data directory.
     static let rebootTime: Duration = .seconds(30)
     /// How long a cluster that comes up again waits for its pods.
     static let recallLimit: Duration = .seconds(60)
+    /// How long `kubeadm join` waits for the kubelet's certificate.
+    static let joinLimit: Duration = .minutes(4)
+    static let kubeletHealthPort = 10248
     static let controllerManagerPort = 10257
     static let schedulerPort = 10259
     static let etcdPort = 2379

@@ -19,13 +19,29 @@ package struct KubeconfigText: Sendable {
 
     /// As `kubeadm` writes `admin.conf`, keys in order.
     package var yaml: String {
+        let credentials = [
+            "client-certificate-data": identity.certificatePEM,
+            "client-key-data": identity.privateKeyPEM,
+        ]
+        return Self.yaml(
+            server: server, authority: Array(authorityPEM.utf8), user: user,
+            credentials: credentials.mapValues { Base64.encode(Array($0.utf8)) }, cluster: cluster,
+            context: context)
+    }
+
+    /// A kubeconfig whose user has the fields `credentials`; `authority` is PEM.
+    static func yaml(
+        server: String, authority: [UInt8], user: String, credentials: [String: String],
+        cluster: String = "kubernetes", context: String? = nil
+    ) -> String {
         let context = context ?? "\(user)@\(cluster)"
-        func base64(_ text: String) -> String { Base64.encode(Array(text.utf8)) }
+        let fields = credentials.map { "    \($0.key): \($0.value)" }.sorted().joined(
+            separator: "\n")
         return """
             apiVersion: v1
             clusters:
             - cluster:
-                certificate-authority-data: \(base64(authorityPEM))
+                certificate-authority-data: \(Base64.encode(authority))
                 server: \(server)
               name: \(cluster)
             contexts:
@@ -39,8 +55,7 @@ package struct KubeconfigText: Sendable {
             users:
             - name: \(user)
               user:
-                client-certificate-data: \(base64(identity.certificatePEM))
-                client-key-data: \(base64(identity.privateKeyPEM))
+            \(fields)
 
             """
     }

@@ -1,3 +1,4 @@
+import Client
 import API
 import Encoding
 import Kubectl
@@ -16,17 +17,44 @@ package struct KubectlProgram: Program {
 
     package func run(_ process: Process) async -> Int32 {
         guard let cluster = cluster.value else { return 1 }
-        let environment = KubectlEnvironment(
+        let environment = Self.environment(cluster, process, variables: process.variables)
+        return await KubectlCommand.run(Array(process.arguments.dropFirst()), in: environment)
+    }
+
+    /// Reads the kubeconfig at `path` for another program than kubectl.
+    static func config(at path: String, _ cluster: Cluster, _ process: Process) throws(KubectlError)
+        -> KubectlConfig
+    {
+        guard process.files.exists(process.resolve(path)) else {
+            throw .message("stat \(path): no such file or directory")
+        }
+        return try KubectlConfig.load(
+            in: environment(cluster, process, variables: ["KUBECONFIG": path]))
+    }
+
+    /// A client of the server that `config` names, with the program's name as its user agent.
+    static func client(_ config: KubectlConfig, _ cluster: Cluster, _ process: Process)
+        throws(KubectlError) -> KubeClient
+    {
+        KubeClient(
+            transport: try KubectlDialer(cluster: cluster, process: process).dial(config),
+            simulation: process.simulation,
+            userAgent: "\(Path.name(process.arguments[0]))/\(cluster.topology.kubernetesVersion)")
+    }
+
+    private static func environment(
+        _ cluster: Cluster, _ process: Process, variables: [String: String]
+    ) -> KubectlEnvironment {
+        KubectlEnvironment(
             simulation: process.simulation,
             client: { config throws(KubectlError) in
                 try KubectlDialer(cluster: cluster, process: process).dial(config)
             },
             standardInput: process.input, standardOutput: process.output,
             standardError: process.error, terminal: process.streams.terminal,
-            isOutputTerminal: process.streams.isOutputTerminal, variables: process.variables,
+            isOutputTerminal: process.streams.isOutputTerminal, variables: variables,
             workingDirectory: process.workingDirectory, files: MachineFiles(files: process.files),
             host: MachineHost(process: process))
-        return await KubectlCommand.run(Array(process.arguments.dropFirst()), in: environment)
     }
 }
 

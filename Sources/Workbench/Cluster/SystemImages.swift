@@ -65,8 +65,23 @@ struct SystemImages {
                 Image(reference, sizeBytes: entry.size, config: config, files: files),
                 tags: entry.otherTags)
         }
+        try registerOldProxy(in: registry)
         try registerAmbassador(in: registry)
         try registerSampleAPIServer(in: registry)
+    }
+
+    /// The program of the last kube-proxy that has mode userspace.
+    static let oldProxyProgram = "kube-proxy-1.25"
+
+    private func registerOldProxy(in registry: ImageRegistry) throws(FileError) {
+        guard let reference = ImageReference("registry.k8s.io/kube-proxy:v1.25.16") else {
+            throw .invalid
+        }
+        let (files, path) = (try bases.bare(programs: []), "/usr/local/bin/kube-proxy")
+        try files.put(path, "#!program \(Self.oldProxyProgram)\n", mode: 0o755)
+        registry.register(
+            Image(reference, sizeBytes: 20_300_000, config: .init(entrypoint: [path]), files: files)
+        )
     }
 
     /// The book's image with kubectl in it: a proxy for the other containers of a pod.

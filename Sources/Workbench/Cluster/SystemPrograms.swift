@@ -9,7 +9,6 @@ import Etcd
 import Machine
 import PKI
 import PodNetwork
-import Proxy
 import Scheduler
 import Simulation
 import Userland
@@ -31,7 +30,8 @@ enum SystemPrograms {
     private static let bodies: [(String, Body)] = [
         ("etcd", runEtcd), ("kube-apiserver", runAPIServer),
         ("kube-controller-manager", runControllerManager), ("kube-scheduler", runScheduler),
-        ("kube-proxy", runProxy), ("coredns", runDNS), ("calico-node", runCalicoNode),
+        ("kube-proxy", runProxy), (SystemImages.oldProxyProgram, runOldProxy), ("coredns", runDNS),
+        ("calico-node", runCalicoNode),
         ("calico-kube-controllers", runUntilKilled), ("kube-sample-apiserver", runSample),
     ]
 
@@ -162,14 +162,6 @@ enum SystemPrograms {
 
     // MARK: - Add-ons
 
-    private static func runProxy(_ cluster: Cluster, _ process: Process) async {
-        let host = process.network
-        await KubeProxyProcess(
-            client: inClusterClient(cluster, process, direct: true), host: host,
-            nodeName: host.name
-        ).run()
-    }
-
     private static func runDNS(_ cluster: Cluster, _ process: Process) async throws {
         let container = DNSServerProcess.Container(
             network: process.network,
@@ -189,17 +181,6 @@ enum SystemPrograms {
             cluster: cluster, process: process,
             client: inClusterClient(cluster, process, direct: false)
         ).run()
-    }
-
-    /// Pods of this node can have a network while calico-node runs; its agent keeps the policies.
-    private static func runCalicoNode(_ cluster: Cluster, _ process: Process) async {
-        guard let node = cluster.node(process.network.name) else { return }
-        node.plugin.failure = nil
-        await PolicyAgent(
-            client: inClusterClient(cluster, process, direct: true), host: process.network,
-            nodeName: process.network.name
-        ).run()
-        node.plugin.failure = NodeFactory.noPlugin
     }
 
     private static func runUntilKilled(_ cluster: Cluster, _ process: Process) async {

@@ -73,17 +73,26 @@ package struct Topology: Sendable {
     /// With 0 nodes, the master only runs the control plane and is not a node.
     package init(nodeCount count: Int, etcdMembers: Int = 1) {
         var nodes = Array(Self.document.nodes.prefix(max(1, count)))
-        for index in nodes.count..<max(nodes.count, count) {
-            let block = IPv4Block(IPv4Address(10, 244, UInt8(index % 250), 0), prefixLength: 26)
-            nodes.append(
-                Node(
-                    name: "server\(index + 4)-node\(index)",
-                    address: IPv4Address(192, 168, 2, UInt8(204 + index % 50)),
-                    isControlPlane: false, podBlock: block, podOffset: 1))
-        }
+        nodes += (nodes.count..<max(nodes.count, count)).map(Self.worker)
         self.init(nodes: nodes)
         self.etcdMembers = etcdMembers
         hasNodes = count > 0
+    }
+
+    private static func worker(_ index: Int) -> Node {
+        guard index >= document.nodes.count else { return document.nodes[index] }
+        return Node(
+            name: "server\(index + 4)-node\(index)",
+            address: IPv4Address(192, 168, 2, UInt8(204 + index % 50)), isControlPlane: false,
+            podBlock: IPv4Block(IPv4Address(10, 244, UInt8(index % 250), 0), prefixLength: 26),
+            podOffset: 1)
+    }
+
+    /// The nodes, and one more machine for `kubeadm join` if the cluster has room for it.
+    package var machines: [Node] {
+        let hasRoom =
+            hasNodes && Self.refusal(nodeCount: nodes.count + 1, etcdMembers: etcdMembers) == nil
+        return nodes + (hasRoom ? [Self.worker(nodes.count)] : [])
     }
 
     /// How many nodes `kubectl get nodes` shows.

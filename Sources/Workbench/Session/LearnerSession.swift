@@ -100,7 +100,7 @@ package final class LearnerSession {
         _ = master.processes.start(
             LoginShell(terminal: terminal, control: control), arguments: ["-bash"],
             environment: MasterHost.environment, workingDirectory: "/root", streams: streams,
-            on: master)
+            on: master, isSystem: name.isEmpty)
         advance(until: { terminal.isWaiting }, limit: Defaults.interruptLimit)
         return terminal
     }

@@ -18,7 +18,7 @@ struct MasterHost {
     ]
 
     /// The prompt in the labs has a dollar sign even for root.
-    private static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit\n"
+    static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit\n"
 
     /// The `.bashrc` of the default cluster's master, with etcdctl set up.
     private var bashrc: String {
@@ -34,7 +34,7 @@ struct MasterHost {
 
     /// The machine, with `extra` programs besides the host's own.
     func machine(with extra: [String: any Program]) throws(ClusterError) -> SimulatedMachine {
-        var catalog = StandardPrograms.catalog
+        var catalog = cluster.controlPlane.machine.programs
         var own: [String: any Program] = [
             "kubectl": KubectlProgram(cluster: cluster),
             "etcdctl": EtcdctlProgram(cluster: cluster), "vi": EditorProgram(editor: editor),
@@ -42,6 +42,7 @@ struct MasterHost {
             "edit": EditorProgram(editor: editor), "clock": ClockProgram(control: control),
             "terminal": TerminalProgram(control: control),
             "trace": TraceProgram(cluster: cluster), "why": WhyProgram(),
+            "power": PowerProgram(cluster: cluster),
             "step": StepProgram(control: control),
         ]
         // What etcd's archives hold; there once somebody has unpacked them.
@@ -55,30 +56,13 @@ struct MasterHost {
         own.merge(words) { _, new in new }
         own.merge(extra) { _, new in new }
         for (name, program) in own.sorted(by: { $0.key < $1.key }) { catalog[name] = program }
+        let login = RemoteLogin(cluster: cluster, programs: own.keys.sorted() + ["scp"])
+        (catalog["ssh"], catalog["scp"]) = (SSHProgram(login: login), SCPProgram(login: login))
         let node = cluster.controlPlane
         do throws(FileError) {
-            try layOut(own.keys.sorted(), in: node.files)
+            try login.prepare(node)
+            try node.files.put("/root/.bashrc", bashrc)
         } catch { throw ClusterError("cannot lay out the master's programs: \(error.text)") }
-        return SimulatedMachine(
-            simulation: cluster.simulation, files: node.files, network: node.network,
-            hostname: cluster.topology.controlPlane.name, programs: catalog,
-            secondsFromUTC: cluster.topology.hostSecondsFromUTC)
-    }
-
-    private func layOut(_ own: [String], in files: FileSystem) throws(FileError) {
-        for folder in ["/bin", "/usr/bin", "/usr/local/bin", "/root", "/etc"] {
-            try files.makeDirectory(folder, withParents: true)
-        }
-        for name in StandardPrograms.hostNames {
-            try put(name, in: "/bin", files)
-            try put(name, in: "/usr/bin", files)
-        }
-        for name in own { try put(name, in: "/usr/local/bin", files) }
-        try files.write("/etc/profile", Array(Self.profile.utf8))
-        try files.write("/root/.bashrc", Array(bashrc.utf8))
-    }
-
-    private func put(_ name: String, in folder: String, _ files: FileSystem) throws(FileError) {
-        try files.write("\(folder)/\(name)", Array("#!program \(name)\n".utf8), mode: 0o755)
+        return node.machine.with(programs: catalog)
     }
 }

@@ -19,8 +19,13 @@ package struct Prompt: Hashable, Sendable {
 
     package var description: String { terminal.isEmpty ? text : "(\(terminal)) \(text)" }
 
-    /// Whether the prompt is the master's, not a container's.
-    package var isHost: Bool { text.hasPrefix("[") }
+    /// Whether the prompt is the master's, not that of a shell in a container or on a worker.
+    package var isHost: Bool { text.hasPrefix("[") && !isWorker }
+
+    /// Whether the prompt is that of a worker after `ssh`: `[root@server5-node1 ~]$ `.
+    package var isWorker: Bool {
+        text.hasPrefix("[root@server") && text.prefix { $0 != " " }.contains("-node")
+    }
 
     /// Splits a line into its prompt and what was typed; nil if it has no prompt.
     package static func split(_ line: String) -> (prompt: Prompt, command: String)? {

@@ -1,4 +1,4 @@
-package import Encoding
+import Encoding
 package import PodNetwork
 import Simulation
 
@@ -6,10 +6,10 @@ import Simulation
 package protocol NetworkPlugin: Sendable {
     /// Why no pod can have a network yet; nil when the plugin works.
     var failure: String? { get }
-    /// Makes the namespace of a sandbox (ADD).
-    func attach(_ sandbox: PodAttachment) async throws(CRI.Failure) -> NetworkNamespace
-    /// Takes it down and frees its address (DEL).
-    func detach(_ namespace: NetworkNamespace) async
+    /// Gives the sandbox's empty namespace an interface, an address and routes (ADD).
+    func attach(_ sandbox: PodAttachment) async throws(CRI.Failure)
+    /// Undoes that, also after a failure (DEL).
+    func detach(_ sandbox: PodAttachment) async
 }
 
 /// Identifies the sandbox and pod whose network the plugin sets up.
@@ -17,54 +17,46 @@ package struct PodAttachment: Sendable {
     package var sandboxID: String
     package var podName: String
     package var podNamespace: String
-    package var podUID: String
-    /// Known once the plugin has chosen it.
-    package var address: IPv4Address?
+    package var network: NetworkNamespace
+    package var portMappings: [HostPortMapping] = []
+
+    /// The sandbox of the pod `podName`, whose namespace is `network`.
+    package init(
+        sandboxID: String, podName: String, podNamespace: String, network: NetworkNamespace
+    ) {
+        (self.sandboxID, self.podName) = (sandboxID, podName)
+        (self.podNamespace, self.network) = (podNamespace, network)
+    }
 }
 
 /// A Calico-like plugin: assigns an address from the node's block and annotates the pod with it.
 ///
 /// Upstream: projectcalico cni-plugin `cmdAdd`, which patches the pod's annotations
 /// `cni.projectcalico.org/containerID`, `podIP` and `podIPs` with the address and `/32`.
-package final class CalicoPlugin: NetworkPlugin, Sendable {
-    private let network: SimulatedNetwork
+package struct CalicoPlugin: NetworkPlugin {
+    package let failure: String? = nil
     private let ipam: IPAM
-    private let host: NetworkNamespace
     private let annotate: @Sendable (PodAttachment) async -> Void
-    private let currentFailure: Confined<String?>
 
     /// `annotate` writes the annotations through the API, under the plugin's own identity.
-    package init(
-        network: SimulatedNetwork, ipam: IPAM, host: NetworkNamespace,
-        annotate: @escaping @Sendable (PodAttachment) async -> Void = { _ in }
-    ) {
-        (self.network, self.ipam, self.host, self.annotate) = (network, ipam, host, annotate)
-        currentFailure = Confined(network.simulation, nil)
+    package init(ipam: IPAM, annotate: @escaping @Sendable (PodAttachment) async -> Void = { _ in })
+    {
+        (self.ipam, self.annotate) = (ipam, annotate)
     }
 
-    /// Set from outside the plugin while calico-node is not up.
-    package var failure: String? {
-        get { currentFailure.value }
-        set { currentFailure.value = newValue }
-    }
-
-    package func attach(_ sandbox: PodAttachment) async throws(CRI.Failure) -> NetworkNamespace {
-        var sandbox = sandbox
-        guard let address = ipam.allocate(on: host.name) else {
-            throw CRI.Failure(
-                .unknown,
-                "failed to setup network for sandbox \"\(sandbox.sandboxID)\": plugin "
-                    + "type=\"calico\" failed (add): no IPs available in pools: [\(ipam.pool)]")
+    package func attach(_ sandbox: PodAttachment) async throws(CRI.Failure) {
+        guard let host = sandbox.network.host,
+            let address = ipam.allocate(on: host.name, for: sandbox.sandboxID)
+        else {
+            throw CRI.Failure(.unknown, "no IPs available in pools: [\(ipam.pool)]")
         }
-        sandbox.address = address
-        let name = "\(sandbox.podNamespace)/\(sandbox.podName)"
-        let namespace = network.makePod(name, on: host, addresses: [address])
+        let device = "cali" + Digest.sha1.hex(Array(sandbox.sandboxID.utf8)).prefix(11)
+        host.network.addRouted(sandbox.network, address: address, device: device)
+        for block in ipam.blocks(of: host.name) {
+            host.network.announce(block, at: host.addresses[0])
+        }
         await annotate(sandbox)
-        return namespace
     }
 
-    package func detach(_ namespace: NetworkNamespace) async {
-        for address in namespace.addresses { ipam.release(address) }
-        network.remove(namespace)
-    }
+    package func detach(_ sandbox: PodAttachment) async { ipam.release(of: sandbox.sandboxID) }
 }

@@ -75,7 +75,7 @@ extension NodeRuntime {
         guard let container = container(id), container.main != nil else { return nil }
         let minute = UInt64(truncatingIfNeeded: simulation.now.secondsSinceEpoch / 60)
         var generator = SeededGenerator(seed: minute, stream: id)
-        let base = container.image.sizeBytes / 24 + (1 << 19)
+        let base = container.restingMemory
         return CRI.Usage(
             cpuNanoCores: 200_000 + Int(generator.next() % 1_800_000),
             workingSetBytes: base + Int(generator.next() % UInt64(base / 8 + 1)))

@@ -57,7 +57,8 @@ extension NodeRuntime {
         container.machine = SimulatedMachine(
             simulation: simulation, files: files, network: network,
             hostname: sandbox.status.config.hostname, programs: configuration.programs, user: user,
-            hardware: hardware, privileges: config.privileges, processes: sandbox.processes,
+            hardware: hardware, privileges: config.privileges,
+            processes: sandbox.processes ?? ProcessTable(simulation, host: configuration.processes),
             memory: memory)
     }
 

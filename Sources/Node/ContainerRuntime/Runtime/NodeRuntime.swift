@@ -26,6 +26,8 @@ package final class NodeRuntime: RuntimeService, Sendable {
         /// The node's own namespace, for pods on the host network.
         package var host: NetworkNamespace
         package var hardware: SimulatedMachine.Hardware
+        /// The host's processes, among which those of containers appear.
+        package var processes: ProcessTable?
 
         package init(
             registry: ImageRegistry, programs: ProgramCatalog, plugin: any NetworkPlugin,
@@ -55,6 +57,9 @@ package final class NodeRuntime: RuntimeService, Sendable {
         var environment = Environment()
         var workingDirectory = "/"
         var main: RunningProcess?
+
+        /// An estimate from the image's size. **Unit**: bytes.
+        var restingMemory: Int { image.sizeBytes / 24 + (1 << 19) }
     }
 
     /// The ids of what belongs to one pod, oldest first.
@@ -68,6 +73,7 @@ package final class NodeRuntime: RuntimeService, Sendable {
         var containers: [String: Container] = [:]
         var pods: [String: PodIndex] = [:]
         var images: [ImageReference: Image] = [:]
+        var isServing = true
     }
 
     let simulation: Simulation
@@ -87,6 +93,11 @@ package final class NodeRuntime: RuntimeService, Sendable {
 
     package var networkFailure: String? { configuration.plugin.failure }
 
+    package var isServing: Bool {
+        get { state.value.isServing }
+        set { state.value.isServing = newValue }
+    }
+
     func newID() -> String { Hex.text(random.bytes(32)) }
 
     // MARK: - Sandboxes
@@ -101,32 +112,21 @@ package final class NodeRuntime: RuntimeService, Sendable {
                 "failed to get sandbox runtime: no runtime for \"\(config.runtimeHandler)\" is "
                     + "configured")
         }
-        try? await simulation.sleep(for: Defaults.sandboxStartTime)
-        let network: NetworkNamespace
-        if config.usesHostNetwork {
-            network = configuration.host
-        } else {
-            if let failure = networkFailure {
-                throw CRI.Failure(
-                    .unknown,
-                    "failed to setup network for sandbox \"\(id)\": plugin type=\"calico\" failed "
-                        + "(add): \(failure)")
-            }
-            network = try await configuration.plugin.attach(
-                PodAttachment(
-                    sandboxID: id, podName: config.name, podNamespace: config.namespace,
-                    podUID: config.uid))
-            configuration.host.add(config.portMappings, to: network)
+        do { try await simulation.sleep(for: Defaults.sandboxStartTime) } catch {
+            throw CRI.Failure(.unknown, "context canceled")
         }
+        let network =
+            config.usesHostNetwork ? configuration.host : try await setUpNetwork(id, config)
         let files = FileSystem(simulation)
         try? files.write("/hostname", Array("\(config.hostname)\n".utf8))
         try? files.write("/resolv.conf", Array(config.resolverConfig.utf8))
         state.value.sandboxes[id] = Sandbox(
             status: CRI.PodSandboxStatus(
                 id: id, config: config, isReady: true, createdAt: simulation.now,
-                addresses: network.addresses),
+                addresses: Array(network.addresses.prefix(1))),
             network: network, files: files,
-            processes: config.sharesProcesses ? ProcessTable(simulation) : nil)
+            processes: config.sharesProcesses
+                ? ProcessTable(simulation, host: configuration.processes) : nil)
         state.value.pods[config.uid, default: PodIndex()].sandboxes.append(id)
         return id
     }
@@ -143,17 +143,23 @@ package final class NodeRuntime: RuntimeService, Sendable {
     }
 
     package func stopPodSandbox(_ id: String) async {
-        guard let sandbox = state.value.sandboxes[id], sandbox.status.isReady else { return }
+        guard let sandbox = state.value.sandboxes[id], let network = sandbox.network else { return }
         state.value.sandboxes[id]?.status.isReady = false
         state.value.sandboxes[id]?.network = nil
         for container in containerIDs(in: sandbox) {
             await stopContainer(container, gracePeriod: .zero)
         }
-        if let network = sandbox.network, network.host != nil {
-            configuration.host.removePortMappings(to: network)
-            await configuration.plugin.detach(network)
-        }
+        await tearDown(network, id, sandbox.status.config)
         try? await simulation.sleep(for: Defaults.sandboxStopTime)
+    }
+
+    /// Ends all containers and sandboxes at once, as a loss of power does.
+    package func halt() {
+        for container in containers(ofPod: nil) where container.state == .running {
+            self.container(container.id)?.machine?.processes.killAll()
+            end(container.id, exitCode: 255, reason: "Unknown", message: "")
+        }
+        for id in state.value.sandboxes.keys { state.value.sandboxes[id]?.status.isReady = false }
     }
 
     /// The network that a sandbox has; nil if it is gone.
@@ -223,6 +229,11 @@ package final class NodeRuntime: RuntimeService, Sendable {
         guard let container = state.value.containers[id], let machine = container.machine else {
             throw CRI.Failure(.notFound, "container \"\(id)\" not found")
         }
+        guard state.value.sandboxes[container.status.sandboxID]?.status.isReady == true else {
+            let failure = CRI.Failure(.unknown, "sandbox container is not running")
+            end(id, exitCode: 128, reason: "StartError", message: failure.message)
+            throw failure
+        }
         let arguments = container.image.commandLine(for: container.config)
         let program: Executable
         do {
@@ -255,11 +266,14 @@ package final class NodeRuntime: RuntimeService, Sendable {
     }
 
     private func end(_ id: String, exitCode: Int, reason: String, message: String) {
-        guard let container = state.value.containers[id] else { return }
+        guard let container = state.value.containers[id], container.status.state != .exited else {
+            return
+        }
         if let machine = container.machine, !sharesProcesses(container) {
             machine.processes.killAll()
         }
         container.console.close()
+        if let files = container.machine?.files { configuration.hardware.disk?.release(files) }
         state.value.containers[id]?.main = nil
         state.value.containers[id]?.status.state = .exited
         state.value.containers[id]?.status.finishedAt = simulation.now
@@ -329,6 +343,10 @@ package final class NodeRuntime: RuntimeService, Sendable {
         state.value.containers[id]?.status
     }
 
+    package var memoryInUse: Int {
+        state.value.containers.values.reduce(0) { $0 + ($1.main == nil ? 0 : $1.restingMemory) }
+    }
+
     func container(_ id: String) -> Container? { state.value.containers[id] }
 
     private func announce(_ kind: CRI.ContainerEvent.Kind, _ id: String) {
@@ -354,6 +372,11 @@ package final class NodeRuntime: RuntimeService, Sendable {
     package func preload(_ name: String) {
         guard let reference = ImageReference(name) else { return }
         state.value.images[reference] = configuration.registry.image(reference)
+    }
+
+    /// Deletes an image from the node; containers that use it keep running.
+    package func removeImage(_ name: String) {
+        if let reference = ImageReference(name) { state.value.images[reference] = nil }
     }
 
     package func imageStatus(_ name: String) -> CRI.ImageStatus? {

@@ -7,6 +7,8 @@ package import Simulation
 /// Upstream: kubernetes staging/src/k8s.io/cri-api pkg/apis/services.go RuntimeService and
 /// ImageManagerService. Implementation: `NodeRuntime`.
 package protocol RuntimeService: Sendable {
+    /// Whether the daemon answers. Containers keep running while it does not.
+    var isServing: Bool { get }
     /// Whether pods can get a network, and if not the runtime's reason.
     var networkFailure: String? { get }
     /// What happens to containers, for the one kubelet of the node.
@@ -38,6 +40,10 @@ package protocol RuntimeService: Sendable {
     func containers(ofPod uid: String?) -> [CRI.ContainerStatus]
     func containerStatus(_ id: String) -> CRI.ContainerStatus?
     func usage(_ id: String) -> CRI.Usage?
+    /// What all running containers use at rest. **Unit**: bytes.
+    var memoryInUse: Int { get }
+    /// The disk space that the container's writable layer takes. **Unit**: bytes.
+    func diskUsage(_ id: String) -> Int
 
     // MARK: Inside a container
 

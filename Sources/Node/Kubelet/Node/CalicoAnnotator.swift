@@ -12,7 +12,7 @@ package struct CalicoAnnotator: Sendable {
     package init(_ client: KubeClient) { self.client = client }
 
     package func annotate(_ attachment: PodAttachment) async {
-        guard let address = attachment.address else { return }
+        guard let address = attachment.network.addresses.first else { return }
         let block = "\(address)/32"
         let annotations: Value = [
             "cni.projectcalico.org/containerID": .string(attachment.sandboxID),

@@ -12,8 +12,7 @@ struct NodeReporter: Sendable {
 
     init(_ context: KubeletContext) {
         self.context = context
-        builder = NodeStatusBuilder(
-            configuration: context.configuration, runtime: context.runtime)
+        builder = NodeStatusBuilder(context)
     }
 
     private var simulation: Simulation { context.simulation }
@@ -23,14 +22,26 @@ struct NodeReporter: Sendable {
     func register() async throws(CancellationError) {
         var backoff = Backoff(first: .milliseconds(100), limit: .seconds(7))
         while true {
+            context.log.info(
+                "kubelet_node_status.go:75", "Attempting to register node", ["node": name])
             do {
                 try await context.client.create(builder.newNode(now: simulation.now))
                 break
             } catch {
-                if error.reason == .alreadyExists { break }
+                if error.reason == .alreadyExists {
+                    context.log.info(
+                        "kubelet_node_status.go:124", "Node was previously registered",
+                        ["node": name])
+                    break
+                }
+                context.log.error(
+                    "kubelet_node_status.go:107", "Unable to register node with API server",
+                    ["err": error.message, "node": name])
                 try await simulation.sleep(for: backoff.next())
             }
         }
+        context.log.info(
+            "kubelet_node_status.go:78", "Successfully registered node", ["node": name])
         context.recorder.record(
             Node(name: name), .normal, reason: "Starting", message: "Starting kubelet.")
     }
@@ -45,7 +56,9 @@ struct NodeReporter: Sendable {
                 if let lease = last { last = try? await renew(lease) }
                 if last == nil { last = try await findAndRenew() }
             } catch {
-                simulation.note("kubelet \(name)", "lease: \(error.message)")
+                context.log.error(
+                    "controller.go:145", "Failed to ensure lease exists, will retry",
+                    ["err": error.message])
             }
         }
     }
@@ -95,7 +108,28 @@ struct NodeReporter: Sendable {
             let written = try? await context.client.patch(
                 Node.self, name: name, subresource: "status", type: MediaType.mergePatch,
                 ["status": status.value])
-            if written != nil { due = now.advanced(by: Defaults.nodeStatusReportFrequency) }
+            if written == nil { return }
+            due = now.advanced(by: Defaults.nodeStatusReportFrequency)
+            reportTransitions(of: node, to: status)
+        }
+    }
+
+    /// Differs: a node's first change to Ready after it registers has no Event.
+    private func reportTransitions(of node: Node, to status: NodeStatus) {
+        for condition in status.conditions {
+            guard let old = node.status[condition: condition.type], old.status != condition.status,
+                let reason = condition.value["reason"].string, reason.hasPrefix("Kubelet"),
+                reason != "KubeletReady"
+                    || old.lastTransitionTime != node.metadata.creationTimestamp
+            else { continue }
+            let event = "Node" + reason.dropFirst("Kubelet".count)
+            context.recorder.record(
+                Node(name: name), .normal, reason: event,
+                message: "Node \(name) status is now: \(event)")
+            guard event == "NodeNotReady" else { continue }
+            context.log.info(
+                "setters.go:543", "Node became not ready",
+                ["node": name, "message": condition.value["message"].string ?? ""])
         }
     }
 

@@ -8,14 +8,14 @@ import Simulation
 ///
 /// Upstream: kubernetes pkg/kubelet/nodestatus/setters.go, pkg/kubelet/kubelet_node_status.go.
 struct NodeStatusBuilder: Sendable {
-    let configuration: KubeletConfiguration
-    let runtime: any RuntimeService
+    private let context: KubeletContext
+    private var configuration: KubeletConfiguration { context.configuration }
     /// Of the machine, which stays what it is while the kubelet runs.
     private let nodeInfo: Value
 
-    init(configuration: KubeletConfiguration, runtime: any RuntimeService) {
-        (self.configuration, self.runtime) = (configuration, runtime)
-        nodeInfo = Self.nodeInfo(configuration)
+    init(_ context: KubeletContext) {
+        self.context = context
+        nodeInfo = Self.nodeInfo(context.configuration)
     }
 
     /// The node as it registers.
@@ -48,7 +48,7 @@ struct NodeStatusBuilder: Sendable {
         members["daemonEndpoints"] = ["kubeletEndpoint": ["Port": .int(Int64(Node.kubeletPort))]]
         members["nodeInfo"] = nodeInfo
         members["features"] = ["supplementalGroupsPolicy": true]
-        let images = runtime.images().map { image -> Value in
+        let images = context.runtime.images().map { image -> Value in
             [
                 "names": .array([.string(image.imageID), .string(image.image)]),
                 "sizeBytes": .int(Int64(image.sizeBytes)),
@@ -99,7 +99,7 @@ struct NodeStatusBuilder: Sendable {
     }
 
     private func conditions(old: NodeStatus, now: SimulatedInstant) -> [Value] {
-        let fixed = [
+        let relaxed = [
             (
                 "MemoryPressure", "KubeletHasSufficientMemory",
                 "kubelet has sufficient memory available"
@@ -107,15 +107,25 @@ struct NodeStatusBuilder: Sendable {
             ("DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
             ("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available"),
         ]
-        var conditions = fixed.map {
+        var conditions = relaxed.map {
             condition($0.0, isTrue: false, $0.1, $0.2, old: old, now: now)
         }
-        if let failure = runtime.networkFailure {
+        if context.isUnderPressure(.memory) {
+            conditions[0] = condition(
+                "MemoryPressure", isTrue: true, "KubeletHasInsufficientMemory",
+                "kubelet has insufficient memory available", old: old, now: now)
+        }
+        if context.isUnderPressure(.disk) {
+            conditions[1] = condition(
+                "DiskPressure", isTrue: true, "KubeletHasDiskPressure", "kubelet has disk pressure",
+                old: old, now: now)
+        }
+        if let problem = context.runtime.isServing
+            ? context.networkProblem : "container runtime is down"
+        {
             conditions.append(
                 condition(
-                    "Ready", isTrue: false, "KubeletNotReady",
-                    "container runtime network not ready: NetworkReady=false "
-                        + "reason:NetworkPluginNotReady message:Network plugin returns error: \(failure)",
+                    "Ready", isTrue: false, "KubeletNotReady", problem,
                     old: old, now: now))
         } else {
             conditions.append(

@@ -160,6 +160,7 @@ extension KubeletProcess {
     // MARK: - Finding
 
     private func pod(_ namespace: String, _ name: String) throws(Status) -> Pod {
+        guard context.runtime.isServing else { throw .internalError(NodeRuntime.dialError()) }
         guard let pod = workers.pod(namespace: namespace, name: name) else {
             throw .notFound(GroupResource(group: "", resource: "pods"), name)
         }

@@ -23,13 +23,14 @@ final class StatusManager: Sendable {
         var cause: Cause?
     }
     private let client: KubeClient
+    private let log: KubeletLog
     private let entries: Confined<[String: Entry]>
     private let queue: Mailbox<String>
     /// By the static pod's uid.
     private let mirrors: Confined<[String: Pod]>
 
-    init(client: KubeClient) {
-        self.client = client
+    init(client: KubeClient, log: KubeletLog) {
+        (self.client, self.log) = (client, log)
         entries = Confined(client.simulation, [:])
         queue = Mailbox(client.simulation)
         mirrors = Confined(client.simulation, [:])
@@ -44,7 +45,7 @@ final class StatusManager: Sendable {
         var entry = entries.value[uid] ?? Entry(pod: pod, status: status, written: pod.status)
         entry.pod = pod
         entry.status = status
-        entry.isStatic = pod.metadata.annotations[StaticPods.sourceAnnotation] == "file"
+        entry.isStatic = pod.isStatic
         entries.value[uid] = entry
         enqueue(uid)
     }
@@ -101,7 +102,11 @@ final class StatusManager: Sendable {
             guard let entry = entries.value[uid] else { continue }
             await Cause.$current.withValue(entry.cause) {
                 do throws(Status) { try await write(entry) } catch {
-                    if error.reason != .notFound, error.reason != .conflict { retry(uid) }
+                    guard error.reason != .notFound, error.reason != .conflict else { return }
+                    log.info(
+                        "status_manager.go:1041", "Failed to update status for pod",
+                        ["pod": "\(entry.pod.namespacedName)", "err": error.message])
+                    retry(uid)
                 }
             }
         }

@@ -13,6 +13,10 @@ struct FileNode: Sendable {
         case generated(@Sendable () -> [UInt8])
         case directory([String: FileNode])
         case link(String)
+        /// A file of this many zeros, which take disk space but no memory.
+        case zeros(Int)
+        /// A read-only directory that is built at each lookup.
+        case view(@Sendable () -> FileNode)
         /// `/dev/null`.
         case null
     }
@@ -33,7 +37,18 @@ struct FileNode: Sendable {
         if case .directory(let entries) = kind { entries } else { nil }
     }
 
-    subscript(name: String) -> FileNode? { entries?[name] }
+    subscript(name: String) -> FileNode? {
+        if case .view(let make)? = entries?[name]?.kind { make() } else { entries?[name] }
+    }
+
+    /// The size of all `zeros` files in the tree. **Unit**: bytes.
+    var zeroBytes: Int {
+        if case .zeros(let count) = kind {
+            count
+        } else {
+            entries?.values.reduce(0) { $0 + $1.zeroBytes } ?? 0
+        }
+    }
 
     /// The node at a path without links, if it is there.
     func descendant(_ path: ArraySlice<String>) -> FileNode? {
@@ -84,7 +99,8 @@ struct FileNode: Sendable {
         case .file(let bytes):
             status.size = bytes.count
             status.diskKiB = (bytes.count + 4095) / 4096 * 4
-        case .generated: break
+        case .zeros(let count): (status.size, status.diskKiB) = (count, (count + 4095) / 4096 * 4)
+        case .generated, .view: break
         case .null: status.kind = .device
         case .link(let target):
             status.kind = .link

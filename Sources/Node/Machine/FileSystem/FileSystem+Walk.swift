@@ -90,6 +90,7 @@ extension FileSystem {
     ) -> Step {
         var next = last
         next.node = node
+        if case .view(let make) = node.kind { (next.node, next.isReadOnly) = (make(), true) }
         next.isMountPoint = false
         next.depth += 1
         next.keyLength = key.utf8.count

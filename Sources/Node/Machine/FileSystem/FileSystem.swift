@@ -101,7 +101,9 @@ package final class FileSystem: Sendable {
         switch try walk(path).node.kind {
         case .file(let bytes): return bytes
         case .generated(let make): return make()
-        case .directory: throw .isDirectory
+        case .zeros(let count):
+            return [UInt8](repeating: 0, count: min(count, Defaults.fileSizeMaxBytes))
+        case .directory, .view: throw .isDirectory
         case .link: throw .notFound
         case .null: return []
         }
@@ -146,16 +148,16 @@ package final class FileSystem: Sendable {
     package func write(
         _ path: String, _ bytes: [UInt8], mode: UInt16? = nil
     ) throws(FileError) {
-        try put(path, mode: mode) { $0 = bytes }
+        try put(path, mode: mode, replaces: true) { $0 = bytes }
     }
 
     /// Adds to the end of a file, making it if it is not there.
     package func append(_ path: String, _ bytes: [UInt8]) throws(FileError) {
-        try put(path, mode: nil) { $0 += bytes }
+        try put(path, mode: nil, replaces: false) { $0 += bytes }
     }
 
     private func put(
-        _ path: String, mode: UInt16?, _ edit: (inout [UInt8]) -> Void
+        _ path: String, mode: UInt16?, replaces: Bool, _ edit: (inout [UInt8]) -> Void
     ) throws(FileError) {
         guard let target = try target(of: path) else {
             var bytes: [UInt8] = []
@@ -164,6 +166,7 @@ package final class FileSystem: Sendable {
         }
         let now = simulation.now
         try change(target) { node throws(FileError) in
+            if replaces, case .zeros = node.kind { node.kind = .file([]) }
             switch node.kind {
             case .file(var bytes):
                 node.kind = .null  // lets go of the bytes, so that they are changed in place
@@ -175,7 +178,8 @@ package final class FileSystem: Sendable {
                 if let mode { node.mode = mode }
                 if isTooBig { throw .noSpace }
             case .null: break
-            case .directory: throw .isDirectory
+            case .zeros: throw .noSpace
+            case .directory, .view: throw .isDirectory
             case .generated: throw .permissionDenied
             case .link: throw .notFound
             }
@@ -187,6 +191,34 @@ package final class FileSystem: Sendable {
         _ path: String, mode: UInt16 = 0o444, _ make: @escaping @Sendable () -> [UInt8]
     ) throws(FileError) {
         try add(path, .generated(make), mode: mode)
+    }
+
+    /// A read-only directory that `fill` builds whenever a path leads into it.
+    package func addView(_ path: String, _ fill: @escaping @Sendable (FileSystem) throws -> Void)
+        throws(FileError)
+    {
+        let make: @Sendable () -> FileNode = { [simulation] in
+            let files = FileSystem(simulation)
+            try? fill(files)
+            return files.rootNode
+        }
+        try add(path, .view(make), mode: 0o755)
+    }
+
+    /// Copies the file or tree at `sourcePath` of `source` to `path`, in constant time.
+    package func copy(_ sourcePath: String, of source: FileSystem, to path: String)
+        throws(FileError)
+    {
+        let node = try source.walk(sourcePath).node
+        try add(path, node.kind, mode: node.mode)
+    }
+
+    /// Replaces a file's content by `count` zeros; returns the file system that has the file.
+    func fill(_ path: String, zeros count: Int) throws(FileError) -> FileSystem {
+        try write(path, [])
+        let target = Target(try walk(path))
+        try change(target) { if case .file = $0.kind { $0.kind = .zeros(count) } }
+        return target.owner
     }
 
     /// A device that swallows everything and gives nothing: `/dev/null`.

@@ -155,11 +155,12 @@ extension Process {
             workingDirectory: workingDirectory, shell: "/bin/sh")
     }
 
-    /// `input` stands in place of the process's own.
+    /// `input` and `machine` stand in place of the process's own.
     package func start(
         _ executable: Executable, environment: Environment? = nil,
-        input: (any ByteSource)? = nil
+        input: (any ByteSource)? = nil, on machine: SimulatedMachine? = nil
     ) -> RunningProcess {
+        let machine = machine ?? self.machine
         var streams = streams
         if let input {
             streams.input = input

@@ -1,6 +1,9 @@
+import PodNetwork
 package import Simulation
 
 /// The processes of one machine by PID, as `ps` and `kill` use them.
+///
+/// A container's processes also appear in its host's table, under other numbers: pid_namespaces(7).
 package final class ProcessTable: Sendable {
     /// One line of `ps`.
     package struct Entry: Sendable {
@@ -15,11 +18,17 @@ package final class ProcessTable: Sendable {
         var nextID = 1
         var entries: [Int: Entry] = [:]
         var running: [Int: RunningProcess] = [:]
+        var nextSystemID = Defaults.firstSystemProcess
+        /// The processes of containers, by their numbers on this host.
+        var guests: [Int: (entry: Entry, running: RunningProcess)] = [:]
     }
     private let simulation: Simulation
+    private let host: ProcessTable?
     private let state: Confined<State>
 
-    package init(_ simulation: Simulation) {
+    /// `host` is the table of the machine that a container runs on.
+    package init(_ simulation: Simulation, host: ProcessTable? = nil) {
+        self.host = host
         self.simulation = simulation
         state = Confined(simulation, State())
     }
@@ -27,32 +36,52 @@ package final class ProcessTable: Sendable {
     /// In the order of their numbers.
     package var all: [Entry] { state.value.entries.values.sorted { $0.id < $1.id } }
 
+    /// Those of `all` and those of the host's containers, in the order of their numbers.
+    package var visible: [Entry] {
+        (state.value.entries.values + state.value.guests.values.map(\.entry)).sorted {
+            $0.id < $1.id
+        }
+    }
+
     /// Starts `program` as a new process of `machine` and returns at once.
     ///
     /// `isInBackground` says that nobody waits for it; it holds for its children, too.
+    /// `isSystem` takes the number from a separate range, so that those of typed commands do not
+    /// depend on what the cluster does.
     package func start(
         _ program: any Program, arguments: [String], environment: Environment,
         workingDirectory: String, streams: Process.Streams, on machine: SimulatedMachine,
         parent: Int = 0,
-        isInBackground: Bool = false
+        isInBackground: Bool = false, isSystem: Bool = false
     ) -> RunningProcess {
-        let id = state.value.nextID
-        state.value.nextID += 1
+        let id = takeID(isSystem: isSystem)
         let process = Process(
             id: id, parent: parent, arguments: arguments, environment: environment,
             workingDirectory: workingDirectory, streams: streams, machine: machine,
             isInBackground: isInBackground
                 || state.value.running[parent]?.process.work.isInBackground == true)
-        let running = RunningProcess(process)
-        state.value.entries[id] = Entry(
+        let hostID = host?.takeID(isSystem: true) ?? id
+        let running = RunningProcess(process, hostID: hostID)
+        var entry = Entry(
             id: id, parent: parent, arguments: arguments, user: machine.user.name,
             started: simulation.now)
+        state.value.entries[id] = entry
         state.value.running[id] = running
-        running.begin(program) { [state] in
+        (entry.id, entry.parent) = (hostID, state.value.running[parent]?.hostID ?? 1)
+        host?.state.value.guests[hostID] = (entry, running)
+        running.begin(program) { [state, host] in
+            host?.state.value.guests[hostID] = nil
             state.value.entries[id] = nil
             state.value.running[id] = nil
         }
         return running
+    }
+
+    private func takeID(isSystem: Bool) -> Int {
+        var id = isSystem ? state.value.nextSystemID : state.value.nextID
+        while self[id] != nil { id += 1 }
+        if isSystem { state.value.nextSystemID = id + 1 } else { state.value.nextID = id + 1 }
+        return id
     }
 
     /// The number that the next process gets.
@@ -61,21 +90,26 @@ package final class ProcessTable: Sendable {
     /// Frees the PIDs from `id` on, unless one of them is still running, so that inspecting a
     /// machine leaves no gap in its PIDs.
     package func reuse(from id: Int) {
-        guard state.value.entries.keys.allSatisfy({ $0 < id }) else { return }
+        guard state.value.entries.keys.allSatisfy({ $0 < id || $0 >= nextID }) else { return }
         state.value.nextID = min(id, state.value.nextID)
     }
 
     /// The process with this number, while it runs.
-    package subscript(id: Int) -> RunningProcess? { state.value.running[id] }
+    package subscript(id: Int) -> RunningProcess? {
+        state.value.running[id] ?? state.value.guests[id]?.running
+    }
 
     /// Shows other arguments for a process: it has executed another program.
     package func rename(_ id: Int, _ arguments: [String]) {
         state.value.entries[id]?.arguments = arguments
+        if let hostID = self[id]?.hostID {
+            host?.state.value.guests[hostID]?.entry.arguments = arguments
+        }
     }
 
     /// Sends a signal. False if there is no such process.
     package func signal(_ id: Int, _ signal: Signal) -> Bool {
-        guard let process = state.value.running[id] else { return false }
+        guard let process = self[id] else { return false }
         process.signal(signal)
         return true
     }
@@ -104,6 +138,8 @@ package enum Signal: Int, Sendable {
 /// A handle to a started process, used to send it signals and to wait for its exit code.
 package final class RunningProcess: Sendable {
     package let process: Process
+    /// The number of the process on its host, outside its container.
+    package let hostID: Int
     private struct State {
         var task: Task<Void, Never>?
         var exitCode: Int32?
@@ -112,16 +148,17 @@ package final class RunningProcess: Sendable {
     private let state: Confined<State>
     private let ended: WaitQueue
 
-    init(_ process: Process) {
-        self.process = process
+    init(_ process: Process, hostID: Int) {
+        (self.process, self.hostID) = (process, hostID)
         state = Confined(process.simulation, State())
         ended = WaitQueue(process.simulation)
     }
 
     func begin(_ program: any Program, onEnd: @escaping @Sendable () -> Void) {
         state.value.task = process.simulation.spawn(process.arguments.first ?? "process") {
-            [process, state, ended] in
-            let code = await program.run(process)
+            [process, state, ended, hostID] in
+            let code = await process.run(program)
+            process.network.forgetConnections(of: hostID)
             process.closeSockets()
             process.releaseMemory()
             // A process that a signal ended shows 128 plus its number, as shells do.
@@ -158,6 +195,13 @@ package final class RunningProcess: Sendable {
 }
 
 extension Process {
+    /// Runs `program` as this process, which owns the sockets that it opens.
+    package func run(_ program: any Program) async -> Int32 {
+        let owner = Socket.Owner(
+            name: Path.name(arguments.first ?? ""), processID: machine.processes[id]?.hostID ?? id)
+        return await Socket.Owner.$current.withValue(owner) { await program.run(self) }
+    }
+
     /// Ends when it is asked to, by SIGTERM or SIGINT: `run` is cancelled, and what it gives is the
     /// exit code. For programs whose real ones handle these signals.
     package func endOnRequest(by signals: [Signal] = [.terminate, .interrupt]) {

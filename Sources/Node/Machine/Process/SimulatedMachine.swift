@@ -1,7 +1,7 @@
 package import PodNetwork
 package import Simulation
 
-/// The place where processes run: a container, or the master host.
+/// The place where processes run: a container or a host.
 ///
 /// It has a root file system, a network namespace, a process table and a catalog of programs: a
 /// file with the content `#!program NAME` runs the program NAME of `programs`.
@@ -57,6 +57,8 @@ package final class SimulatedMachine: Sendable {
         package var cpus = 4
         /// **Unit**: bytes.
         package var memoryBytes = 8 << 30
+        /// Nil where no disk space is counted.
+        package var disk: HostDisk?
 
         package init() {}
     }
@@ -74,4 +76,19 @@ package final class SimulatedMachine: Sendable {
         self.processes = processes ?? ProcessTable(simulation)
         self.memory = memory
     }
+
+    /// The same machine for processes that have other programs, or are in another network namespace.
+    package func with(programs: ProgramCatalog? = nil, network: NetworkNamespace? = nil)
+        -> SimulatedMachine
+    {
+        SimulatedMachine(
+            simulation: simulation, files: files, network: network ?? self.network,
+            hostname: hostname,
+            programs: programs ?? self.programs, secondsFromUTC: secondsFromUTC, user: user,
+            hardware: hardware,
+            privileges: privileges, processes: processes, memory: memory)
+    }
+
+    /// Whether the machine is a container, not a host.
+    package var isContainer: Bool { memory != nil }
 }

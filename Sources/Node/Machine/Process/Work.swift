@@ -9,7 +9,7 @@ import Simulation
 package final class Work: Sendable {
     private let simulation: Simulation
     /// Nobody waits for it: the main process of a container, a job with `&`.
-    let isInBackground: Bool
+    package let isInBackground: Bool
     /// What was done since time last passed. **Unit**: bytes moved.
     private let pending: Confined<Int>
 

@@ -1,11 +1,12 @@
-import Machine
-import Simulation
+import Encoding
+package import Machine
+package import Simulation
 
 /// A BusyBox-style program, with shared handling of usage texts and errors.
 ///
 /// `main` may throw: a broken pipe ends it as SIGPIPE would, a cancelled task ends it silently,
 /// and an `AppletFailure` is shown with the program's name in front.
-protocol Applet: Program {
+package protocol Applet: Program {
     /// How the program is called, for its own help.
     static var usage: String { get }
 
@@ -17,7 +18,7 @@ protocol Applet: Program {
 }
 
 extension Applet {
-    var help: String { Self.usage }
+    package var help: String { Self.usage }
 
     package func run(_ process: Process) async -> Int32 {
         let call = Call(process)
@@ -45,14 +46,19 @@ extension Applet {
 }
 
 /// Why an applet gave up.
-struct AppletFailure: Error {
+package struct AppletFailure: Error {
     var message: String
     var status: Int32
     /// Shows how the program is called, too.
     var showsUsage: Bool
 
-    init(_ message: String, status: Int32 = 1, showsUsage: Bool = false) {
+    package init(_ message: String, status: Int32 = 1, showsUsage: Bool = false) {
         (self.message, self.status, self.showsUsage) = (message, status, showsUsage)
+    }
+
+    /// The refusal of something that the real program has; it shows what is supported.
+    package static func unsupported(_ what: String) -> AppletFailure {
+        AppletFailure("\(what) is not supported by Kubarium", status: 2, showsUsage: true)
     }
 
     func shown(_ name: String, _ usage: String) -> String {
@@ -63,12 +69,12 @@ struct AppletFailure: Error {
 }
 
 /// One run of an applet: its process, its arguments, and buffered output.
-final class Call: Sendable {
-    let process: Process
+package final class Call: Sendable {
+    package let process: Process
     /// The name it was called by, without the directory.
-    let name: String
+    package let name: String
     /// Without the name.
-    let arguments: [String]
+    package let arguments: [String]
     private let buffer: Confined<[UInt8]>
 
     init(_ process: Process) {
@@ -78,33 +84,52 @@ final class Call: Sendable {
         buffer = Confined(process.simulation, [])
     }
 
-    var simulation: Simulation { process.simulation }
-    var files: FileSystem { process.files }
+    package var simulation: Simulation { process.simulation }
+    package var files: FileSystem { process.files }
 
     /// Writes to standard output, gathered into larger pieces.
-    func write(_ bytes: some Sequence<UInt8>) async throws {
+    package func write(_ bytes: some Sequence<UInt8>) async throws {
         buffer.value += bytes
         if buffer.value.count >= 16_384 { try await flush() }
     }
 
-    func print(_ line: String) async throws { try await write((line + "\n").utf8) }
+    package func print(_ line: String) async throws { try await write((line + "\n").utf8) }
 
     /// Hands on what was gathered.
-    func flush() async throws {
+    package func flush() async throws {
         let bytes = buffer.value
         guard !bytes.isEmpty else { return }
         buffer.value = []
         try await process.output.write(bytes)
     }
 
+    /// Prints each of `lines`.
+    package func print(_ lines: [String]) async throws {
+        for line in lines { try await print(line) }
+    }
+
+    /// Prints `rows`, whose cells are separated by tabs, in columns.
+    package func printTable(_ rows: [String], minimumWidth: Int = 0, padding: Int) async throws {
+        let text = rows.map { $0 + "\n" }.joined()
+        try await write(
+            TabWriter.align(text, TabWriter(minimumWidth: minimumWidth, padding: padding)).utf8)
+    }
+
+    /// Writes `text` to standard error without the program's name; returns `status`.
+    package func fail(_ text: String, status: Int32 = 1) async throws -> Int32 {
+        try await flush()
+        try await process.error.write(text + "\n")
+        return status
+    }
+
     /// Shows an error that does not end the program.
-    func warn(_ message: String) async throws {
+    package func warn(_ message: String) async throws {
         try await flush()
         try await process.error.write("\(name): \(message)\n")
     }
 
     /// The whole content of a file; `-` is standard input.
-    func content(_ path: String) async throws -> [UInt8] {
+    package func content(_ path: String) async throws -> [UInt8] {
         if path == "-" { return try await all(of: process.input) }
         let source = try open(path)
         // A device without an end is cut off where a real one would exhaust the memory.
@@ -154,7 +179,7 @@ final class Call: Sendable {
     }
 
     /// Asks a question on standard error; only an answer that begins with y is a yes.
-    func confirm(_ question: String) async throws -> Bool {
+    package func confirm(_ question: String) async throws -> Bool {
         try await flush()
         try await process.error.write("\(name): \(question)")
         var answer: [UInt8] = []
@@ -165,13 +190,13 @@ final class Call: Sendable {
     }
 
     /// Sleeps in the cluster's time.
-    func sleep(_ duration: Duration) async throws {
+    package func sleep(_ duration: Duration) async throws {
         try await flush()
         try await simulation.sleep(for: duration)
     }
 
     /// Runs a file operation and turns its error into the applet's message about `path`.
-    func attempt<Result>(
+    package func attempt<Result>(
         _ path: String, _ body: () throws(FileError) -> Result
     ) throws -> Result {
         do { return try body() } catch { throw AppletFailure("\(path): \(error.text)") }

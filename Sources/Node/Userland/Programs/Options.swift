@@ -4,14 +4,14 @@ import Simulation
 ///
 /// A letter followed by `:` takes a value, attached or as the next word. Long options map onto
 /// letters. All other words are `operands`; options may follow them.
-struct Options {
-    private(set) var operands: [String] = []
+package struct Options {
+    package private(set) var operands: [String] = []
     private var values: [Character: [String]] = [:]
     /// Letters in the order in which they were given.
     private(set) var order: [Character] = []
 
     /// `stopsAtOperand` leaves options after the first operand alone, as `env` and `xargs` need.
-    init(
+    package init(
         _ arguments: [String], _ letters: String, long: [String: Character] = [:],
         stopsAtOperand: Bool = false
     ) throws(AppletFailure) {
@@ -103,15 +103,15 @@ struct Options {
     /// Takes the first operand away.
     mutating func removeFirstOperand() -> String { operands.removeFirst() }
 
-    func has(_ letter: Character) -> Bool { values[letter] != nil }
+    package func has(_ letter: Character) -> Bool { values[letter] != nil }
 
     /// The last value given for a letter.
-    subscript(letter: Character) -> String? { values[letter]?.last }
+    package subscript(letter: Character) -> String? { values[letter]?.last }
 
-    func all(_ letter: Character) -> [String] { values[letter] ?? [] }
+    package func all(_ letter: Character) -> [String] { values[letter] ?? [] }
 
     /// The value of a letter as a number from 0.
-    func number(_ letter: Character) throws(AppletFailure) -> Int? {
+    package func number(_ letter: Character) throws(AppletFailure) -> Int? {
         guard let word = self[letter] else { return nil }
         guard let number = Int(word), number >= 0 else {
             throw AppletFailure("invalid number '\(word)'")

@@ -31,5 +31,5 @@ package enum BusyboxApplets {
     }
 
     /// Programs that other systems have.
-    private static let notBusybox: Set<String> = ["curl", "dig", "getent", "man", "sudo"]
+    private static let notBusybox: Set<String> = ["curl", "dig", "getent", "man", "ss", "sudo"]
 }

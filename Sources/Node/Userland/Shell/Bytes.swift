@@ -50,7 +50,7 @@ extension String {
     }
 
     /// In front of blanks up to `width` characters.
-    func leftAligned(_ width: Int) -> String {
+    package func leftAligned(_ width: Int) -> String {
         let count = unicodeScalars.count
         return count >= width ? self : self + String(repeating: " ", count: width - count)
     }

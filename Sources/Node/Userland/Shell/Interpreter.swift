@@ -192,11 +192,12 @@ final class Interpreter: Sendable {
     func replace(
         with executable: Executable, environment: [String: String], _ io: Descriptors
     ) async throws -> Int32 {
+
         process.machine.processes.rename(process.id, executable.arguments)
         let same = Process(
             process, executing: executable.arguments,
             environment: Environment(sorting: environment), streams: io.streams)
-        throw Unwind.exit(await executable.program.run(same))
+        throw Unwind.exit(await same.run(executable.program))
     }
 
     /// Finds the program that a command names.

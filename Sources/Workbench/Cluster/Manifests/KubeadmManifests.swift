@@ -2,7 +2,7 @@ import Encoding
 
 /// The objects that `kubeadm init` creates for nodes that join the cluster.
 ///
-/// Differs: kubeadm's `kubelet-config` is not created, since all nodes exist from the start.
+/// Differs: kubeadm's `kubelet-config` is not created; `kubeadm join` writes the default configuration.
 enum KubeadmManifests {
     /// YAML of all objects, in the order in which they are created.
     static func yaml(_ topology: Topology, authorityPEM: String) -> String {

@@ -52,6 +52,13 @@ struct DiskDumpProgram: Applet {
         let settings = try Settings(call.arguments)
         // A block is held whole: the shortest way to run out of memory.
         try call.process.allocate(max(0, settings.blockSize))
+        let (size, overflows) = settings.blockSize.multipliedReportingOverflow(by: settings.count)
+        if settings.input == "/dev/zero", let name = settings.output, !name.hasPrefix("/dev/"),
+            call.process.machine.hardware.disk != nil, overflows || size > ShellLimits.inputBytes
+        {
+            try Self.allocate(overflows ? .max : size, name, call)
+            return try await finish(settings, full: settings.count, partial: 0, call)
+        }
         try settings.check()
         let source = try call.open(settings.input)
         let (sink, rest) = try open(settings, call)
@@ -65,6 +72,33 @@ struct DiskDumpProgram: Applet {
             try await sink.write(bytes)
         }
         try await sink.write(Array(rest.dropFirst(written)))
+        return try await finish(settings, full: full, partial: partial, call)
+    }
+
+    /// `fallocate`: makes a file that takes disk space.
+    static func fallocate(_ call: Call) async throws -> Int32 {
+        let options = try Options(call.arguments, "l:", long: ["length": "l"])
+        guard let name = options.operands.first, let word = options["l"] else {
+            throw AppletFailure("", showsUsage: true)
+        }
+        try allocate(
+            max(0, try HeadProgram.count(word.filter { $0 != "i" && $0 != "B" })), name, call)
+        return 0
+    }
+
+    private static func allocate(_ count: Int, _ name: String, _ call: Call) throws {
+        guard let disk = call.process.machine.hardware.disk else {
+            throw AppletFailure("Operation not supported")
+        }
+        try call.attempt(name) { () throws(FileError) in
+            _ = try call.process.openForWriting(name, appends: false)
+            try disk.allocate(count, at: call.process.resolve(name), in: call.files)
+        }
+    }
+
+    private func finish(_ settings: Settings, full: Int, partial: Int, _ call: Call) async throws
+        -> Int32
+    {
         if !settings.isQuiet {
             let records = "\(full)+\(partial) records"
             try await call.process.error.write("\(records) in\n\(records) out\n")

@@ -12,6 +12,7 @@ enum FilePrograms {
         ("chmod", SmallProgram("[-Rcvf] MODE[,MODE]... FILE...", chmod)),
         ("chown", SmallProgram("[-Rh] USER[:[GRP]] FILE...", chown)),
         ("chgrp", SmallProgram("[-Rh] GROUP FILE...", chown)),
+        ("fallocate", SmallProgram("-l SIZE FILE", DiskDumpProgram.fallocate)),
         ("truncate", SmallProgram("[-c] -s SIZE FILE...", truncate)),
         ("mktemp", SmallProgram(mktemp)),
     ]

@@ -218,10 +218,6 @@ enum PathPrograms {
         return total
     }
 
-    /// **Unit**: KiB; the disk that every simulated machine has.
-    private static let diskKiB = 41_152_812
-    private static let usedKiB = 9_873_420
-
     private static func df(_ call: Call) async throws -> Int32 {
         let options = try Options(call.arguments, "hkmTPai")
         var status: Int32 = 0
@@ -230,7 +226,12 @@ enum PathPrograms {
         try await call.print(
             "Filesystem           " + (isHuman ? "     Size      Used" : "1K-blocks      Used")
                 + " Available Use% Mounted on")
-        var rows = [("overlay", diskKiB, usedKiB, "/")]
+        let machine = call.process.machine
+        let diskKiB = HostDisk.capacity / 1024
+        let usedKiB =
+            (machine.hardware.disk.map { HostDisk.capacity - $0.available } ?? HostDisk.systemBytes)
+            / 1024
+        var rows = [(machine.isContainer ? "overlay" : "/dev/vda1", diskKiB, usedKiB, "/")]
         for mount in call.files.mounts
         where !["proc", "sysfs", "cgroup2", "mqueue"].contains(mount.type) {
             let isMemory = mount.type == "tmpfs"

@@ -7,8 +7,10 @@ import Simulation
 enum NetworkPrograms {
     static let all: [(String, any Program)] = [
         ("ping", SmallProgram("[OPTIONS] HOST", ping)),
-        ("nc", SmallProgram("[IPADDR PORT]", netcat)), ("ip", SmallProgram(ip)),
-        ("ifconfig", SmallProgram(ifconfig)), ("route", SmallProgram(route)),
+        ("nc", SmallProgram("[IPADDR PORT]", netcat)), ("ip", IPProgram()),
+        ("ifconfig", SmallProgram { try await NetworkText.show(\.ifconfig, $0) }),
+        ("route", SmallProgram { try await NetworkText.show(\.routingTable, $0) }),
+        ("netstat", SocketsProgram()), ("ss", SocketsProgram()),
     ]
 
     private static func resolve(_ call: Call, _ host: String) async throws -> IPv4Address {
@@ -182,140 +184,6 @@ enum NetworkPrograms {
             try await group.next()
             group.cancelAll()
         }
-        return 0
-    }
-
-    // MARK: - Addresses
-
-    /// A locally administered address made of the IP address, as container networks do.
-    private static func hardwareAddress(_ address: IPv4Address) -> String {
-        ([0x02, 0x42] + address.bytes).map { Hex.text($0, width: 2) }.joined(separator: ":")
-    }
-
-    private static func prefixLength(_ call: Call) -> Int {
-        call.process.network.host == nil ? 24 : 32
-    }
-
-    private static func ip(_ call: Call) async throws -> Int32 {
-        let words = call.arguments.filter { !$0.hasPrefix("-") }
-        guard let object = words.first else { throw AppletFailure("", showsUsage: true) }
-        if words.count > 1, !["show", "list", "ls", "s"].contains(words[1]), words[1] != "get" {
-            return try changeLinks(call, words)
-        }
-        if "address".hasPrefix(object) || "link".hasPrefix(object) {
-            try await links(call, showsAddresses: "address".hasPrefix(object))
-        } else if "route".hasPrefix(object) {
-            try await ipRoute(call)
-        } else {
-            throw AppletFailure("unknown object \"\(object)\"")
-        }
-        return 0
-    }
-
-    /// `ip link add NAME type dummy`, `ip link del NAME`: only for privileged processes.
-    private static func changeLinks(_ call: Call, _ words: [String]) throws -> Int32 {
-        guard call.process.machine.privileges.isPrivileged else {
-            throw AppletFailure("RTNETLINK answers: Operation not permitted", status: 2)
-        }
-        let network = call.process.network
-        let operands = words.dropFirst(2).filter { $0 != "name" && $0 != "dev" }
-        guard "link".hasPrefix(words[0]), let name = operands.first else {
-            throw AppletFailure("\(words.joined(separator: " ")): not supported")
-        }
-        if words[1] == "add", operands.dropFirst() == ["type", "dummy"] {
-            if network.dummyLinks.contains(name) {
-                throw AppletFailure("RTNETLINK answers: File exists", status: 2)
-            }
-            network.dummyLinks.append(name)
-        } else if words[1] == "del" || words[1] == "delete" {
-            guard network.dummyLinks.contains(name) else {
-                throw AppletFailure("can't find device '\(name)'")
-            }
-            network.dummyLinks.removeAll { $0 == name }
-        } else {
-            throw AppletFailure("\(words.joined(separator: " ")): not supported")
-        }
-        return 0
-    }
-
-    private static func links(_ call: Call, showsAddresses: Bool) async throws {
-        try await call.print(
-            "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN qlen 1000")
-        try await call.print("    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00")
-        if showsAddresses {
-            try await call.print("    inet 127.0.0.1/8 scope host lo")
-            try await call.print("       valid_lft forever preferred_lft forever")
-        }
-        guard let first = call.process.network.addresses.first else { return }
-        let isPod = call.process.network.host != nil
-        try await call.print(
-            isPod
-                ? "3: eth0@if12: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1480 qdisc noqueue state UP "
-                : "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP qlen 1000"
-        )
-        try await call.print("    link/ether \(hardwareAddress(first)) brd ff:ff:ff:ff:ff:ff")
-        for address in showsAddresses ? call.process.network.addresses : [] {
-            try await call.print("    inet \(address)/\(prefixLength(call)) scope global eth0")
-            try await call.print("       valid_lft forever preferred_lft forever")
-        }
-        for (index, name) in call.process.network.dummyLinks.enumerated() {
-            try await call.print(
-                "\(index + 4): \(name): <BROADCAST,NOARP> mtu 1500 qdisc noop state DOWN qlen 1000")
-        }
-    }
-
-    /// A pod's only way out is Calico's link-local gateway; a host's is the first of its network.
-    private static func gateway(_ call: Call) -> (gateway: String, network: IPv4Block?) {
-        guard call.process.network.host == nil, let address = call.process.network.addresses.first
-        else {
-            return ("169.254.1.1", nil)
-        }
-        let block = IPv4Block(address, prefixLength: 24)
-        return (block[1].description, block)
-    }
-
-    private static func ipRoute(_ call: Call) async throws {
-        let (gateway, network) = gateway(call)
-        try await call.print("default via \(gateway) dev eth0 ")
-        if let network, let address = call.process.network.addresses.first {
-            try await call.print("\(network) dev eth0 scope link  src \(address) ")
-        } else {
-            try await call.print("\(gateway) dev eth0 scope link ")
-        }
-    }
-
-    private static func route(_ call: Call) async throws -> Int32 {
-        let (gateway, network) = gateway(call)
-        try await call.print("Kernel IP routing table")
-        try await call.print(
-            "Destination     Gateway         Genmask         Flags Metric Ref    Use Iface")
-        func row(_ destination: String, _ gateway: String, _ mask: String, _ flags: String)
-            -> String
-        {
-            destination.leftAligned(16) + gateway.leftAligned(16) + mask.leftAligned(16)
-                + flags.leftAligned(6) + "0      0        0 eth0"
-        }
-        try await call.print(row("default", gateway, "0.0.0.0", "UG"))
-        if let network {
-            try await call.print(row(network.base.description, "*", "255.255.255.0", "U"))
-        } else {
-            try await call.print(row(gateway, "*", "255.255.255.255", "UH"))
-        }
-        return 0
-    }
-
-    private static func ifconfig(_ call: Call) async throws -> Int32 {
-        for address in call.process.network.addresses.prefix(1) {
-            try await call.print(
-                "eth0      Link encap:Ethernet  HWaddr \(hardwareAddress(address).uppercased())  ")
-            try await call.print(
-                "          inet addr:\(address)  Bcast:0.0.0.0  Mask:"
-                    + (prefixLength(call) == 32 ? "255.255.255.255" : "255.255.255.0"))
-            try await call.print("          UP BROADCAST RUNNING MULTICAST  MTU:1480  Metric:1\n")
-        }
-        try await call.print("lo        Link encap:Local Loopback  ")
-        try await call.print("          inet addr:127.0.0.1  Mask:255.0.0.0")
-        try await call.print("          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n")
         return 0
     }
 }

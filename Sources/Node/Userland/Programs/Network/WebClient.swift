@@ -1,22 +1,27 @@
-import Encoding
-import Machine
-import PodNetwork
+package import Encoding
+package import Machine
+package import PodNetwork
 import Simulation
 
 /// An HTTP client for servers that call other servers: sends a request, reads the whole response.
 ///
 /// Error messages are those of Go's `net/http`.
-struct WebClient: Sendable {
+package struct WebClient: Sendable {
     let process: Process
     /// How long a whole exchange may take.
-    var limit: Duration = .seconds(5)
+    var limit: Duration
+
+    /// A client with the files and the network of `process`.
+    package init(process: Process, limit: Duration = .seconds(5)) {
+        (self.process, self.limit) = (process, limit)
+    }
 
     /// Why there is no answer.
-    struct Failure: Error, Sendable {
+    package struct Failure: Error, Sendable {
         enum Kind: Sendable { case noSuchName, refused, timedOut, other }
         var kind: Kind
         /// `dial tcp 10.0.0.1:80: connect: connection refused`.
-        var text: String
+        package var text: String
     }
 
     /// **Throws** `Failure`, or `CancellationError` when the process is ended.
@@ -31,7 +36,7 @@ struct WebClient: Sendable {
     }
 
     /// Asks for a page; anything but a body is left to the caller.
-    func get(_ url: String) async throws -> HTTPResponse {
+    package func get(_ url: String) async throws -> HTTPResponse {
         guard let address = WebAddress(url) else {
             throw Failure(kind: .other, text: "parse \"\(url)\": invalid URL")
         }
@@ -78,7 +83,7 @@ struct WebClient: Sendable {
         }
     }
 
-    func resolve(_ host: String) async throws -> IPv4Address {
+    package func resolve(_ host: String) async throws -> IPv4Address {
         do throws(NameResolver.Failure) {
             return try await NameResolver(process).address(of: host)
         } catch {

@@ -2,19 +2,19 @@ import Machine
 import Simulation
 
 /// A program implemented as a single closure.
-struct SmallProgram: Applet {
-    static let usage = "[ARG]..."
-    let help: String
+package struct SmallProgram: Applet {
+    package static let usage = "[ARG]..."
+    package let help: String
     let body: @Sendable (Call) async throws -> Int32
 
     init(_ body: @escaping @Sendable (Call) async throws -> Int32) { self.init(Self.usage, body) }
 
     /// `help` is how the program is called, for its own error messages.
-    init(_ help: String, _ body: @escaping @Sendable (Call) async throws -> Int32) {
+    package init(_ help: String, _ body: @escaping @Sendable (Call) async throws -> Int32) {
         (self.help, self.body) = (help, body)
     }
 
-    func main(_ call: Call) async throws -> Int32 { try await body(call) }
+    package func main(_ call: Call) async throws -> Int32 { try await body(call) }
 }
 
 /// `echo`, `printf`, `true`, `false`, `yes`, `test`: also builtins of the shell.

@@ -78,7 +78,7 @@ extension Call {
     /// Starts a program and waits for it; `failure` builds the error if it cannot be started.
     func runProgram(
         _ words: [String], environment: Environment? = nil, input: (any ByteSource)? = nil,
-        failure: (LaunchError) -> AppletFailure
+        on machine: SimulatedMachine? = nil, failure: (LaunchError) -> AppletFailure
     ) async throws -> Int32 {
         try await flush()
         let executable: Executable
@@ -91,7 +91,7 @@ extension Call {
             throw AppletFailure("can't fork: Resource temporarily unavailable")
         }
         try await process.work.pass(ShellLimits.programStart)
-        let child = process.start(executable, environment: environment, input: input)
+        let child = process.start(executable, environment: environment, input: input, on: machine)
         do { return try await child.wait() } catch {
             child.signal(.hangUp)
             throw error

@@ -67,7 +67,8 @@ enum ProcessPrograms {
     /// Programs that people try and that have no meaning here.
     private static let refused: [(String, String)] = [
         ("vi", "vi needs a full-screen terminal; write files with cat > FILE or echo"),
-        ("ssh", "not supported in this simulation"), ("telnet", "use nc"),
+        ("ssh", "containers cannot log in to machines; use ssh on the master"),
+        ("telnet", "use nc"),
     ]
 
     private static func ps(_ call: Call) async throws -> Int32 {
@@ -77,7 +78,7 @@ enum ProcessPrograms {
         } else {
             try await call.print("PID   USER     TIME  COMMAND")
         }
-        for entry in call.process.machine.processes.all {
+        for entry in call.process.machine.processes.visible {
             let command = entry.arguments.joined(separator: " ")
             if isFull {
                 let started = CivilTime(entry.started, secondsFromUTC: call.process.secondsFromUTC)
@@ -121,7 +122,7 @@ enum ProcessPrograms {
         guard !words.isEmpty else { throw AppletFailure("", showsUsage: true) }
         let isPattern = call.name == "pkill" || call.name == "pgrep"
         var found: [Int] = []
-        for entry in call.process.machine.processes.all where entry.id != call.process.id {
+        for entry in call.process.machine.processes.visible where entry.id != call.process.id {
             let name =
                 matchesLine
                 ? entry.arguments.joined(separator: " ") : Path.name(entry.arguments.first ?? "")
@@ -160,7 +161,7 @@ enum ProcessPrograms {
                 "CPU:   2% usr   1% sys   0% nic  96% idle   0% io   0% irq   0% sirq")
             try await call.print("Load average: 0.08 0.05 0.01 1/512 \(call.process.id)")
             try await call.print("  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND")
-            for entry in call.process.machine.processes.all {
+            for entry in call.process.machine.processes.visible {
                 let state = entry.id == call.process.id ? "R" : "S"
                 try await call.print(
                     "\(String(entry.id).rightAligned(5)) \(String(entry.parent).rightAligned(5)) "

@@ -1,5 +1,5 @@
 import Machine
-import Simulation
+package import Simulation
 
 /// `sleep`: waits in the cluster's time.
 struct SleepProgram: Applet {
@@ -111,7 +111,7 @@ struct DateProgram: Applet {
 }
 
 /// strftime(3).
-enum TimeFormat {
+package enum TimeFormat {
     private static let days = [
         "Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday",
     ]
@@ -120,7 +120,7 @@ enum TimeFormat {
         "October", "November", "December",
     ]
 
-    static func render(_ time: CivilTime, _ format: String) -> String {
+    package static func render(_ time: CivilTime, _ format: String) -> String {
         var result = ""
         var rest = format.unicodeScalars[...]
         while let scalar = rest.popFirst() {

@@ -47,12 +47,15 @@ struct HeadProgram: Applet {
     static func count(_ word: String) throws -> Int {
         var digits = word
         var scale = 1
-        if let suffix = ["k": 1024, "K": 1024, "m": 1 << 20, "M": 1 << 20, "b": 512][word.suffix(1)]
+        if let suffix = ["k": 1024, "K": 1024, "m": 1 << 20, "M": 1 << 20, "G": 1 << 30, "b": 512][
+            word.suffix(1)]
         {
             scale = suffix
             digits.removeLast()
         }
-        guard let number = Int(digits), number.magnitude < 1 << 40 else {
+        guard let number = Int(digits), number.magnitude < 1 << 40,
+            number.magnitude < Int.max / scale
+        else {
             throw AppletFailure("invalid number '\(word)'")
         }
         return number * scale

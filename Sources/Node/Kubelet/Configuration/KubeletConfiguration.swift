@@ -1,3 +1,5 @@
+package import Userland
+import ContainerRuntime
 package import API
 package import Encoding
 package import Machine
@@ -17,10 +19,10 @@ package struct KubeletConfiguration: Sendable {
     package var cpus = 4
     /// As a quantity: `8Gi`.
     package var memory = "8Gi"
-    package var ephemeralStorage = "100Gi"
+    package var ephemeralStorage = "\(HostDisk.capacity >> 30)Gi"
     package var podsMax = 110
     package var kubeletVersion = "v1.36.2"
-    package var containerRuntimeVersion = "containerd://2.1.0"
+    package var containerRuntimeVersion = "containerd://" + NodeRuntime.version
     package var osImage = "Debian GNU/Linux 12 (bookworm)"
     package var kernelVersion = "5.15.0-67-generic"
     /// **Unit**: seconds east of UTC of the host's clock, which `config.seen` shows.
@@ -36,20 +38,30 @@ package struct KubeletConfiguration: Sendable {
     /// Upstream: a kubelet without `--kubeconfig`, kubernetes cmd/kubelet/app/server.go
     /// standaloneMode.
     package var isStandalone = false
+    /// A directory of manifests, or one file; empty for none.
     package var staticPodPath = "/etc/kubernetes/manifests"
+    /// Serves a Pod or a PodList; empty for none.
+    var staticPodURL = ""
+    var fileCheckFrequency = Defaults.fileCheckFrequency
+    var httpCheckFrequency = Defaults.fileCheckFrequency
+    var evictionHard = EvictionThreshold.defaults
+    var pressureTransitionPeriod = Defaults.pressureTransitionPeriod
+    package var runtimeEndpoint = "unix://" + NodeRuntime.socket
     /// The CA whose client certificates the kubelet's server accepts.
     package var clientCAFile = "/etc/kubernetes/pki/ca.crt"
-    /// Reads one manifest, in YAML or JSON; nil if it is neither.
-    package var decodeManifest: @Sendable ([UInt8]) -> Value?
+    package var log = KubeletLog.discarding
+    /// Fetches `staticPodURL` with the host's resolver.
+    package var web: WebClient?
+    /// The pods' volumes, which outlive a kubelet.
+    package var podDirectories: PodDirectories
 
     package init(
         nodeName: String, address: IPv4Address, hostFiles: FileSystem,
-        hostNetwork: NetworkNamespace,
-        decodeManifest: @escaping @Sendable ([UInt8]) -> Value? = { try? JSONParser.parse($0) }
+        hostNetwork: NetworkNamespace
     ) {
         (self.nodeName, self.address) = (nodeName, address)
         (self.hostFiles, self.hostNetwork) = (hostFiles, hostNetwork)
-        self.decodeManifest = decodeManifest
+        podDirectories = PodDirectories(hostNetwork.network.simulation, host: hostFiles, disk: nil)
     }
 
     /// What pods may use of the node.
@@ -65,7 +77,11 @@ package struct KubeletConfiguration: Sendable {
         [
             "enableServer": true, "staticPodPath": .string(staticPodPath),
             "syncFrequency": Self.text(Defaults.syncFrequency),
-            "fileCheckFrequency": Self.text(Defaults.fileCheckFrequency),
+            "fileCheckFrequency": Self.text(fileCheckFrequency),
+            "staticPodURL": .string(staticPodURL),
+            "evictionHard": Value(
+                stringMap: Dictionary(
+                    uniqueKeysWithValues: evictionHard.map { ($0.signal, $0.text) })),
             "address": "0.0.0.0", "port": .int(Int64(Node.kubeletPort)), "rotateCertificates": true,
             "authentication": [
                 "x509": ["clientCAFile": .string(clientCAFile)],

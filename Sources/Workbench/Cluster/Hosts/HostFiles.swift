@@ -11,42 +11,46 @@ struct HostFiles {
     /// PEM of the authority that hosts trust besides the cluster's.
     let publicAuthority: String
 
-    /// The small programs that any Linux has, for all hosts to begin with.
-    static func system(_ simulation: Simulation) throws(FileError) -> FileSystem {
+    /// The installed system that all hosts begin with, with files for `programs`.
+    func system(_ simulation: Simulation, programs: [String]) throws(FileError) -> FileSystem {
         let files = FileSystem(simulation)
-        try files.makeDirectory("/bin")
-        for name in BusyboxApplets.names {
-            try files.write("/bin/" + name, Array("#!program \(name)\n".utf8), mode: 0o755)
-        }
+        try files.install(programs, in: "/bin")
+        try files.makeDirectory("/usr")
+        try files.copy("/bin", of: files, to: "/usr/bin")
+        try writeSystem(to: files)
+        try KubeletFiles.installUnits(in: files, isStandalone: !topology.hasNodes)
         return files
     }
 
-    /// Lays the files of `node` into `files`.
-    func write(to files: FileSystem, node: Topology.Node) throws(FileError) {
-        try writeSystem(to: files, node: node)
-        try put("/etc/kubernetes/pki/ca.crt", pki.authority.certificatePEM, into: files)
+    /// Writes what kubeadm has left on a machine that is in the cluster.
+    func writeMember(_ node: Topology.Node, to files: FileSystem) throws(FileError) {
+        let authority = pki.authority.certificatePEM
+        try files.put(KubeletFiles.authority, authority)
+        try KubeletFiles.configure(node, of: topology, in: files)
+        try KubeletFiles.enable("kubelet", in: files)
         if let identity = pki.kubelet(node.name) {
-            try putConfig("kubelet.conf", "system:node:\(node.name)", identity, into: files)
+            try KubeletFiles.store(
+                identity, server: topology.apiURL, authority: Array(authority.utf8), in: files)
         }
         if node.isControlPlane { try writeControlPlane(to: files) }
     }
 
-    private func writeSystem(to files: FileSystem, node: Topology.Node) throws(FileError) {
-        try put("/etc/hostname", node.name + "\n", into: files)
+    private func writeSystem(to files: FileSystem) throws(FileError) {
         var hosts = "127.0.0.1   localhost localhost.localdomain\n"
-        for other in topology.nodes { hosts += "\(other.address) \(other.name)\n" }
+        for other in topology.machines { hosts += "\(other.address) \(other.name)\n" }
         for host in topology.etcdHosts { hosts += "\(host.address) \(host.name)\n" }
-        try put("/etc/hosts", hosts, into: files)
-        try put("/etc/resolv.conf", "nameserver \(topology.nameServer)\n", into: files)
+        try files.put("/etc/hosts", hosts)
+        try files.put("/etc/resolv.conf", "nameserver \(topology.nameServer)\n")
         let release =
             "NAME=\"CentOS Linux\"\nVERSION=\"7 (Core)\"\nID=\"centos\"\n"
             + "PRETTY_NAME=\"CentOS Linux 7 (Core)\"\n"
-        try put("/etc/os-release", release, into: files)
-        try put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n", into: files)
-        try put("/etc/group", "root:x:0:\n", into: files)
-        try put(PublicAuthority.hostBundle, publicAuthority, into: files)
+        try files.put("/etc/os-release", release)
+        try files.put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n")
+        try files.put("/etc/group", "root:x:0:\n")
+        try files.put(PublicAuthority.hostBundle, publicAuthority)
         for directory in [
             "/root", "/tmp", "/var/log", "/var/lib/etcd", "/etc/kubernetes/manifests",
+            "/etc/cni/net.d", "/var/lib/kubelet",
         ] {
             try files.makeDirectory(directory, withParents: true)
         }
@@ -57,10 +61,10 @@ struct HostFiles {
 
     private func writeControlPlane(to files: FileSystem) throws(FileError) {
         for (file, yaml) in StaticPods.manifests(topology) {
-            try put("/etc/kubernetes/manifests/" + file, yaml, mode: 0o600, into: files)
+            try files.put("/etc/kubernetes/manifests/" + file, yaml, mode: 0o600)
         }
         if let tokens = topology.tokenFile {
-            try put(StaticPods.tokenFile, tokens, mode: 0o600, into: files)
+            try files.put(StaticPods.tokenFile, tokens, mode: 0o600)
         }
         try putIdentity("apiserver", pki.apiServer, into: files)
         try putIdentity("apiserver-etcd-client", pki.apiServerEtcdClient, into: files)
@@ -69,16 +73,15 @@ struct HostFiles {
             try putIdentity("etcd/server", pki.etcdServer, into: files)
         }
         try putIdentity("etcd/healthcheck-client", pki.etcdHealthcheck, into: files)
-        try put("/etc/kubernetes/pki/etcd/ca.crt", pki.etcdAuthority.certificatePEM, into: files)
-        try put(
-            "/etc/kubernetes/pki/front-proxy-ca.crt", pki.frontProxyAuthority.certificatePEM,
-            into: files)
+        try files.put("/etc/kubernetes/pki/etcd/ca.crt", pki.etcdAuthority.certificatePEM)
+        try files.put(
+            "/etc/kubernetes/pki/front-proxy-ca.crt", pki.frontProxyAuthority.certificatePEM)
         try putIdentity("front-proxy-client", pki.frontProxyClient, into: files)
         if let admin = pki.client("admin") {
             try putConfig("admin.conf", "kubernetes-admin", admin, into: files)
             try files.makeDirectory("/root/.kube", withParents: true)
             let text = config("kubernetes-admin", admin)
-            try put("/root/.kube/config", text, mode: 0o600, into: files)
+            try files.put("/root/.kube/config", text, mode: 0o600)
         }
         for (file, component) in [
             ("controller-manager.conf", "kube-controller-manager"),
@@ -100,22 +103,14 @@ struct HostFiles {
     private func putConfig(
         _ file: String, _ user: String, _ identity: Identity, into files: FileSystem
     ) throws(FileError) {
-        try put("/etc/kubernetes/" + file, config(user, identity), mode: 0o600, into: files)
+        try files.put("/etc/kubernetes/" + file, config(user, identity), mode: 0o600)
     }
 
     private func putIdentity(
         _ name: String, _ identity: Identity, into files: FileSystem
     ) throws(FileError) {
-        try put("/etc/kubernetes/pki/\(name).crt", identity.certificatePEM, into: files)
-        try put("/etc/kubernetes/pki/\(name).key", identity.privateKeyPEM, mode: 0o600, into: files)
+        try files.put("/etc/kubernetes/pki/\(name).crt", identity.certificatePEM)
+        try files.put("/etc/kubernetes/pki/\(name).key", identity.privateKeyPEM, mode: 0o600)
     }
 
-    private func put(
-        _ path: String, _ text: String, mode: UInt16 = 0o644, into files: FileSystem
-    ) throws(FileError) {
-        if let slash = path.lastIndex(of: "/"), slash != path.startIndex {
-            try files.makeDirectory(String(path[..<slash]), withParents: true)
-        }
-        try files.write(path, Array(text.utf8), mode: mode)
-    }
 }

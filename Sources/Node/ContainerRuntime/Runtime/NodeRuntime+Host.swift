@@ -1,0 +1,70 @@
+package import Machine
+import Simulation
+
+/// What an administrator sees of containers on their host: processes, log files and disk space.
+///
+/// Differs: a host has no `containerd-shim` and `pause` processes.
+extension NodeRuntime {
+    /// The release of containerd that the runtime stands for.
+    package static let version = "2.1.0"
+    /// Where clients reach containerd.
+    package static let socket = "/run/containerd/containerd.sock"
+
+    /// What a gRPC client reports when nothing listens at the endpoint.
+    package static func dialError(_ socket: String = socket) -> String {
+        "validate service connection: validate CRI v1 runtime API for endpoint \"unix://\(socket)\": "
+            + "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error "
+            + "while dialing: dial unix \(socket): connect: no such file or directory\""
+    }
+
+    /// The main process of a running container.
+    package func mainProcess(of id: String) -> RunningProcess? { container(id)?.main }
+
+    package func diskUsage(_ id: String) -> Int {
+        container(id)?.machine.flatMap { configuration.hardware.disk?.usage(of: $0.files) } ?? 0
+    }
+
+    /// The configuration of the sandbox that `container` is in.
+    package func pod(of container: CRI.ContainerStatus) -> CRI.PodSandboxConfig? {
+        podSandboxes(ofPod: container.podUID).first?.config
+    }
+
+    /// The log file of a container, below `/var/log/pods`.
+    package func logPath(of container: CRI.ContainerStatus) -> String {
+        logDirectory(of: container) + "/\(container.attempt).log"
+    }
+
+    /// Shows the containers' logs in `/var/log/pods`, with links in `/var/log/containers`.
+    package func showLogs(in host: FileSystem) throws(FileError) {
+        try host.addView("/var/log/pods") { [self] files in
+            for container in containers(ofPod: nil) {
+                try files.makeDirectory(logDirectory(of: container), withParents: true)
+                try? files.addGenerated(logPath(of: container), mode: 0o640) {
+                    self.logFile(container.id)
+                }
+            }
+        }
+        try host.addView("/var/log/containers") { [self] files in
+            for container in containers(ofPod: nil) {
+                guard let pod = pod(of: container) else { continue }
+                try? files.link(
+                    "/\(pod.name)_\(pod.namespace)_\(container.name)-\(container.id).log",
+                    to: "/var/log/pods" + logPath(of: container))
+            }
+        }
+    }
+
+    private func logDirectory(of container: CRI.ContainerStatus) -> String {
+        pod(of: container).map { "/\($0.namespace)_\($0.name)_\($0.uid)/\(container.name)" } ?? ""
+    }
+
+    /// In the CRI's format: time, stream, `F` for a full line or `P` for a part, and the text.
+    private func logFile(_ id: String) -> [UInt8] {
+        (log(id)?.entries() ?? []).flatMap { entry in
+            let isFull = entry.bytes.last == UInt8(ascii: "\n")
+            let head =
+                "\(CivilTime(entry.time).rfc3339(fractionDigits: 9)) \(entry.stream.rawValue) \(isFull ? "F" : "P") "
+            return Array(head.utf8) + entry.bytes + (isFull ? [] : [UInt8(ascii: "\n")])
+        }
+    }
+}

@@ -1,0 +1,60 @@
+import API
+package import Machine
+package import Simulation
+
+/// `/var/lib/kubelet/pods`: the volumes of a node's pods. A restarted kubelet finds them unchanged.
+///
+/// Differs: `/var/lib/kubelet/pods` and `/var/log/pods` are read-only on the host.
+package final class PodDirectories: Sendable {
+    let disk: HostDisk?
+    private let simulation: Simulation
+    private let host: FileSystem
+    /// By the pods' uids.
+    private let pods: Confined<[String: (spec: PodSpec, volumes: PodVolumes)]>
+
+    /// `host` has the node's own files, and `disk` counts its space.
+    package init(_ simulation: Simulation, host: FileSystem, disk: HostDisk?) {
+        (self.simulation, self.host, self.disk) = (simulation, host, disk)
+        pods = Confined(simulation, [:])
+    }
+
+    /// Shows the directories among the host's files.
+    package func show() throws(FileError) {
+        try host.addView("/var/lib/kubelet/pods") { [pods] files in
+            for (uid, pod) in pods.value.sorted(by: { $0.key < $1.key }) {
+                try files.makeDirectory("/\(uid)/volumes", withParents: true)
+                try? files.copy("/etc-hosts", of: pod.volumes.files, to: "/\(uid)/etc-hosts")
+                for volume in pod.spec.volumes
+                where pod.volumes.files.exists("/volumes/" + volume.name) {
+                    let source = volume.sourceName ?? ""
+                    let plugin =
+                        ["emptyDir": "empty-dir", "downwardAPI": "downward-api"][source]
+                        ?? source.lowercased()
+                    let directory = "/\(uid)/volumes/kubernetes.io~\(plugin)"
+                    try files.makeDirectory(directory, withParents: true)
+                    try files.copy(
+                        "/volumes/" + volume.name, of: pod.volumes.files,
+                        to: "\(directory)/\(volume.name)")
+                }
+            }
+        }
+    }
+
+    /// The pod's volumes; empty at first.
+    func volumes(of pod: Pod) -> PodVolumes {
+        if let known = pods.value[pod.metadata.uid] { return known.volumes }
+        let made = PodVolumes(simulation, host: host)
+        pods.value[pod.metadata.uid] = (pod.spec, made)
+        return made
+    }
+
+    /// The disk space that the pod's volumes take. **Unit**: bytes.
+    func diskUsage(of uid: String) -> Int {
+        pods.value[uid].flatMap { disk?.usage(of: $0.volumes.files) } ?? 0
+    }
+
+    /// Deletes the pod's volumes.
+    package func remove(_ uid: String) {
+        if let pod = pods.value.removeValue(forKey: uid) { disk?.release(pod.volumes.files) }
+    }
+}

@@ -1,0 +1,24 @@
+import Encoding
+
+/// Shorthands for the configuration files of a host.
+extension FileSystem {
+    /// The text of a file in any encoding that editors save; nil if it cannot be read.
+    package func text(_ path: String) -> String? {
+        (try? read(path)).map { SavedText.decode($0) ?? String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// Writes `text`, and creates the directories above it.
+    package func put(_ path: String, _ text: String, mode: UInt16 = 0o644) throws(FileError) {
+        let directory = Self.join(Self.components(path).dropLast())
+        if !exists(directory) { try makeDirectory(directory, withParents: true) }
+        try write(path, Array(text.utf8), mode: mode)
+    }
+
+    /// Creates the executable files in `directory` that run the built-in programs `names`.
+    package func install(_ names: [String], in directory: String) throws(FileError) {
+        try makeDirectory(directory, withParents: true)
+        for name in names {
+            try write("\(directory)/\(name)", Array("#!program \(name)\n".utf8), mode: 0o755)
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package import Simulation
+
+/// The disk that a host shares with its containers and their volumes.
+///
+/// Differs: only files made by `fallocate`, or by `dd` from `/dev/zero`, take disk space; other files
+/// hold at most 64 MiB and are not counted.
+package final class HostDisk: Sendable {
+    /// **Unit**: bytes, as all amounts here.
+    package static let capacity = 100 << 30
+    /// What the operating system and the images take.
+    package static let systemBytes = 9 << 30
+
+    /// The file systems that have had large files.
+    private let users: Confined<[FileSystem]>
+
+    /// A disk with only the system on it.
+    package init(_ simulation: Simulation) { users = Confined(simulation, []) }
+
+    /// The free space.
+    package var available: Int {
+        users.value.reduce(Self.capacity - Self.systemBytes) { $0 - $1.rootNode.zeroBytes }
+    }
+
+    /// The space that `files` takes.
+    package func usage(of files: FileSystem) -> Int {
+        users.value.contains { $0 === files } ? files.rootNode.zeroBytes : 0
+    }
+
+    /// Makes `path` a file of `count` zeros. **Throws** `.noSpace` after taking all that was free.
+    package func allocate(_ count: Int, at path: String, in files: FileSystem) throws(FileError) {
+        try files.write(path, [])
+        let free = available
+        let owner = try files.fill(path, zeros: min(count, free))
+        if !users.value.contains(where: { $0 === owner }) { users.value.append(owner) }
+        if count > free { throw .noSpace }
+    }
+
+    /// Frees the space of a container or a pod that is gone.
+    package func release(_ files: FileSystem) { users.value.removeAll { $0 === files } }
+}

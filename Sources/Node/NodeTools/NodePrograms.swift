@@ -1,0 +1,54 @@
+import PodNetwork
+import Simulation
+package import ContainerRuntime
+package import Machine
+import Userland
+
+/// The administrator's programs of one node.
+package enum NodePrograms {
+    /// The parts of a node that the programs work on.
+    package struct Node: Sendable {
+        let services: ServiceManager
+        let runtime: NodeRuntime
+
+        /// A node with these services and this runtime.
+        package init(services: ServiceManager, runtime: NodeRuntime) {
+            (self.services, self.runtime) = (services, runtime)
+        }
+    }
+
+    /// Each program's name, and how to make it for the node on which it is run.
+    package static let all: [(name: String, make: @Sendable (Node) -> any Program)] = [
+        ("systemctl", { SystemctlProgram(services: $0.services) }),
+        ("journalctl", { JournalctlProgram(journal: $0.services.journal) }),
+        ("containerd", { ContainerdProgram(runtime: $0.runtime) }),
+        ("crictl", { CrictlProgram(runtime: $0.runtime) }),
+        ("ctr", { CtrProgram(runtime: $0.runtime) }),
+        ("iptables", { _ in IPTablesProgram() }),
+        ("iptables-save", { _ in SmallProgram("[-t nat|filter]", IPTablesProgram.save) }),
+        ("nft", { _ in NFTProgram() }),
+        ("ipvsadm", { _ in IPVSProgram() }),
+        ("conntrack", { _ in ConntrackProgram() }),
+        ("tcpdump", { _ in TcpdumpProgram() }),
+        ("bridge", { _ in SmallProgram("link [show]", bridge) }),
+    ]
+
+    private static func bridge(_ call: Call) async throws -> Int32 {
+        guard [["link"], ["link", "show"]].contains(call.arguments) else {
+            throw AppletFailure.unsupported((["bridge"] + call.arguments).joined(separator: " "))
+        }
+        try await call.print(NetworkText(call.process.network).bridgePorts)
+        return 0
+    }
+}
+
+extension Call {
+    /// `instant` on the host's clock, in the notation of strftime(3).
+    func time(_ instant: SimulatedInstant, _ format: String) -> String {
+        TimeFormat.render(
+            CivilTime(instant, secondsFromUTC: process.machine.secondsFromUTC), format)
+    }
+
+    /// The host's packet filter.
+    var rules: PacketRules { process.network.network.rules(of: process.network) }
+}

@@ -1,0 +1,134 @@
+import Simulation
+package import Encoding
+
+/// An address of an interface with the length of its network's prefix: `10.22.0.2/24`.
+package struct InterfaceAddress: Hashable, Sendable, CustomStringConvertible {
+    package let address: IPv4Address
+    package let network: IPv4Block
+
+    /// `prefixLength` is 0 to 32.
+    package init(_ address: IPv4Address, prefixLength: Int) {
+        (self.address, network) = (address, IPv4Block(address, prefixLength: prefixLength))
+    }
+
+    /// Reads `10.22.0.2/24`; an address alone has the prefix length 32.
+    package init?(_ text: String) {
+        guard let address = IPv4Address(String(text.prefix { $0 != "/" })),
+            let block = text.contains("/") ? IPv4Block(text) : address.block
+        else { return nil }
+        self.init(address, prefixLength: block.prefixLength)
+    }
+
+    package var description: String { "\(address)/\(network.prefixLength)" }
+}
+
+/// A network interface other than `lo`.
+package struct Link: Sendable {
+    /// What an interface is connected to.
+    package enum Kind: String, Sendable {
+        /// The local network of the hosts.
+        case ether
+        /// One end of a cable whose other end is in `peer`.
+        case veth
+        /// A switch for the links that name it as `master`.
+        case bridge
+        case dummy
+    }
+
+    package let name: String
+    package let kind: Kind
+    package let index: Int
+    package let mac: String
+    package internal(set) var addresses: [InterfaceAddress] = []
+    package internal(set) weak var peer: NetworkNamespace?
+    package internal(set) var peerIndex = 0
+    package var master: String?
+    package var isUp = true
+    package var mtu = 1500
+}
+
+/// An entry of a routing table.
+package struct IPRoute: Hashable, Sendable {
+    package let destination: IPv4Block
+    package let gateway: IPv4Address?
+    package let device: String
+    /// What added the route, if not an administrator: `kernel`, `bird`.
+    package let origin: String?
+
+    /// All addresses, as the default route's destination.
+    package static let everywhere = IPv4Block(.any, prefixLength: 0)
+
+    /// Without a gateway, the destination is directly on the device's network.
+    package init(
+        _ destination: IPv4Block, via gateway: IPv4Address? = nil, device: String,
+        origin: String? = nil
+    ) {
+        (self.destination, self.gateway, self.device, self.origin) = (
+            destination, gateway, device, origin
+        )
+    }
+}
+
+extension NetworkNamespace {
+    /// The interface called `name`.
+    package func link(_ name: String) -> Link? { links.first { $0.name == name } }
+
+    /// Changes the interface called `name`, if there is one.
+    package func changeLink(_ name: String, _ change: (inout Link) -> Void) {
+        if let index = links.firstIndex(where: { $0.name == name }) { change(&links[index]) }
+    }
+
+    /// Adds an interface, unless one has that name.
+    package func addLink(_ name: String, _ kind: Link.Kind) {
+        guard link(name) == nil else { return }
+        var random = SeededGenerator(seed: 0, stream: self.name + name)
+        let mac = ([2] + random.bytes(5)).map { Hex.text($0, width: 2) }.joined(separator: ":")
+        links.append(Link(name: name, kind: kind, index: takeLinkIndex(), mac: mac))
+    }
+
+    /// Connects this host to `pod` by a veth pair.
+    package func addVeth(
+        _ name: String, to pod: NetworkNamespace, as peerName: String, mtu: Int = 1500
+    ) {
+        addLink(name, .veth)
+        pod.addLink(peerName, .veth)
+        let (own, other) = (link(name)?.index ?? 0, pod.link(peerName)?.index ?? 0)
+        changeLink(name) { ($0.peer, $0.peerIndex, $0.mtu) = (pod, other, mtu) }
+        pod.changeLink(peerName) { ($0.peer, $0.peerIndex, $0.mtu) = (self, own, mtu) }
+    }
+
+    /// Gives an interface an address, and a route to that address's network.
+    package func addAddress(_ address: InterfaceAddress, to name: String) {
+        guard link(name)?.addresses.contains(address) == false else { return }
+        changeLink(name) { $0.addresses.append(address) }
+        updateAddresses()
+        if address.network.count > 1 {
+            routes.append(IPRoute(address.network, device: name, origin: "kernel"))
+        }
+    }
+
+    /// Replaces the addresses of an interface with single ones, which need no routes.
+    package func setAddresses(_ addresses: [IPv4Address], of name: String) {
+        changeLink(name) { $0.addresses = addresses.map { InterfaceAddress($0, prefixLength: 32) } }
+        updateAddresses()
+    }
+
+    /// Deletes an interface with its routes, and the other end if it is a veth.
+    package func removeLink(_ name: String) {
+        guard let link = link(name) else { return }
+        links.removeAll { $0.name == name }
+        routes.removeAll { $0.device == name }
+        for index in links.indices where links[index].master == name { links[index].master = nil }
+        if !link.addresses.isEmpty { updateAddresses() }
+        if let peer = link.peer, let end = peer.links.first(where: { $0.index == link.peerIndex }) {
+            peer.removeLink(end.name)
+        }
+    }
+
+    /// The route with the longest prefix that contains `address`.
+    package func route(to address: IPv4Address) -> IPRoute? {
+        routes.lazy.filter { $0.destination.contains(address) }.max {
+            $0.destination.prefixLength < $1.destination.prefixLength
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package import Encoding
+package import Simulation
+
+/// The packet filter of one host: its rule tables, its IPVS services and its pods' policies.
+///
+/// kube-proxy, CNI plugins and administrators write the tables, and each new connection runs through
+/// them (`RuleWalk`). kube-proxy's changes are applied only when a packet or a reader needs them.
+package final class PacketRules: Sendable {
+    /// A transport protocol, as the API spells it.
+    package enum Transport: String, Hashable, Sendable {
+        case tcp = "TCP"
+        case udp = "UDP"
+
+        /// As Linux tools spell it.
+        package var name: String { self == .tcp ? "tcp" : "udp" }
+    }
+
+    /// A connection whose addresses this host has translated, as `conntrack` lists it.
+    package struct Flow: Sendable {
+        package let original: Packet
+        package let translated: Packet
+        package let expiry: SimulatedInstant
+    }
+
+    private struct State {
+        var tables = RuleSet()
+        var pending: (@Sendable (inout RuleSet) -> Void)?
+        /// The only destination ports that kube-proxy's rules act on; nil for any.
+        var ports: Set<Int>? = []
+        var hasOtherRules = false
+        var virtualServices: [VirtualService] = []
+        var policies: [IPv4Address: PodPolicy] = [:]
+        var recent: [String: [IPv4Address: SimulatedInstant]] = [:]
+        var flows: [Flow] = []
+    }
+
+    let random: RandomStream
+    private let simulation: Simulation
+    private let state: Confined<State>
+
+    init(_ simulation: Simulation) {
+        self.simulation = simulation
+        state = Confined(simulation, State())
+        random = simulation.random("packet rules")
+    }
+
+    /// The rules that carry the host's traffic.
+    package var tables: RuleSet {
+        get {
+            if let rewrite = state.value.pending.take() { rewrite(&state.value.tables) }
+            return state.value.tables
+        }
+        set { (state.value.tables, state.value.hasOtherRules) = (newValue, true) }
+    }
+
+    /// Replaces kube-proxy's rules by `rewrite`; they act only on the destination `ports`, if given.
+    package func sync(ports: Set<Int>?, _ rewrite: @escaping @Sendable (inout RuleSet) -> Void) {
+        (state.value.pending, state.value.ports) = (rewrite, ports)
+    }
+
+    /// The services that the kernel balances with IPVS.
+    package var virtualServices: [VirtualService] {
+        get { state.value.virtualServices }
+        _modify { yield &state.value.virtualServices }
+    }
+
+    /// The ingress and egress rules of the host's pods, by address; other pods are unrestricted.
+    package var policies: [IPv4Address: PodPolicy] {
+        get { state.value.policies }
+        set { state.value.policies = newValue }
+    }
+
+    /// The translated connections that started within `Defaults.flowLifetime`, oldest first.
+    package var flows: [Flow] {
+        state.value.flows.filter { $0.expiry > simulation.now }
+    }
+
+    /// Forgets everything, as a reboot does.
+    func reset() { state.value = State() }
+
+    /// False if no rule can act on a packet to `port`.
+    func inspects(_ port: Int) -> Bool {
+        state.value.hasOtherRules || state.value.ports?.contains(port) ?? true
+    }
+
+    func track(_ original: Packet, as translated: Packet) {
+        if state.value.flows.count >= Defaults.flowsMax {
+            state.value.flows.removeFirst(Defaults.flowsMax / 2)
+        }
+        state.value.flows.append(
+            Flow(
+                original: original, translated: translated,
+                expiry: simulation.now.advanced(by: Defaults.flowLifetime)))
+    }
+
+    func remember(_ address: IPv4Address, in list: String) {
+        state.value.recent[list, default: [:]][address] = simulation.now
+    }
+
+    func isRecent(_ address: IPv4Address, in list: String, seconds: Int) -> Bool {
+        state.value.recent[list]?[address].map {
+            $0.duration(to: simulation.now) < .seconds(seconds)
+        } ?? false
+    }
+}

@@ -1,0 +1,97 @@
+package import Encoding
+
+/// The first packet of a connection. Later packets are translated as this one was.
+package struct Packet: Hashable, Sendable {
+    package var source: Endpoint
+    package var destination: Endpoint
+    package let transport: PacketRules.Transport
+    /// Set by rules for later rules on the same host.
+    var mark: UInt32 = 0
+}
+
+/// One rule of the kernel's packet filter: if all matches hold, the action is taken.
+///
+/// `iptables` and `nft` are two notations for the same rules.
+package struct Rule: Hashable, Sendable {
+    package var matches: [Match]
+    package var action: Action
+
+    /// The matches are tried, and printed, in their order.
+    package init(_ matches: [Match] = [], _ action: Action) {
+        (self.matches, self.action) = (matches, action)
+    }
+
+    /// A condition on a packet.
+    package indirect enum Match: Hashable, Sendable {
+        case not(Match)
+        case source(IPv4Block)
+        case destination(IPv4Block)
+        case transport(PacketRules.Transport)
+        /// The destination port; nil for any.
+        case port(PacketRules.Transport, Int?)
+        case localSource
+        case localDestination
+        /// Holds at random, with the probability `fraction` / 2^31.
+        case random(fraction: Int)
+        case mark(UInt32)
+        /// Conntrack states, such as `NEW`. Rules see only the first packet, which is new.
+        case state([String])
+        case member(Key, set: String)
+        /// The source was added to `list` within the last `seconds`.
+        case recent(list: String, seconds: Int)
+        /// Always holds, and adds the source to `list`.
+        case remember(list: String)
+        /// Always holds.
+        case comment(String)
+        /// Always holds; names an nfacct counter.
+        case accounting(String)
+
+        /// Holds for one packet in `count`.
+        package static func one(in count: Int) -> Match {
+            .random(fraction: Int((Double(1 << 31) / Double(count)).rounded()))
+        }
+    }
+
+    /// What happens to a packet that matches.
+    package enum Action: Hashable, Sendable {
+        case accept, drop, reject, `return`
+        case jump(String)
+        /// Like `jump`, but does not come back.
+        case goto(String)
+        case gotoRandom([String])
+        /// Takes the action that `map` has for the packet, if any.
+        case lookUp(Key, map: String)
+        case setMark(UInt32)
+        case toggleMark(UInt32)
+        /// Replaces the destination.
+        case dnat(Endpoint)
+        /// Replaces the destination with a port of this host.
+        case redirect(port: Int)
+        /// Replaces the source with the address of the outgoing interface.
+        case masquerade(randomPort: Bool)
+    }
+
+    /// The parts of a packet's destination by which a set or a map is searched.
+    package enum Key: Hashable, Sendable {
+        case address, port, addressAndPort
+
+        /// The key as nftables writes it: `10.96.0.1 . tcp . 443`.
+        package func text(_ endpoint: Endpoint, _ transport: PacketRules.Transport) -> String {
+            switch self {
+            case .address: "\(endpoint.address)"
+            case .port: "\(transport.name) . \(endpoint.port)"
+            case .addressAndPort: "\(endpoint.address) . \(transport.name) . \(endpoint.port)"
+            }
+        }
+    }
+}
+
+extension IPv4Block {
+    /// As Linux tools print it: a single address without `/32`.
+    package var shortDescription: String { count == 1 ? base.description : description }
+}
+
+extension IPv4Address {
+    /// The block that has only this address.
+    package var block: IPv4Block { IPv4Block(self, prefixLength: 32) }
+}

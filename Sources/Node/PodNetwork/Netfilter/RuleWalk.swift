@@ -1,0 +1,121 @@
+import Encoding
+import Simulation
+
+/// Runs one packet through the rules of one host.
+///
+/// Upstream: Linux net/netfilter/nf_tables_core.c nft_do_chain.
+struct RuleWalk {
+    private(set) var packet: Packet
+    private let host: NetworkNamespace
+    private let rules: PacketRules
+    /// Nil if no rule can act on the packet.
+    private let tables: RuleSet?
+    /// The address that masquerading gives to the packet.
+    private var outgoing = IPv4Address.any
+    /// Chains that jump to each other in a circle use this up, and the packet is dropped.
+    private var jumpsLeft = Defaults.jumpsMax
+
+    private enum Outcome { case undecided, accepted, returned }
+
+    init(_ packet: Packet, on host: NetworkNamespace) {
+        (self.packet, self.host, rules) = (packet, host, host.network.rules(of: host))
+        self.packet.mark = 0
+        tables = rules.inspects(packet.destination.port) ? rules.tables : nil
+    }
+
+    /// **Throws** `.refused` if a rule rejects the packet, `.timedOut` if one drops it.
+    mutating func pass(_ hook: Hook, leavingFrom address: IPv4Address = .any) throws(SocketError) {
+        guard let tables else { return }
+        outgoing = address
+        for (table, base) in tables.bases(at: hook) {
+            if try run(base.chain, of: table) != .accepted, base.dropsByDefault { throw .timedOut }
+        }
+    }
+
+    /// Lets IPVS choose a real server, if the packet is for one of its services.
+    mutating func balance() throws(SocketError) {
+        guard
+            let index = rules.virtualServices.firstIndex(where: {
+                $0.frontend == packet.destination && $0.transport == packet.transport
+            })
+        else { return }
+        let now = host.network.simulation.now
+        guard let server = rules.virtualServices[index].choose(for: packet.source.address, at: now)
+        else { throw .refused }
+        packet.destination = server
+    }
+
+    private mutating func run(_ chain: String, of table: RuleTable) throws(SocketError) -> Outcome {
+        jumpsLeft -= 1
+        guard jumpsLeft > 0 else { throw .timedOut }
+        for rule in table[chain] where rule.matches.allSatisfy({ holds($0, table) }) {
+            switch try take(rule.action, table) {
+            case .undecided: continue
+            case .accepted: return .accepted
+            case .returned: return .undecided
+            }
+        }
+        return .undecided
+    }
+
+    private func holds(_ match: Rule.Match, _ table: RuleTable) -> Bool {
+        switch match {
+        case .not(let inner): return !holds(inner, table)
+        case .source(let block): return block.contains(packet.source.address)
+        case .destination(let block): return block.contains(packet.destination.address)
+        case .transport(let transport): return transport == packet.transport
+        case .port(let transport, let port):
+            return transport == packet.transport && (port == nil || port == packet.destination.port)
+        case .localSource: return host.owns(packet.source.address)
+        case .localDestination: return host.owns(packet.destination.address)
+        case .random(let fraction): return rules.random.int(in: 0..<1 << 31) < fraction
+        case .mark(let bits): return packet.mark & bits == bits
+        case .state(let states): return states.contains("NEW")
+        case .member(let key, let set): return element(key, set, table) != nil
+        case .recent(let list, let seconds):
+            return rules.isRecent(packet.source.address, in: list, seconds: seconds)
+        case .remember(let list):
+            rules.remember(packet.source.address, in: list)
+            return true
+        case .comment, .accounting: return true
+        }
+    }
+
+    private mutating func take(_ action: Rule.Action, _ table: RuleTable) throws(SocketError)
+        -> Outcome
+    {
+        switch action {
+        case .drop: throw .timedOut
+        case .reject: throw .refused
+        case .return: return .returned
+        case .jump(let chain): return try run(chain, of: table)
+        case .goto(let chain): return try run(chain, of: table) == .accepted ? .accepted : .returned
+        case .gotoRandom(let chains):
+            return try take(.goto(chains[rules.random.int(in: chains.indices)]), table)
+        case .lookUp(let key, let map):
+            guard let found = element(key, map, table)?.action else { return .undecided }
+            return try take(found, table)
+        case .setMark(let bits):
+            packet.mark |= bits
+            return .undecided
+        case .toggleMark(let bits):
+            packet.mark ^= bits
+            return .undecided
+        case .accept: break
+        case .dnat(let endpoint): packet.destination = endpoint
+        case .redirect(let port):
+            packet.destination = Endpoint(host.addresses.first ?? .loopback, port)
+        case .masquerade(let randomPort):
+            if outgoing != .any { packet.source.address = outgoing }
+            if randomPort { packet.source.port = rules.random.int(in: 1024..<65_536) }
+        }
+        return .accepted
+    }
+
+    private func element(_ key: Rule.Key, _ set: String, _ table: RuleTable) -> (
+        action: Rule.Action?, comment: String?
+    )? {
+        table.sets.first { $0.name == set }?.elements[
+            key.text(packet.destination, packet.transport)]
+    }
+}

@@ -1,0 +1,139 @@
+import Encoding
+
+/// Follows the first packet of a connection from host to host, through rules and routing tables.
+///
+/// ```
+///   pod ──veth──▶ its host ──eth0──▶ another host ──veth or bridge──▶ pod
+///                 DNAT, filter,      the same
+///                 route, masquerade
+/// ```
+struct PacketPath {
+    /// With the addresses that the packet has by now.
+    private(set) var packet: Packet
+    private(set) var captured = CapturePoints()
+    private let source: NetworkNamespace
+    private var network: SimulatedNetwork { source.network }
+
+    /// One step of forwarding: out of `link` to `next`.
+    private struct Hop {
+        let link: Link
+        let next: NetworkNamespace
+    }
+
+    /// `port` is the source port; 0 for a caller that only asks for the way.
+    init(
+        from source: NetworkNamespace, port: Int, to remote: Endpoint,
+        _ transport: PacketRules.Transport
+    ) {
+        self.source = source
+        let address = remote.address.isLoopback ? .loopback : source.addresses.first ?? .loopback
+        packet = Packet(source: Endpoint(address, port), destination: remote, transport: transport)
+    }
+
+    /// Returns the namespace that receives the packet. **Throws** as Linux does if none does.
+    mutating func follow() throws(SocketError) -> NetworkNamespace {
+        guard source.isUp else { throw .networkUnreachable }
+        var host = source.host ?? source
+        if host !== source, let neighbour = try leavePod(for: host) { return neighbour }
+        for _ in 0..<Defaults.hopsMax {
+            guard let hop = try cross(host) else { return try checkWayBack(from: host) }
+            note(hop.link.name, of: host, isIncoming: false)
+            guard hop.next.isUp, hop.next.links.first?.isUp == true else { throw .timedOut }
+            if hop.next.host == nil, network.isCut(between: host, and: hop.next) { throw .timedOut }
+            note("eth0", of: hop.next, isIncoming: true)
+            if hop.next.host != nil { return try checkWayBack(from: hop.next) }
+            host = hop.next
+        }
+        throw .timedOut
+    }
+
+    /// Returns the receiver if it is the pod itself or on its bridge; nil if the host must route.
+    private mutating func leavePod(for host: NetworkNamespace) throws(SocketError)
+        -> NetworkNamespace?
+    {
+        let address = packet.destination.address
+        if source.owns(address) { return source }
+        guard let route = source.route(to: address), let own = source.link(route.device), own.isUp
+        else { throw .networkUnreachable }
+        guard let end = host.links.first(where: { $0.index == own.peerIndex }), end.isUp else {
+            throw .hostUnreachable
+        }
+        note(own.name, of: source, isIncoming: false)
+        note(end.master ?? end.name, of: host, isIncoming: true)
+        guard let bridge = end.master else { return nil }
+        if host.owns(route.gateway ?? address) { return nil }
+        guard let neighbour = Self.member(of: bridge, on: host, owning: address) else {
+            throw .hostUnreachable
+        }
+        return neighbour
+    }
+
+    /// Runs the host's rules and routes; nil if the packet is for the host itself.
+    private mutating func cross(_ host: NetworkNamespace) throws(SocketError) -> Hop? {
+        var walk = RuleWalk(packet, on: host)
+        try walk.pass(host === source ? .output : .prerouting)
+        if host.owns(walk.packet.destination.address) {
+            try walk.pass(.input)
+            try walk.balance()
+        } else if host !== source {
+            try walk.pass(.forward)
+        }
+        var hop: Hop?
+        if !host.owns(walk.packet.destination.address) {
+            hop = try self.hop(from: host, to: walk.packet.destination.address)
+            try walk.pass(
+                .postrouting,
+                leavingFrom: hop?.link.addresses.first?.address ?? host.addresses.first ?? .any)
+        }
+        if packet.source.port != 0,
+            (walk.packet.source, walk.packet.destination) != (packet.source, packet.destination)
+        {
+            network.rules(of: host).track(packet, as: walk.packet)
+        }
+        packet = walk.packet
+        if hop == nil, host === source { note("lo", of: host, isIncoming: true) }
+        return hop
+    }
+
+    private func hop(from host: NetworkNamespace, to address: IPv4Address) throws(SocketError)
+        -> Hop
+    {
+        guard let route = host.route(to: address), let link = host.link(route.device), link.isUp
+        else { throw .networkUnreachable }
+        let next: NetworkNamespace?
+        switch link.kind {
+        case .veth: next = link.peer?.owns(address) == true ? link.peer : nil
+        case .bridge: next = Self.member(of: link.name, on: host, owning: address)
+        case .dummy: throw .timedOut
+        case .ether where route.destination == IPRoute.everywhere:
+            // This stands for the router, and for the routes that the pod network announces.
+            next = network.owner(of: address).map { $0.host ?? $0 }
+            if next === host || next == nil && address.bits >> 24 == 10 { throw .timedOut }
+        case .ether: next = network.owner(of: route.gateway ?? address)
+        }
+        guard let next else { throw .hostUnreachable }
+        return Hop(link: link, next: next)
+    }
+
+    private static func member(
+        of bridge: String, on host: NetworkNamespace, owning address: IPv4Address
+    ) -> NetworkNamespace? {
+        host.links.first { $0.master == bridge && $0.isUp && $0.peer?.owns(address) == true }?.peer
+    }
+
+    /// A connection times out if the receiver has no route for its answer.
+    private func checkWayBack(from receiver: NetworkNamespace) throws(SocketError)
+        -> NetworkNamespace
+    {
+        let (host, address) = (receiver.host ?? receiver, packet.source.address)
+        if host.owns(address) { return receiver }
+        guard receiver.route(to: address) != nil, (try? hop(from: host, to: address)) != nil else {
+            throw .timedOut
+        }
+        return receiver
+    }
+
+    private mutating func note(_ device: String, of namespace: NetworkNamespace, isIncoming: Bool) {
+        captured.add(packet, at: device, of: namespace, isIncoming: isIncoming)
+    }
+}

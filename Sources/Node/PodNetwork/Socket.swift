@@ -1,0 +1,23 @@
+/// A listening or connected socket, as `ss` shows it.
+package struct Socket: Sendable {
+    package var transport = PacketRules.Transport.tcp
+    package let local: Endpoint
+    /// Nil for a socket that listens.
+    package var remote: Endpoint?
+    package var owner: Owner?
+
+    /// The process that has a socket open.
+    package struct Owner: Sendable {
+        package let name: String
+        /// As the host numbers it.
+        package let processID: Int
+
+        /// The process that the current task belongs to.
+        @TaskLocal package static var current: Owner?
+
+        /// `name` is the program's, without its directory.
+        package init(name: String, processID: Int) {
+            (self.name, self.processID) = (name, processID)
+        }
+    }
+}

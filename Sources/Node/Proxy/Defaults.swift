@@ -1,0 +1,11 @@
+/// The defaults of kube-proxy, with upstream's names.
+enum Defaults {
+    /// How often all rules are written although nothing changed. Upstream: `syncPeriod`.
+    static let syncPeriod: Duration = .seconds(30)
+    /// Marks packets that are to be masqueraded. Upstream: `masqueradeBit` 14.
+    static let masqueradeMark: UInt32 = 0x4000
+    /// Serves `/proxyMode` on the loopback address. Upstream: `metricsBindAddress`.
+    static let metricsPort = 10_249
+    /// **Unit**: endpoints that mode userspace tries for one connection.
+    static let userspaceAttempts = 4
+}

@@ -1,0 +1,53 @@
+import Encoding
+import PodNetwork
+
+/// One port of a Service with its endpoints, as every mode of kube-proxy needs it.
+///
+/// Upstream: kubernetes pkg/proxy/serviceport.go, topology.go.
+struct ProxiedPort: Sendable {
+    /// `default/web`
+    var service: String
+    /// The port's name; empty if it has none.
+    var portName = ""
+    var transport = PacketRules.Transport.tcp
+    var clusterIP: Endpoint
+    var externalIPs: [IPv4Address] = []
+    var loadBalancerIPs: [IPv4Address] = []
+    var nodePort: Int?
+    var healthCheckNodePort: Int?
+    /// With `sessionAffinity: ClientIP`, how long a silent client keeps its endpoint.
+    var affinitySeconds: Int?
+    var endpoints: [Endpoint] = []
+    /// Those on this node.
+    var localEndpoints: [Endpoint] = []
+    var isInternalLocal = false
+    var isExternalLocal = false
+
+    /// `default/web:http`
+    var name: String { portName.isEmpty ? service : "\(service):\(portName)" }
+
+    /// The external IPs and the load balancer's, each with the port.
+    var externalFrontends: [Endpoint] {
+        (externalIPs + loadBalancerIPs).map { Endpoint($0, clusterIP.port) }
+    }
+
+    var isExternal: Bool { nodePort != nil || !externalFrontends.isEmpty }
+    var internalEndpoints: [Endpoint] { isInternalLocal ? localEndpoints : endpoints }
+    var externalEndpoints: [Endpoint] { isExternalLocal ? localEndpoints : endpoints }
+
+    /// Clients in the cluster use all endpoints at external addresses, whatever the policy says.
+    var usesAllEndpoints: Bool { !endpoints.isEmpty && (!isInternalLocal || isExternal) }
+    var usesLocalEndpoints: Bool {
+        !localEndpoints.isEmpty && (isInternalLocal || isExternalLocal && isExternal)
+    }
+
+    /// The start of the hash of `text`, from which chains get their names.
+    static func hash(_ text: String, length: Int) -> String {
+        String(Base32.encode(Digest.sha256.bytes(of: Array(text.utf8)).prefix(10)).prefix(length))
+    }
+}
+
+extension [Endpoint] {
+    /// Upstream sorts endpoints by their text, so 10.244.0.10 comes before 10.244.0.7.
+    var inRuleOrder: [Endpoint] { map { ($0.description, $0) }.sorted { $0.0 < $1.0 }.map(\.1) }
+}

@@ -1,0 +1,106 @@
+import NodeTools
+import CNI
+import ContainerRuntime
+import Kubelet
+package import Machine
+package import PodNetwork
+import Simulation
+
+/// One machine of the cluster: its files and processes, systemd, the container runtime and the kubelet.
+///
+/// ```
+///   powerOn ─▶ systemd ─┬─▶ containerd.service ─▶ runtime ─▶ CNI plugins
+///                       └─▶ kubelet.service ────▶ KubeletProgram
+/// ```
+package final class ClusterNode: Sendable {
+    package let plan: Topology.Node
+    /// The host, for programs that run on it.
+    package let machine: SimulatedMachine
+    let services: ServiceManager
+    let runtime: NodeRuntime
+    let podDirectories: PodDirectories
+    private let state: Confined<State>
+
+    private struct State {
+        var kubelet: KubeletProcess?
+        var isOn = false
+        var boots: Int
+    }
+
+    /// A machine that is off. `containers` has the programs of images.
+    init(
+        _ plan: Topology.Node, machine: SimulatedMachine, images: ImageRegistry,
+        containers: ProgramCatalog
+    ) throws(FileError) {
+        let simulation = machine.simulation
+        (self.plan, self.machine, services) = (plan, machine, ServiceManager(machine))
+        let network = CNINetwork(machine) { [journal = services.journal] problem in
+            journal.append(
+                NodeRuntime.logLine("error", problem, at: simulation.now), unit: "containerd",
+                writer: "containerd")
+        }
+        var configuration = NodeRuntime.Configuration(
+            registry: images, programs: containers, plugin: network, host: machine.network,
+            hardware: machine.hardware)
+        configuration.processes = machine.processes
+        runtime = NodeRuntime(simulation, configuration)
+        runtime.isServing = false
+        podDirectories = PodDirectories(
+            simulation, host: machine.files, disk: machine.hardware.disk)
+        state = Confined(simulation, State(boots: simulation.life))
+        try runtime.showLogs(in: files)
+        try podDirectories.show()
+    }
+
+    /// The host's own files.
+    package var files: FileSystem { machine.files }
+
+    /// The host's own network.
+    package var network: NetworkNamespace { machine.network }
+
+    /// The kubelet, while one runs.
+    var kubelet: KubeletProcess? {
+        get { state.value.kubelet }
+        set { state.value.kubelet = newValue }
+    }
+
+    /// How often the machine was started before this time.
+    var bootCount: Int { state.value.boots }
+
+    /// Whether the machine has power.
+    package var isOn: Bool { state.value.isOn }
+
+    /// Boots the machine: systemd starts the enabled services.
+    package func powerOn() {
+        guard !isOn else { return }
+        (state.value.isOn, network.isUp) = (true, true)
+        services.reload()
+        for name in services.enabled { services.start(name) }
+    }
+
+    /// Ends all processes and drops the kernel's network state; files stay.
+    ///
+    /// Differs: `reboot` and `shutdown` end processes as a loss of power does, and the learner's
+    /// terminals on the master survive its reboot.
+    package func powerOff() {
+        guard isOn else { return }
+        (state.value.isOn, state.value.boots) = (false, bootCount + 1)
+        services.halt()
+        runtime.halt()
+        network.network.reset(network)
+        guard !plan.isControlPlane else { return }
+        network.isUp = false
+        for process in machine.processes.all where process.id != 1 {
+            _ = machine.processes.signal(process.id, .kill)
+        }
+    }
+
+    /// Powers the machine off, and on again after `Defaults.rebootTime`.
+    func reboot() {
+        powerOff()
+        machine.simulation.spawn("reboot \(plan.name)") { [self] in
+            try? await machine.simulation.sleep(for: Defaults.rebootTime)
+            powerOn()
+        }
+    }
+}

@@ -1,0 +1,126 @@
+import CNI
+import Client
+import ContainerRuntime
+import Kubelet
+import Machine
+import NodeTools
+import PKI
+import PodNetwork
+import Simulation
+import Userland
+
+/// Makes the machines of a cluster from one installed system and one catalog of programs.
+struct HostFactory {
+    private let cluster: Cluster
+    private let ipam: IPAM
+    private let hostFiles: HostFiles
+    private let system: FileSystem
+    private var hostPrograms = StandardPrograms.catalog
+    private let containerPrograms: ProgramCatalog
+
+    /// The programs of hosts that need their machine or their cluster.
+    private static var programs: [String: HostProgram.Maker] {
+        var programs: [String: HostProgram.Maker] = [:]
+        for (name, make) in NodePrograms.all {
+            programs[name] = { make(.init(services: $1.services, runtime: $1.runtime)) }
+        }
+        for name in ["reboot", "shutdown", "poweroff", "halt"] {
+            programs[name] = { ShutdownProgram(node: $1) }
+        }
+        programs["kubelet"] = { KubeletProgram(cluster: $0, node: $1) }
+        programs["kubeadm"] = { KubeadmProgram(cluster: $0, node: $1) }
+        return programs
+    }
+
+    init(_ cluster: Cluster) throws {
+        self.cluster = cluster
+        ipam = IPAM(cluster.simulation, pool: cluster.topology.podNetwork)
+        hostFiles = HostFiles(
+            topology: cluster.topology, pki: cluster.pki,
+            publicAuthority: try PublicAuthority.make().certificatePEM)
+        system = try hostFiles.system(
+            cluster.simulation, programs: StandardPrograms.hostNames + Self.programs.keys.sorted())
+        containerPrograms = SystemPrograms.catalog(of: cluster)
+        for (name, make) in Self.programs {
+            hostPrograms[name] = HostProgram(cluster: WeakCluster(cluster), make: make)
+        }
+        for (name, program) in CNIPlugins.programs(calico: try calico()) {
+            // The prefix keeps the plugin `bridge` apart from bridge(8).
+            hostPrograms["cni-" + name] = program
+            try system.put("\(CNINetwork.binaries)/\(name)", "#!program cni-\(name)\n", mode: 0o755)
+        }
+    }
+
+    /// The machine of `plan`, switched off. Unless `isMember`, kubeadm has not been run on it.
+    func make(_ plan: Topology.Node, network: NetworkNamespace, isMember: Bool) throws
+        -> ClusterNode
+    {
+        ipam.assign(plan.podBlock, to: plan.name, firstOffset: plan.podOffset)
+        let files = FileSystem(copying: system)
+        try files.put("/etc/hostname", plan.name + "\n")
+        if isMember { try hostFiles.writeMember(plan, to: files) }
+        var (hardware, privileges) = (SimulatedMachine.Hardware(), SimulatedMachine.Privileges())
+        (hardware.disk, privileges.isPrivileged) = (HostDisk(cluster.simulation), true)
+        let machine = SimulatedMachine(
+            simulation: cluster.simulation, files: files, network: network, hostname: plan.name,
+            programs: hostPrograms,
+            secondsFromUTC: cluster.topology.hostSecondsFromUTC, hardware: hardware,
+            privileges: privileges)
+        let node = try ClusterNode(
+            plan, machine: machine, images: cluster.images, containers: containerPrograms)
+        for image in SystemImages.names(cluster.topology) where isMember {
+            node.runtime.preload(image)
+        }
+        return node
+    }
+
+    /// Calico's plugin annotates pods under its own identity.
+    private func calico() throws -> CalicoPlugin {
+        let chain = try cluster.pki.authority.issue(commonName: "calico-cni", for: .client).chain
+        return CalicoPlugin(ipam: ipam) { [cluster = WeakCluster(cluster)] sandbox in
+            guard let cluster = cluster.value, let host = sandbox.network.host else { return }
+            let client = KubeClient(
+                transport: cluster.transport(from: host, certificateChain: chain),
+                simulation: cluster.simulation, userAgent: "calico-cni/v3.25.0")
+            await CalicoAnnotator(client).annotate(sandbox)
+        }
+    }
+}
+
+/// A program that is made for the machine on which it starts.
+private struct HostProgram: Program {
+    typealias Maker = @Sendable (Cluster, ClusterNode) -> any Program
+
+    let cluster: WeakCluster
+    let make: Maker
+
+    func run(_ process: Process) async -> Int32 {
+        guard let cluster = cluster.value, let node = cluster.node(process.machine.hostname) else {
+            return 1
+        }
+        return await make(cluster, node).run(process)
+    }
+}
+
+/// `reboot`, `shutdown`, `poweroff` and `halt`.
+private struct ShutdownProgram: Applet {
+    static let usage = "[-h|-r] [now]"
+
+    let node: ClusterNode
+
+    func main(_ call: Call) async throws -> Int32 {
+        let options = try Options(call.arguments, "hrPf")
+        if let time = options.operands.first, !["now", "0", "+0"].contains(time) {
+            throw AppletFailure.unsupported("the time \(time)")
+        }
+        if call.name == "reboot" || options.has("r") {
+            node.reboot()
+        } else if node.plan.isControlPlane {
+            throw AppletFailure(
+                "your terminal is on this machine; use reboot, or shut down a worker")
+        } else {
+            node.powerOff()
+        }
+        return 0
+    }
+}

@@ -1,0 +1,103 @@
+import API
+import Client
+import ContainerRuntime
+import Encoding
+import Kubectl
+import Kubelet
+import Machine
+import PKI
+import PodNetwork
+import Simulation
+import Userland
+
+/// `/usr/bin/kubelet`: reads its flags and files, gets its credentials, and runs a `KubeletProcess`.
+///
+/// Upstream: kubernetes cmd/kubelet/app/server.go.
+struct KubeletProgram: Program {
+    let cluster: Cluster
+    let node: ClusterNode
+
+    func run(_ process: Process) async -> Int32 {
+        let version = cluster.topology.kubernetesVersion
+        if process.arguments.contains("--version") {
+            try? await process.output.write("Kubernetes \(version)\n")
+            return 0
+        }
+        process.endOnRequest()
+        return await KubeletLog.writing(to: process) { log in
+            do throws(KubeletStartError) {
+                let options = try KubeletOptions(process.arguments.dropFirst())
+                var configuration = configuration(process, log)
+                try options.apply(to: &configuration)
+                log.info("server.go:529", "Kubelet version", ["kubeletVersion": version])
+                try check(configuration)
+                let health = try listenForHealthChecks(process)
+                let client = try await KubeletCredentials(
+                    cluster: cluster, process: process, log: log
+                ).client(options)
+                await run(
+                    KubeletProcess(
+                        configuration: configuration, client: client, runtime: node.runtime), health
+                )
+                return 0
+            } catch {
+                log.error("run.go:72", "command failed", ["err": error.text])
+                return 1
+            }
+        }
+    }
+
+    private func configuration(_ process: Process, _ log: KubeletLog) -> KubeletConfiguration {
+        var configuration = KubeletConfiguration(
+            nodeName: node.plan.name, address: node.plan.address, hostFiles: node.files,
+            hostNetwork: node.network)
+        configuration.bootCount = node.bootCount
+        configuration.secondsFromUTC = cluster.topology.hostSecondsFromUTC
+        configuration.kubeletVersion = cluster.topology.kubernetesVersion
+        configuration.podDirectories = node.podDirectories
+        (configuration.log, configuration.web) = (log, WebClient(process: process))
+        return configuration
+    }
+
+    private func check(_ configuration: KubeletConfiguration) throws(KubeletStartError) {
+        let authority = configuration.clientCAFile
+        guard node.files.exists(authority) else {
+            throw KubeletStartError(
+                "failed to construct kubelet dependencies: unable to load client CA file \(authority): open \(authority): no such file or directory"
+            )
+        }
+        let socket = String(configuration.runtimeEndpoint.trimmingPrefix("unix://"))
+        guard node.runtime.isServing, socket.trimmingPrefix("/var") == NodeRuntime.socket else {
+            throw KubeletStartError("failed to run Kubelet: " + NodeRuntime.dialError(socket))
+        }
+    }
+
+    /// The port also keeps a second kubelet from starting on the host.
+    private func listenForHealthChecks(_ process: Process) throws(KubeletStartError) -> Listener {
+        do { return try process.listen(Defaults.kubeletHealthPort, on: .loopback) } catch {
+            throw KubeletStartError(
+                "listen tcp 127.0.0.1:\(Defaults.kubeletHealthPort): bind: address already in use")
+        }
+    }
+
+    /// Runs the kubelet, and serves its port with a self-signed certificate.
+    private func run(_ kubelet: KubeletProcess, _ health: Listener) async {
+        node.kubelet = kubelet
+        defer { node.kubelet = nil }
+        await withTaskGroup(of: Void.self) { tasks in
+            tasks.addTask { await kubelet.run() }
+            tasks.addTask {
+                await HTTPServer(cluster.simulation) { _, _ in .health(isHealthy: true, "ok") }
+                    .serve(health)
+            }
+            guard
+                let identity = try? Identity.selfMade(
+                    for: node.plan.name, addresses: [node.plan.address.description],
+                    cluster.simulation)
+            else { return }
+            await APIListener(certificateChain: identity.chain, port: Node.kubeletPort).run(
+                on: node.network
+            ) { await kubelet.answer($0) }
+        }
+    }
+}

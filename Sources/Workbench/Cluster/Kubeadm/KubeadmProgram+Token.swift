@@ -1,0 +1,130 @@
+import API
+import Client
+import Kubectl
+import Machine
+import PKI
+import Simulation
+import Userland
+
+/// `kubeadm token`: bootstrap tokens are Secrets in kube-system.
+extension KubeadmProgram {
+    func token(_ arguments: [String], _ call: Call) async throws {
+        let options = try Options(
+            arguments, "pt:d:k:",
+            long: ["print-join-command": "p", "ttl": "t", "description": "d", "kubeconfig": "k"])
+        let random = call.simulation.random("kubeadm")
+        let given = options.operands.dropFirst()
+        let token = given.first ?? "\(random.nameSuffix(6)).\(random.nameSuffix(16))"
+        if options.operands == ["generate"] { return try await call.print(token) }
+        let config: KubectlConfig
+        do {
+            config = try KubectlProgram.config(
+                at: options["k"] ?? "/etc/kubernetes/admin.conf", cluster, call.process)
+        } catch {
+            throw ClusterError("failed to load admin kubeconfig: \(error.text)")
+        }
+        let client = try KubectlProgram.client(config, cluster, call.process)
+        switch options.operands.first {
+        case "create":
+            try await create(token, options, client)
+            let pin = Self.pin(config.certificateAuthority ?? [])
+            try await call.print(
+                options.has("p")
+                    ? "kubeadm join \(config.host) --token \(token) --discovery-token-ca-cert-hash \(pin)"
+                    : token)
+        case "list": try await list(client, call)
+        case "delete":
+            for id in given.map({ $0.prefix { $0 != "." } }) {
+                try await client.delete(
+                    Secret.self, namespace: "kube-system",
+                    name: BootstrapToken.secretNamePrefix + id)
+                try await call.print("bootstrap token \"\(id)\" deleted")
+            }
+        default: throw AppletFailure("", showsUsage: true)
+        }
+    }
+
+    /// The two parts of `abcdef.0123456789abcdef`.
+    static func parts(of token: String) throws -> (id: String, secret: String) {
+        let parts = token.split(separator: ".").map(String.init)
+        guard parts.map(\.utf8.count) == [6, 16],
+            parts.joined().allSatisfy({ $0.isASCII && ($0.isLowercase || $0.isNumber) })
+        else {
+            throw ClusterError(
+                "the bootstrap token \"\(token)\" was not of the form "
+                    + #""\\A([a-z0-9]{6})\\.([a-z0-9]{16})\\z""#)
+        }
+        return (parts[0], parts[1])
+    }
+
+    /// The first certificate in PEM text, as DER.
+    static func certificate(in pem: [UInt8]) -> [UInt8] {
+        PEM.decode(String(decoding: pem, as: UTF8.self), type: "CERTIFICATE").first ?? []
+    }
+
+    /// The value of `--discovery-token-ca-cert-hash` for the CA in PEM text.
+    static func pin(_ pem: [UInt8]) -> String {
+        CertificateVerifier.publicKeyPin(ofDER: certificate(in: pem)) ?? ""
+    }
+
+    /// A time that is left, in its largest unit: `23h`, `364d`.
+    static func residual(_ duration: Duration) -> String {
+        let seconds = Int(duration.inSeconds)
+        let unit = [(365 * 86_400, "y"), (86_400, "d"), (3600, "h"), (60, "m"), (1, "s")].first {
+            seconds >= $0.0
+        }
+        return unit.map { "\(seconds / $0.0)\($0.1)" } ?? "<invalid>"
+    }
+
+    private func create(_ token: String, _ options: Options, _ client: KubeClient) async throws {
+        let (id, secret) = try Self.parts(of: token)
+        guard let life = GoDuration.parse(options["t"] ?? "24h") else {
+            throw ClusterError("invalid argument \"\(options["t"] ?? "")\" for \"--ttl\" flag")
+        }
+        var data = [
+            "token-id": id, "token-secret": secret, "usage-bootstrap-authentication": "true",
+            "usage-bootstrap-signing": "true",
+            "auth-extra-groups": "system:bootstrappers:kubeadm:default-node-token",
+        ]
+        data["description"] = options["d"]
+        if life != .zero {
+            data["expiration"] = CivilTime(client.simulation.now.advanced(by: life)).rfc3339
+        }
+        var object = Secret(namespace: "kube-system", name: BootstrapToken.secretNamePrefix + id)
+        object.value["type"] = .string(BootstrapToken.secretType)
+        object.value["stringData"] = Value(stringMap: data)
+        do { try await client.create(object) } catch {
+            throw ClusterError(
+                error.reason == .alreadyExists
+                    ? "a token with id \"\(id)\" already exists" : error.message)
+        }
+    }
+
+    private func list(_ client: KubeClient, _ call: Call) async throws {
+        let rows = try await client.list(Secret.self, namespace: "kube-system").items.compactMap {
+            secret in
+            BootstrapToken(secret).map { token in
+                let life = token.expiration.map {
+                    Self.residual(call.simulation.now.duration(to: $0)) + "\t"
+                        + CivilTime($0).rfc3339
+                }
+                let usages =
+                    (token.authenticates ? ["authentication"] : [])
+                    + (token.signs ? ["signing"] : [])
+                let description = secret.bytes("description").map {
+                    String(decoding: $0, as: UTF8.self)
+                }
+                return [
+                    "\(token.id).\(token.secret)", life ?? "<forever>\t<never>",
+                    usages.joined(separator: ","), description ?? "<none>",
+                    token.extraGroups.joined(separator: ","),
+                ].joined(separator: "\t")
+            }
+        }
+        if !rows.isEmpty {
+            try await call.printTable(
+                ["TOKEN\tTTL\tEXPIRES\tUSAGES\tDESCRIPTION\tEXTRA GROUPS"] + rows, minimumWidth: 10,
+                padding: 3)
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import Foundation
+import Simulation
+import Testing
+
+@testable import Session
+
+/// Sessions on the cluster's machines, from `testdata/machines`.
+///
+/// A line `$ COMMAND` is typed. Each line after it must be part of the output, or with `! ` before it
+/// must not.
+@Suite("Nodes as machines")
+struct MachineTests {
+    private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+        .appendingPathComponent("testdata").path
+
+    private func lines(_ file: String) throws -> [Substring] {
+        try String(contentsOfFile: "\(Self.folder)/\(file)", encoding: .utf8).split(separator: "\n")
+            .filter { !$0.hasPrefix("#") }
+    }
+
+    private func console() throws -> SessionConsole {
+        SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 3))))
+    }
+
+    @Test(
+        "each command shows what a real node would",
+        arguments: try FileManager.default.contentsOfDirectory(atPath: folder + "/machines")
+            .sorted())
+    func session(file: String) throws {
+        let console = try console()
+        var (command, output) = ("", "")
+        for line in try lines("machines/" + file) {
+            if line.hasPrefix("$ ") {
+                command = String(line.dropFirst(2))
+                output = console.type(command).joined(separator: "\n")
+            } else {
+                let isAsExpected =
+                    output.contains(line.trimmingPrefix("! ")) != line.hasPrefix("! ")
+                #expect(isAsExpected, "\(line)\n$ \(command)\n\(output)")
+            }
+        }
+    }
+
+    @Test("the table of administrators' commands in docs/fidelity.md is true")
+    func commands() throws {
+        let console = try console()
+        for line in try lines("node-commands.txt") {
+            let command = String(line.drop { $0 != ":" }.dropFirst(2))
+            let result = console.run(ConsoleCommand(terminal: "", input: [command]))
+            let isRefused = result.output.contains { $0.contains("not supported by Kubarium") }
+            let status =
+                isRefused ? "refused by name" : [0: "supported", 127: "missing"][result.exitCode]
+            #expect(status == String(line.prefix { $0 != ":" }), "\(command): \(result.output)")
+        }
+    }
+}
