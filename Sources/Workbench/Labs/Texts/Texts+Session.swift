@@ -158,7 +158,8 @@ extension Texts {
         clock             the cluster's time; clock pace instant|real|step; clock advance 1h
         why KIND/NAME     the events, reconciles and writes that led to an object's state
         step [N]          after clock pace step: run the next reconcile and show it
-        ssh MACHINE       log in to a node; power lists the machines, power off|on MACHINE switches one
+        ssh MACHINE       log in to a node
+        power             the machines; power off|on MACHINE switches one
         partition A,B C   cut the network between groups of etcd members; heal joins it again
         crash M           kill etcd member M; restart M starts it (kubarium --etcd-members 5)
         timeline          the history of each etcd member; timeline --svg FILE as a picture
@@ -186,7 +187,8 @@ extension Texts {
         clock             集群时间；clock pace instant|real|step；clock advance 1h
         why KIND/NAME     导致对象当前状态的事件、调谐和写入
         step [N]          在 clock pace step 之后：执行并显示下一次调谐
-        ssh MACHINE       登录节点；power 列出机器，power off|on MACHINE 关闭或开启一台
+        ssh MACHINE       登录节点
+        power             列出机器；power off|on MACHINE 关闭或开启一台
         partition A,B C   切断 etcd 成员组之间的网络；heal 恢复网络
         crash M           终止 etcd 成员 M；restart M 重新启动（kubarium --etcd-members 5）
         timeline          etcd 各成员的变化过程；timeline --svg FILE 输出为图片

@@ -101,6 +101,7 @@ struct RegularExpressionParser {
             return .set((0...255).map { UInt8($0).isSpace == (byte == UInt8(ascii: "s")) })
         case UInt8(ascii: "n"): return .byte(.newline)
         case UInt8(ascii: "t"): return .byte(.tab)
+        case UInt8(ascii: "r"): return .byte(UInt8(ascii: "\r"))
         case 49...57:
             let number = Int(byte) - 48
             guard number <= groupCount else { throw .badBackreference }

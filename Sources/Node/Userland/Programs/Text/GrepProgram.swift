@@ -8,7 +8,7 @@ struct GrepProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         var options = try Options(
-            call.arguments, "HhnlLoqvsrRiwFExcm:A:B:C:e:f:",
+            call.arguments, "aHhnlLoqvsrRiwFExcm:A:B:C:e:f:",
             long: [
                 "color": "s", "ignore-case": "i", "invert-match": "v", "count": "c",
                 "line-number": "n", "quiet": "q", "recursive": "r", "extended-regexp": "E",

@@ -251,6 +251,7 @@ struct SedParser {
                     literal = []
                 case UInt8(ascii: "n"): literal.append(.newline)
                 case UInt8(ascii: "t"): literal.append(.tab)
+                case UInt8(ascii: "r"): literal.append(UInt8(ascii: "\r"))
                 default: literal.append(next)
                 }
             } else {
