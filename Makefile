@@ -11,6 +11,7 @@ PREFIX ?= /usr/local
 
 .PHONY: run build server install package package-test test bench soak lint format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler
+.PHONY: compare-prometheus
 .NOTPARALLEL:
 
 run: setup
@@ -60,6 +61,9 @@ compare-nodes: build
 
 compare-scheduler: build
 	@Scripts/compare-scheduler.sh .build/release/kubarium $(ARGS)
+
+compare-prometheus: build
+	@Scripts/compare-prometheus.sh .build/release/kubarium
 
 lint: setup
 	@Scripts/lint.sh

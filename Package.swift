@@ -69,6 +69,7 @@ let grpc: [Target.Dependency] = [
 let websocket: Target.Dependency = .product(name: "NIOWebSocket", package: "swift-nio")
 let niotls: Target.Dependency = .product(name: "NIOTLS", package: "swift-nio")
 let crypto: Target.Dependency = .product(name: "Crypto", package: "swift-crypto")
+let cryptoExtras: Target.Dependency = .product(name: "CryptoExtras", package: "swift-crypto")
 let x509: Target.Dependency = .product(name: "X509", package: "swift-certificates")
 let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
 let arguments: Target.Dependency = .product(
@@ -89,7 +90,9 @@ let machinery: [Target] =
         "API", in: "Machinery", imports: ["Encoding", "Simulation"], tests: ["TestSupport"])
     + component("CEL", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
     + component("GoCommandLine", in: "Machinery", imports: ["Encoding", "Simulation"], tests: nil)
-    + component("PKI", in: "Machinery", imports: ["Encoding", "Simulation", crypto, x509, asn1])
+    + component(
+        "PKI", in: "Machinery",
+        imports: ["Encoding", "Simulation", crypto, cryptoExtras, x509, asn1])
     + component("Client", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
 
 let controlPlane: [Target] =
@@ -145,7 +148,7 @@ let node: [Target] =
     + component(
         "NodeTools", in: "Node",
         imports: [
-            "API", "ContainerRuntime", "Encoding", "Machine", "PodNetwork", "Simulation",
+            "API", "ContainerRuntime", "Encoding", "Machine", "PKI", "PodNetwork", "Simulation",
             "Userland",
         ], tests: nil)
     + component(
@@ -158,9 +161,23 @@ let node: [Target] =
         "Proxy", in: "Node", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"],
         tests: ["NodeTools", "TestSupport"])
 
+/// What a program in a container works with.
+let inContainer: [Target.Dependency] = [
+    "API", "Client", "Encoding", "Machine", "PodNetwork", "Simulation", "Userland",
+]
+
 let addOns: [Target] =
     component(
         "DNS", in: "AddOns", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"])
+    + component("AddOnSupport", in: "AddOns", imports: inContainer, tests: nil)
+    + component("PromQL", in: "AddOns", imports: ["API", "Encoding"], testdata: ["testdata"])
+    + addOn("Ingress", ["PKI"]) + addOn("LoadBalancer") + addOn("Storage")
+    + addOn("Metrics", ["PKI", "PromQL"]) + addOn("LogCollection")
+
+/// An add-on that runs as pods; the sessions in `SessionTests` test it.
+@MainActor func addOn(_ name: String, _ more: [Target.Dependency] = []) -> [Target] {
+    component(name, in: "AddOns", imports: inContainer + ["AddOnSupport"] + more, tests: nil)
+}
 
 let workbench: [Target] =
     component(
@@ -176,8 +193,8 @@ let workbench: [Target] =
         imports: [
             "API", "APIServer", "CNI", "Client", "ContainerRuntime", "ControllerManager", "DNS",
             "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI", "PodNetwork",
-            "Proxy",
-            "Scheduler", "Simulation", "Userland",
+            "Proxy", "Scheduler", "Simulation", "Userland",
+            "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
         ], tests: ["ManifestFuzz"])
     + component(
         "Gateway", in: "Workbench",
@@ -195,7 +212,8 @@ let workbench: [Target] =
     + component(
         "Session", in: "Workbench",
         imports: [
-            "API", "Client", "Cluster", "Encoding", "Etcd", "Etcdctl", "Machine", "PKI",
+            "API", "AddOnSupport", "Client", "Cluster", "Encoding", "Etcd", "Etcdctl", "Machine",
+            "PKI",
             "PodNetwork", "Simulation", "Transcript", "Userland",
         ], testdata: ["testdata"])
     + component(

@@ -15,6 +15,8 @@ struct FakeHost: KubectlHost {
 
     init(_ simulation: Simulation) { answers = Confined(simulation, []) }
 
+    func download(_ url: String) throws(KubectlError) -> [UInt8] { throw .message("no network") }
+
     func serve(
         on address: String, port: Int, onListening: @escaping @Sendable (Int) async -> Void,
         handle: @escaping @Sendable (APIRequest) async -> APIResponse

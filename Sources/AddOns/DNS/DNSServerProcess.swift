@@ -67,7 +67,11 @@ package final class DNSServerProcess: Sendable {
             group.addTask { [self] in await serveStreams() }
             group.addTask { [self] in await reload() }
             group.addTask { [self] in await tell(on: 8080) { true } }
-            group.addTask { [self] in await tell(on: 8181) { [self] in informers.hasSynced } }
+            group.addTask { [self] in
+                await tell(on: 8181) { [self] in
+                    informers.hasSynced || blocks.value.allSatisfy { $0.cluster == nil }
+                }
+            }
         }
     }
 
@@ -142,11 +146,14 @@ package final class DNSServerProcess: Sendable {
         guard query.questions.count == 1, let question = query.questions.first else {
             return query.reply(.formatError).bytes
         }
-        guard informers.hasSynced else { return query.reply(.serverFailure).bytes }
+
         let began = simulation.now
         let server = NameServer(
             blocks: blocks.value, network: container.network, services: services, slices: slices,
             namespaces: namespaces, now: began, forwarded: forwarded)
+        guard informers.hasSynced || server.block(for: question.name)?.cluster == nil else {
+            return query.reply(.serverFailure).bytes
+        }
         let reply = await server.answer(query, question)
         let bytes = reply.bytes
         if server.block(for: question.name)?.logsQueries == true {

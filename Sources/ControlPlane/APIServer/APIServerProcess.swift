@@ -46,6 +46,10 @@ package final class APIServerProcess: APITransport {
         package var allowsEverything = false
         /// How long Events are kept (`--event-ttl`); nil for an hour.
         package var eventTimeToLive: Duration?
+        /// Which resources are encrypted in etcd.
+        package var encryption = StorageEncryption()
+        /// Nil for no audit log.
+        package var audit: AuditLog?
 
         package init(clientAuthority: [UInt8], tokenKey: SignedTokenKey) {
             (self.clientAuthority, self.tokenKey) = (clientAuthority, tokenKey)
@@ -80,7 +84,8 @@ package final class APIServerProcess: APITransport {
     ) {
         (self.simulation, self.store, self.configuration) = (simulation, store, configuration)
         let registry = Registry(
-            simulation, store: store, eventTimeToLive: configuration.eventTimeToLive)
+            simulation, store: store, eventTimeToLive: configuration.eventTimeToLive,
+            encryption: configuration.encryption)
         self.registry = registry
         let serviceRange = AddressRange(cidr: configuration.serviceCIDR)
         if let definitions = configuration.extensionDefinitions {
@@ -237,6 +242,7 @@ package final class APIServerProcess: APITransport {
             turn.expire()
         }
         registry.metrics.end(context, status: response.status)
+        await configuration.audit?.record(context, response, simulation)
         // Unauthenticated and in-process requests skip flow control.
         guard response.status != 401, request.headers["Accept"] != MediaType.valueTree else {
             return response
@@ -264,12 +270,14 @@ package final class APIServerProcess: APITransport {
         }
         let impersonation = Impersonation(authorizer: authorizer)
         if let user = try await impersonation.user(context) {
+            context.impersonator = context.user
             context.user = user
             context.record("impersonation", Self.text(user))
         }
         var question = AccessRequest(user: context.user, info: context.info)
         question.fieldSelector = context.request.parameter("fieldSelector") ?? ""
         let decision = authorizer.decide(question)
+        context.decision = decision
         guard decision.isAllowed else {
             context.record("authorization", "no rule allows it")
             let refusal = Status.forbidden(

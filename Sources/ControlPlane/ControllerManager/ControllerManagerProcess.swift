@@ -142,6 +142,7 @@ package final class ControllerManagerProcess: Sendable {
             informers, client: clientFor("clusterrole-aggregation-controller"), in: &group)
         ClaimBinder.start(
             informers, client: clientFor("persistent-volume-binder"), in: &group)
+        AttachDetach.start(informers, client: clientFor("attachdetach-controller"), in: &group)
         EphemeralVolumes.start(
             informers, client: clientFor("ephemeral-volume-controller"), in: &group)
         ClaimProtection.start(

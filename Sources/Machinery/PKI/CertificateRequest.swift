@@ -74,22 +74,3 @@ extension CertificateAuthority {
             lifetime: lifetime)
     }
 }
-
-extension CertificateRequest {
-    /// A request for a client certificate as PEM text, signed with the Ed25519 key `privateKey`.
-    package static func pem(commonName: String, organization: String, privateKey: [UInt8])
-        throws(PKIError) -> String
-    {
-        do {
-            let subject = try DistinguishedName {
-                OrganizationName(organization)
-                CommonName(commonName)
-            }
-            let key = try Curve25519.Signing.PrivateKey(rawRepresentation: privateKey)
-            return try CertificateSigningRequest(
-                version: .v1, subject: subject, privateKey: Certificate.PrivateKey(key),
-                attributes: .init(), signatureAlgorithm: .ed25519
-            ).serializeAsPEM().pemString + "\n"
-        } catch { throw PKIError("cannot make a certificate request: \(error)") }
-    }
-}

@@ -27,6 +27,7 @@ struct KubeletContext: Sendable {
     var simulation: Simulation { client.simulation }
     var log: KubeletLog { configuration.log }
     var objects: ObjectCache { ObjectCache(client: client) }
+    var remoteVolumes: RemoteVolumes { RemoteVolumes(client: client, configuration: configuration) }
 
     init(
         configuration: KubeletConfiguration, client: KubeClient, runtime: any RuntimeService

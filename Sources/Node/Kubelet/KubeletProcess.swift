@@ -58,6 +58,7 @@ package final class KubeletProcess: Sendable {
             tasks.addTask { await self.followManifests() }
             guard !context.configuration.isStandalone else { return }
             tasks.addTask { await self.context.recorder.run() }
+            tasks.addTask { await self.context.remoteVolumes.reportDrivers() }
             tasks.addTask { await self.context.statuses.run() }
             tasks.addTask {
                 guard (try? await reporter.register()) != nil else { return }

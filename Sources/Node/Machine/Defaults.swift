@@ -12,6 +12,8 @@ enum Defaults {
     static let workSlice: Duration = .microseconds(320)
     /// **Unit**: bytes that could be moved in the time of one step of sed or awk.
     static let stepBytes = 16
+    /// What a container uses while it only waits.
+    static let restingCPUs = 0.0005
 
     /// The first PID of a host's services and containers.
     static let firstSystemProcess = 20_001

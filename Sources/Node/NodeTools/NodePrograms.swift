@@ -29,6 +29,7 @@ package enum NodePrograms {
         ("nft", { _ in NFTProgram() }),
         ("ipvsadm", { _ in IPVSProgram() }),
         ("conntrack", { _ in ConntrackProgram() }),
+        ("openssl", { _ in OpenSSLProgram() }),
         ("tcpdump", { _ in TcpdumpProgram() }),
         ("bridge", { _ in SmallProgram("link [show]", bridge) }),
     ]

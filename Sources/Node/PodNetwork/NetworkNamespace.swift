@@ -1,5 +1,5 @@
 package import Encoding
-import Simulation
+package import Simulation
 
 /// The network as one host or one pod sees it: its addresses, listeners and outgoing connections.
 ///
@@ -169,6 +169,8 @@ package final class NetworkNamespace: Sendable {
 package final class Listener: Sendable {
     package let local: Endpoint
     let owner = Socket.Owner.current
+    /// An object that clients get instead of speaking a protocol, such as the files of an NFS server.
+    package let offer: Confined<(any Sendable)?>
     private let namespace: NetworkNamespace
     private let arrivals: Mailbox<Connection>
 
@@ -176,6 +178,7 @@ package final class Listener: Sendable {
         self.namespace = namespace
         self.local = local
         arrivals = Mailbox(namespace.network.simulation)
+        offer = Confined(namespace.network.simulation, nil)
     }
 
     /// The next connection; nil once the listener is closed.
@@ -189,4 +192,13 @@ package final class Listener: Sendable {
     }
 
     func arrive(_ connection: Connection) { arrivals.send(connection) }
+}
+
+extension NetworkNamespace {
+    /// The `offer` of the listener that a connection to `remote` would reach.
+    package func offer(at remote: Endpoint) throws(SocketError) -> (any Sendable)? {
+        let route = try network.route(from: self, to: remote)
+        guard let listener = route.namespace.listener(at: route.endpoint) else { throw .refused }
+        return listener.offer.value
+    }
 }

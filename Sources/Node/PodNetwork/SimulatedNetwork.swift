@@ -19,6 +19,7 @@ package final class SimulatedNetwork: Sendable {
         var captures: [PacketCapture] = []
         var blocks: [(block: IPv4Block, host: IPv4Address)] = []
         var owners: [IPv4Address: NetworkNamespace] = [:]
+        var answered: [IPv4Address: NetworkNamespace] = [:]
         var rules: [ObjectIdentifier: PacketRules] = [:]
         /// Pairs of host names that cannot reach each other, each way on its own.
         var cuts: Set<Cut> = []
@@ -107,6 +108,15 @@ package final class SimulatedNetwork: Sendable {
         }
     }
 
+    /// Lets `host` start or stop answering ARP for an address that no interface has, so that it gets
+    /// the packets for it.
+    package func setAnswering(
+        _ isAnswering: Bool, for address: IPv4Address, by host: NetworkNamespace
+    ) {
+        let isOwn = state.value.answered[address] === host
+        if isAnswering || isOwn { state.value.answered[address] = isAnswering ? host : nil }
+    }
+
     /// The routes to the blocks that other hosts than `host` have announced.
     package func announcedRoutes(for host: NetworkNamespace) -> [IPRoute] {
         state.value.blocks.filter { host.host == nil && !host.owns($0.host) }.map {
@@ -130,7 +140,9 @@ package final class SimulatedNetwork: Sendable {
     }
 
     /// The host or routed pod that has `address`, if any.
-    package func owner(of address: IPv4Address) -> NetworkNamespace? { state.value.owners[address] }
+    package func owner(of address: IPv4Address) -> NetworkNamespace? {
+        state.value.owners[address] ?? state.value.answered[address]
+    }
 
     /// The packet rules of a host, which also hold for its pods; kube-proxy writes them.
     package func rules(of host: NetworkNamespace) -> PacketRules {

@@ -5,6 +5,8 @@ package struct TLSServerOptions: Sendable {
     /// DER, leaf first.
     package var certificateChain: [[UInt8]]
     package var requestsClientCertificate: Bool
+    /// The chain for the name that a client asks for (SNI); nil keeps `certificateChain`.
+    package var chainForName: @Sendable (String) -> [[UInt8]]? = { _ in nil }
 
     package init(certificateChain: [[UInt8]], requestsClientCertificate: Bool = false) {
         self.certificateChain = certificateChain
@@ -75,7 +77,7 @@ extension Connection {
         }
         try await sendTLS(
             .serverHello(
-                certificateChain: options.certificateChain,
+                certificateChain: options.chainForName(serverName) ?? options.certificateChain,
                 requestsClientCertificate: options.requestsClientCertificate))
         switch try await nextTLS() {
         case .handshake(.clientFinished(let chain)):

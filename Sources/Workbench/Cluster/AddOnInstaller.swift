@@ -1,3 +1,4 @@
+import AddOnSupport
 import API
 import Client
 import Etcd
@@ -14,12 +15,13 @@ struct AddOnInstaller: Sendable {
         try await waitForServer()
         guard cluster.topology.hasNodes else { return }
         try await markControlPlane(client)
-        let text = [
-            KubeadmManifests.yaml(
-                cluster.topology, authorityPEM: cluster.pki.authority.certificatePEM),
-            AddOnManifests.yaml(cluster.topology),
-        ].joined(separator: "---\n")
-        for object in try Manifest.documents(text) {
+        let texts =
+            [
+                KubeadmManifests.yaml(
+                    cluster.topology, authorityPEM: cluster.pki.authority.certificatePEM),
+                AddOnManifests.yaml(cluster.topology),
+            ] + (try cluster.topology.addOns.map { try AddOns.named($0).manifest() })
+        for object in try Manifest.documents(texts.joined(separator: "---\n")) {
             try await create(object, client)
         }
     }

@@ -197,6 +197,20 @@ private struct MachineHost: KubectlHost {
         }
     }
 
+    func download(_ url: String) async throws(KubectlError) -> [UInt8] {
+        let response: HTTPResponse
+        do { response = try await WebClient(process: process, limit: .seconds(30)).get(url) } catch
+        {
+            throw error is CancellationError ? .interrupted : .message("\(error)")
+        }
+        guard response.status == 200 else {
+            throw .message(
+                "unable to read URL \(GoText.quoted(url)), server reported \(response.status) \(response.reason), status code=\(response.status)"
+            )
+        }
+        return response.body
+    }
+
     func endOnInterrupt() { process.endOnRequest(by: [.interrupt]) }
 
     var processID: Int { process.id }

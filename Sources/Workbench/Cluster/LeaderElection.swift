@@ -1,3 +1,4 @@
+import Userland
 import API
 import Client
 import Encoding

@@ -68,6 +68,7 @@ struct SystemImages {
         try registerOldProxy(in: registry)
         try registerAmbassador(in: registry)
         try registerSampleAPIServer(in: registry)
+        try AddOns.registerImages(on: bases, in: registry)
     }
 
     /// The program of the last kube-proxy that has mode userspace.

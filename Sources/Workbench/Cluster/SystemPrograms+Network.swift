@@ -1,3 +1,4 @@
+import Userland
 import CNI
 import Client
 import Machine

@@ -1,3 +1,4 @@
+import AddOnSupport
 import API
 import APIServer
 import Client
@@ -20,6 +21,14 @@ enum SystemPrograms {
         var catalog = StandardPrograms.catalog
         for (name, body) in bodies {
             catalog[name] = ComponentProgram(cluster: WeakCluster(cluster), body: body)
+        }
+        for image in AddOns.all.flatMap(\.images) {
+            for (name, body) in image.programs {
+                catalog[name] = ComponentProgram(cluster: WeakCluster(cluster)) {
+                    try await body(
+                        AddOnContainer($1, client: inClusterClient($0, $1, direct: false)))
+                }
+            }
         }
         catalog["kubectl"] = KubectlProgram(cluster: cluster)
         return catalog
@@ -90,6 +99,10 @@ enum SystemPrograms {
             let text = String(decoding: try process.files.read(path), as: UTF8.self)
             configuration.tokenFile = try TokenFileAuthenticator(text)
         }
+        configuration.encryption =
+            try process.configuration("encryption-provider-config", StorageEncryption.init)
+            ?? StorageEncryption()
+        configuration.audit = try auditLog(process)
         let server = APIServerProcess(
             simulation: cluster.simulation, store: cluster.etcd, configuration: configuration,
             kubelets: KubeletDirectory(
@@ -219,6 +232,7 @@ private struct ComponentProgram: Program {
         do {
             try await Klog.$output.withValue(process.log) { try await body(cluster, process) }
         } catch {
+            if error is CancellationError { return 0 }
             try? await process.error.write("\(error)\n")
             return 1
         }

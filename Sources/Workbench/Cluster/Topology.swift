@@ -43,6 +43,8 @@ package struct Topology: Sendable {
     package var enableAdmissionPlugins = ["NodeRestriction"]
     /// Default admission plugins to disable.
     package var disableAdmissionPlugins: [String] = []
+    /// The names of the add-ons that are installed at the start.
+    package var addOns: [String] = []
     /// How the API server decides who may do what, as its flag `--authorization-mode` says.
     package var authorizationModes = ["Node", "RBAC"]
     /// Tokens that the API server takes, as `--token-auth-file` reads them; nil for none.

@@ -71,6 +71,12 @@ package struct SessionOptions: ParsableArguments {
             "Default admission plugins to disable.", valueName: "names"))
     var disableAdmissionPlugins: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Add-ons to install at the start, such as default-storageclass; `addons` at the prompt lists them.",
+            valueName: "names"))
+    var addons: String?
+
     @Option(help: "The learner's name. The seed is derived from it and --class.")
     var learner: String?
 
@@ -98,6 +104,10 @@ package struct SessionOptions: ParsableArguments {
             throw ValidationError("--etcd-members excludes --store")
         }
         if let problem = topology.admissionProblem { throw ValidationError(problem) }
+        if addons != nil, !topology.hasNodes { throw ValidationError("--addons needs nodes") }
+        for name in topology.addOns {
+            do { _ = try AddOns.named(name) } catch { throw ValidationError(error.description) }
+        }
     }
 
     var nodeCount: Int { topology.nodeCount }
@@ -127,6 +137,7 @@ package struct SessionOptions: ParsableArguments {
         }
         topology.enableAdmissionPlugins += names(enableAdmissionPlugins)
         topology.disableAdmissionPlugins += names(disableAdmissionPlugins)
+        topology.addOns = names(addons)
         return topology
     }
 }

@@ -59,6 +59,9 @@ package protocol KubectlHost: Sendable {
     /// Nil if no directory of `PATH` has it.
     func run(_ command: [String]) async throws(CancellationError) -> Int32?
 
+    /// The body of the page at `url`, for `-f URL`.
+    func download(_ url: String) async throws(KubectlError) -> [UInt8]
+
     /// Makes Ctrl-C cancel the task and leave the exit code to kubectl, which would die of it.
     func endOnInterrupt()
 

@@ -42,7 +42,7 @@ struct MasterHost {
             "edit": EditorProgram(editor: editor), "clock": ClockProgram(control: control),
             "terminal": TerminalProgram(control: control),
             "trace": TraceProgram(cluster: cluster), "why": WhyProgram(),
-            "power": PowerProgram(cluster: cluster),
+            "power": PowerProgram(cluster: cluster), "addons": AddOnsProgram(),
             "step": StepProgram(control: control),
         ]
         // What etcd's archives hold; there once somebody has unpacked them.

@@ -21,6 +21,9 @@ package struct RequestContext: Sendable {
     package let info: RequestInfo
     package let received: SimulatedInstant
     package var user = UserInfo.anonymous
+    /// The authenticated user, if `user` is impersonated.
+    var impersonator: UserInfo?
+    var decision: AccessDecision?
     /// Where each stage notes what it decided; nil for requests that nobody will ask about.
     package var trace: RequestTrace?
     package let warnings: WarningRecorder

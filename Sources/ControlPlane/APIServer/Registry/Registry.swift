@@ -38,7 +38,8 @@ package final class Registry: Sendable {
     let random: RandomStream
 
     package init(
-        _ simulation: Simulation, store: any KeyValueStore, eventTimeToLive: Duration? = nil
+        _ simulation: Simulation, store: any KeyValueStore, eventTimeToLive: Duration? = nil,
+        encryption: StorageEncryption = StorageEncryption()
     ) {
         self.simulation = simulation
         keyValues = store
@@ -46,7 +47,7 @@ package final class Registry: Sendable {
             simulation, store: store,
             timeToLive: eventTimeToLive?.components.seconds ?? APIServerDefaults.eventTimeToLive)
         metrics = ServerMetrics(simulation)
-        feed = CacheFeed(simulation, store: store)
+        feed = CacheFeed(simulation, store: store, encryption: encryption)
         random = simulation.random("apiserver")
         state = Confined(simulation, State())
         admission = AdmissionChain(simulation)

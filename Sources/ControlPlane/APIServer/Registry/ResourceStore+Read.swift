@@ -64,7 +64,7 @@ extension ResourceStore {
             response = try await store.range(RangeRequest(.prefix(Key(selection.keyPrefix))))
         } catch { throw Status(error) }
         let entries = response.keyValues.compactMap { found in
-            StoredObject.value(of: found.value).map { value in
+            feed.encryption.value(of: found, resource).map { value in
                 CachedObjects.Entry(
                     key: found.key.description,
                     object: StoredObject.served(value, revision: found.modRevision),

@@ -15,16 +15,23 @@ extension ResourceStore {
         }
         guard let found = response.keyValues.first else { return nil }
         // The cache has the same tree with its version set already, nearly always.
-        if let entry = cache.entry(for: key), entry.revision == found.modRevision {
-            return try await current(entry.object, revision: entry.revision, mayBeStale: false)
+        let cached = cache.entry(for: key).flatMap {
+            $0.revision == found.modRevision ? $0.object : nil
         }
-        guard let value = StoredObject.value(of: found.value) else {
+        let object =
+            cached
+            ?? feed.encryption.value(of: found, resource).map {
+                StoredObject.served($0, revision: found.modRevision)
+            }
+        guard let object else {
             throw Status(
                 code: 500, reason: .internalError,
-                message: "Internal error occurred: the value at \(key) is not an object")
+                message: "Internal error occurred: "
+                    + feed.encryption.problem(with: found, resource))
         }
-        let object = StoredObject.served(value, revision: found.modRevision)
-        return try await current(object, revision: found.modRevision, mayBeStale: false)
+        var current = try await current(object, revision: found.modRevision, mayBeStale: false)
+        if feed.encryption.isStale(found, resource) { current.isOutdated = true }
+        return current
     }
 
     private func current(
@@ -39,7 +46,7 @@ extension ResourceStore {
 
     /// The object at `key` as the cache has it, else as etcd has it.
     func readCached(_ key: String) async throws(Status) -> Current? {
-        if let entry = cache.entry(for: key) {
+        if !feed.encryption.covers(resource), let entry = cache.entry(for: key) {
             return try await current(entry.object, revision: entry.revision, mayBeStale: true)
         }
         return try await read(key)
@@ -64,10 +71,12 @@ extension ResourceStore {
     ) async throws(Status) -> Value? {
         let (stored, served) = try await conversion.written(object)
         let lease = try await lease()
+        let payload = try feed.encryption.payload(
+            StoredObject(StoredObject.stripped(stored)), of: resource, key: key, random)
         let response: TransactionResponse
         do {
             let put = TransactionRequest.Operation.put(
-                Key(key), StoredObject(StoredObject.stripped(stored)), lease: lease)
+                Key(key), payload, lease: lease)
             response = try await commit(
                 operation,
                 TransactionRequest(

@@ -23,6 +23,7 @@ import Simulation
 final class CacheFeed: Sendable {
     private let simulation: Simulation
     private let store: any KeyValueStore
+    let encryption: StorageEncryption
     private struct State {
         var revision: Int64 = 0
         var oldestListed: Int64 = 0
@@ -39,8 +40,8 @@ final class CacheFeed: Sendable {
     private let state: Confined<State>
     private let progress: WaitQueue
 
-    init(_ simulation: Simulation, store: any KeyValueStore) {
-        (self.simulation, self.store) = (simulation, store)
+    init(_ simulation: Simulation, store: any KeyValueStore, encryption: StorageEncryption) {
+        (self.simulation, self.store, self.encryption) = (simulation, store, encryption)
         state = Confined(simulation, State())
         progress = WaitQueue(simulation)
     }
@@ -135,7 +136,8 @@ final class CacheFeed: Sendable {
         for keyValue in keyValues {
             let key = keyValue.key.description
             guard let prefix = prefix(of: key), prefixes.contains(prefix),
-                let value = StoredObject.value(of: keyValue.value)
+                let resource = state.value.caches[prefix]?.resource,
+                let value = encryption.value(of: keyValue, resource)
             else { continue }
             entries[prefix, default: []].append(
                 CachedObjects.Entry(
@@ -151,7 +153,7 @@ final class CacheFeed: Sendable {
             guard let prefix = prefix(of: key) else { continue }
             // An observer of the cache may add or remove caches.
             let cache = state.value.caches[prefix]
-            cache?.apply(event, key: key)
+            cache?.apply(event, key: key, encryption)
         }
         if let last = events.last { reach(last.keyValue.modRevision) }
     }

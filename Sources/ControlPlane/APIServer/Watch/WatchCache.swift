@@ -84,12 +84,12 @@ final class WatchCache: Sendable {
     }
 
     /// Applies one event from etcd.
-    func apply(_ event: KeyValueEvent, key: String) {
+    func apply(_ event: KeyValueEvent, key: String, _ encryption: StorageEncryption) {
         let revision = event.keyValue.modRevision
         let change: CacheEvent
         switch event.kind {
         case .put:
-            guard let value = StoredObject.value(of: event.keyValue.value) else { return }
+            guard let value = encryption.value(of: event.keyValue, resource) else { return }
             let object = StoredObject.served(value, revision: revision)
             let old = state.value.objects.put(
                 CachedObjects.Entry(key: key, object: object, revision: revision))

@@ -5,7 +5,7 @@ import Simulation
 
 /// Scales the target of a HorizontalPodAutoscaler according to its pods' resource usage.
 ///
-/// Metrics come from `metrics.k8s.io`. Nothing measures pods here. If that group is not served, the
+/// Metrics come from `metrics.k8s.io` (metrics-server). If that group is not served, the
 /// controller reports what a real cluster without metrics-server does, and only enforces the
 /// bounds.
 ///

@@ -90,7 +90,7 @@ struct ClaimBinder: Reconciler {
         if mayChoose, let volume = claim.choose(from: volumes) {
             return try await bind(volume, claim)
         }
-        if waits, claim.metadata.annotations[Self.selectedNode] == nil {
+        if waits, claim.metadata.annotations[PersistentVolumeClaim.selectedNode] == nil {
             events.record(
                 claim, .normal, reason: "WaitForFirstConsumer",
                 message: "waiting for first consumer to be created before binding")
@@ -106,10 +106,9 @@ struct ClaimBinder: Reconciler {
         try await show(claim, "Pending")
     }
 
-    private static let selectedNode = "volume.kubernetes.io/selected-node"
     private static let provisionerKeys = [
         "volume.beta.kubernetes.io/storage-provisioner",
-        "volume.kubernetes.io/storage-provisioner",
+        PersistentVolumeClaim.provisioner,
     ]
 
     /// The claim with the default class, if it names none and there is one by now.

@@ -94,7 +94,7 @@ struct VolumeBinder: Sendable {
                 }
             } else {
                 var claim = choice.claim
-                claim.metadata.annotations["volume.kubernetes.io/selected-node"] = node
+                claim.metadata.annotations[PersistentVolumeClaim.selectedNode] = node
                 if claim != choice.claim { try await client.update(claim) }
             }
         }

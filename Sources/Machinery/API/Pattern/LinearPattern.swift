@@ -19,6 +19,8 @@ package struct LinearPattern: Sendable {
         /// Goes on in both places.
         case split(Int, Int)
         case jump(Int)
+        /// Notes the position: slot 2n is the start of group n, the next one its end.
+        case save(Int)
         case assert(Assertion)
         case accept
     }
@@ -36,7 +38,7 @@ package struct LinearPattern: Sendable {
     }
 
     package let source: String
-    private let program: [Instruction]
+    let program: [Instruction]
 
     /// **Throws** with Go's message if `source` is not a valid pattern.
     package init(_ source: String) throws(Failure) {
@@ -121,6 +123,7 @@ package struct LinearPattern: Sendable {
             case .accept: return true
             case .match: continue
             case .jump(let target): pending.append(target)
+            case .save: pending.append(place + 1)
             case .split(let first, let second): pending += [second, first]
             case .assert(let assertion):
                 if Self.holds(assertion, text, position) { pending.append(place + 1) }
@@ -129,7 +132,7 @@ package struct LinearPattern: Sendable {
         return false
     }
 
-    private static func holds(_ assertion: Assertion, _ text: [UInt32], _ position: Int) -> Bool {
+    static func holds(_ assertion: Assertion, _ text: [UInt32], _ position: Int) -> Bool {
         func isWord(_ index: Int) -> Bool {
             text.indices.contains(index) && PatternClasses.word.contains(text[index])
         }
@@ -150,7 +153,8 @@ indirect enum PatternNode: Sendable {
     case assert(LinearPattern.Assertion)
     case sequence([PatternNode])
     case choice([PatternNode])
-    case repetition(PatternNode, min: Int, max: Int?)
+    case repetition(PatternNode, min: Int, max: Int?, isLazy: Bool)
+    case group(Int, PatternNode)
 }
 
 /// Compiles a pattern's syntax tree into a program.
@@ -176,23 +180,32 @@ struct LinearPatternCompiler {
         case .assert(let assertion): program.append(.assert(assertion))
         case .sequence(let nodes): for node in nodes { try emit(node) }
         case .choice(let nodes): try emit(nodes[...])
-        case .repetition(let inner, let least, let most):
+        case .group(let number, let inner):
+            program.append(.save(2 * number))
+            try emit(inner)
+            program.append(.save(2 * number + 1))
+        case .repetition(let inner, let least, let most, let isLazy):
             for _ in 0..<least { try emit(inner) }
             if let most {
-                try emitOptional(inner, count: most - least)
+                try emitOptional(inner, count: most - least, isLazy: isLazy)
             } else {
                 let start = program.count
                 program.append(.accept)
                 try emit(inner)
                 program.append(.jump(start))
-                program[start] = .split(start + 1, program.count)
+                program[start] = turn(at: start, isLazy: isLazy)
             }
         }
     }
 
+    /// The choice between another turn of a repetition and the end of the program so far.
+    private func turn(at place: Int, isLazy: Bool) -> LinearPattern.Instruction {
+        isLazy ? .split(program.count, place + 1) : .split(place + 1, program.count)
+    }
+
     /// Each turn may be the last: `(x(x(x)?)?)?`.
     private mutating func emitOptional(
-        _ inner: PatternNode, count: Int
+        _ inner: PatternNode, count: Int, isLazy: Bool
     ) throws(LinearPattern.Failure) {
         var exits: [Int] = []
         for _ in 0..<max(count, 0) {
@@ -200,7 +213,7 @@ struct LinearPatternCompiler {
             program.append(.accept)
             try emit(inner)
         }
-        for exit in exits { program[exit] = .split(exit + 1, program.count) }
+        for exit in exits { program[exit] = turn(at: exit, isLazy: isLazy) }
     }
 
     private mutating func emit(

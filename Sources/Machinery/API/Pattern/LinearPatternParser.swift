@@ -8,6 +8,7 @@ struct LinearPatternParser {
     private let text: [Unicode.Scalar]
     private var position = 0
     private var depth = 0
+    private var groupCount = 0
     private var flags = Flags()
 
     private struct Flags {
@@ -77,14 +78,13 @@ struct LinearPatternParser {
     private mutating func repeated(_ atom: PatternNode) throws(Failure) -> PatternNode {
         let start = position
         guard let bounds = try bounds() else { return atom }
-        // Lazy or not makes no difference to whether there is a match.
-        _ = take("?")
+        let isLazy = take("?")
         let first = position
         if try self.bounds() != nil {
             throw failure("invalid nested repetition operator", string(start..<position))
         }
         position = first
-        return .repetition(atom, min: bounds.least, max: bounds.most)
+        return .repetition(atom, min: bounds.least, max: bounds.most, isLazy: isLazy)
     }
 
     private mutating func bounds() throws(Failure) -> (least: Int, most: Int?)? {
@@ -149,20 +149,24 @@ struct LinearPatternParser {
     private mutating func group() throws(Failure) -> PatternNode? {
         let start = position - 1
         let outer = flags
+        var captures = true
         if take("?") {
             if take("P") || next == "<" {
                 guard take("<"), let end = text[position...].firstIndex(of: ">") else {
                     throw failure("invalid named capture", string(start..<text.count))
                 }
                 position = end + 1
-            } else if try !readFlags(from: start) {
-                return nil
+            } else {
+                guard try readFlags(from: start) else { return nil }
+                captures = false
             }
         }
+        if captures { groupCount += 1 }
+        let number = groupCount
         let node = try choice()
         guard take(")") else { throw failure("missing closing )", all) }
         flags = outer
-        return node
+        return captures ? .group(number, node) : node
     }
 
     /// `(?i:` and `(?i)`: true if a group follows.

@@ -180,8 +180,8 @@ package enum CRI {
 
     /// A container's current CPU and memory usage.
     package struct Usage: Sendable {
-        /// **Unit**: billionths of a CPU.
-        package var cpuNanoCores: Int
+        /// The processor time since the container started.
+        package var cpuSeconds: Double
         /// **Unit**: bytes.
         package var workingSetBytes: Int
     }

@@ -70,14 +70,11 @@ extension NodeRuntime {
 
     package func log(_ id: String) -> ContainerLog? { container(id)?.console.log }
 
-    /// Small figures that follow from the image and the container's id and drift slowly.
+    /// The processor time that a running container has used, and its memory.
     package func usage(_ id: String) -> CRI.Usage? {
         guard let container = container(id), container.main != nil else { return nil }
-        let minute = UInt64(truncatingIfNeeded: simulation.now.secondsSinceEpoch / 60)
-        var generator = SeededGenerator(seed: minute, stream: id)
-        let base = container.restingMemory
         return CRI.Usage(
-            cpuNanoCores: 200_000 + Int(generator.next() % 1_800_000),
-            workingSetBytes: base + Int(generator.next() % UInt64(base / 8 + 1)))
+            cpuSeconds: container.machine?.cpu?.used ?? 0,
+            workingSetBytes: container.restingMemory + (container.machine?.memory?.held ?? 0))
     }
 }

@@ -54,12 +54,16 @@ extension NodeRuntime {
             let limit = containerStatus(id)?.resources.memoryLimit ?? 0
             return limit == 0 ? hardware.memoryBytes : limit
         }
+        let cpu = CPUGroup(simulation) { [self] in
+            let limit = Double(containerStatus(id)?.resources.cpuLimitMilli ?? 0) / 1000
+            return min(limit > 0 ? limit : .infinity, Double(hardware.cpus))
+        }
         container.machine = SimulatedMachine(
             simulation: simulation, files: files, network: network,
             hostname: sandbox.status.config.hostname, programs: configuration.programs, user: user,
             hardware: hardware, privileges: config.privileges,
             processes: sandbox.processes ?? ProcessTable(simulation, host: configuration.processes),
-            memory: memory)
+            memory: memory, cpu: cpu)
     }
 
     /// The host UID of the pod's root user; each user namespace has 65,536 IDs.

@@ -6,21 +6,46 @@ import Simulation
 /// The kubelet's `/metrics`, computed from its state on each request.
 ///
 /// Differs: of upstream's hundred or so kubelet metrics, only those on existing pods and containers
-/// and on probe results are served.
+/// (with their CPU and memory) and on probe results are served.
 /// Upstream: kubernetes pkg/kubelet/metrics/metrics.go, pkg/kubelet/prober.
 struct KubeletMetrics: Sendable {
     let kubelet: KubeletProcess
 
     /// What may follow `/metrics`.
-    static let paths = ["", "probes", "slis"]
+    static let paths = ["", "probes", "slis", "resource", "cadvisor"]
 
     /// The page behind one of `paths`.
     func page(_ path: String) -> String {
         switch path {
         case "probes": kubelet.context.probes.answers.text
         case "slis": MetricFamily.ofHealth([("syncloop", "healthz", true)]).text
+        case "resource", "cadvisor": MetricFamily.page(usage)
         default: MetricFamily.page(families)
         }
+    }
+
+    private var usage: [MetricFamily] {
+        let labels = ["container", "namespace", "pod"]
+        var cpu = MetricFamily(
+            "container_cpu_usage_seconds_total", .counter, labels: labels,
+            help: "[STABLE] Processor time since the container started.")
+        var memory = MetricFamily(
+            "container_memory_working_set_bytes", .gauge, labels: labels,
+            help: "[STABLE] Memory that the container uses.")
+        var node = MetricFamily(
+            "node_memory_working_set_bytes", .gauge,
+            help: "[STABLE] Memory that the system and all containers use.")
+        node.set(Double(Defaults.systemMemoryBytes))
+        for pod in kubelet.workers.pods {
+            for container in kubelet.context.state(of: pod).containers {
+                guard let usage = kubelet.context.runtime.usage(container.id) else { continue }
+                let values = [container.name, pod.metadata.namespace, pod.metadata.name]
+                cpu.set(usage.cpuSeconds, values)
+                memory.set(Double(usage.workingSetBytes), values)
+                node.add(Double(usage.workingSetBytes))
+            }
+        }
+        return [cpu, memory, node]
     }
 
     private var families: [MetricFamily] {

@@ -11,12 +11,11 @@ import Simulation
 ///   /configz                       its configuration
 ///   /logs/...                      the files under /var/log
 ///   /containerLogs/NS/POD/NAME     the log of a container, as `kubectl logs` gets it
-///   /metrics[/probes|slis]         what `KubeletMetrics` counts
+///   /metrics[/...]                 what `KubeletMetrics` counts
 /// ```
 /// Every request passes `KubeletAccess` first.
 ///
-/// Differs: the kubelet has no `/stats`, `/metrics/cadvisor` or `/metrics/resource`, since
-/// containers use no measurable CPU or memory; exec and port forwarding work only through the API
+/// Differs: the kubelet has no `/stats`; exec and port forwarding work only through the API
 /// server (`KubeletProcess+Server`).
 /// Upstream: kubernetes pkg/kubelet/server/server.go.
 struct KubeletServer: Sendable {

@@ -4,18 +4,22 @@ import Client
 /// Resolves a pod's PersistentVolumeClaims to directories on the node.
 ///
 /// ```
-///   pod.volumes[d].persistentVolumeClaim ──▶ claim ──volumeName──▶ volume ──▶ hostPath or local
+///   pod.volumes[d].persistentVolumeClaim ──▶ claim ──volumeName──▶ volume ──▶ its source
 /// ```
-/// Differs: only hostPath and local PersistentVolumes can be mounted; other types (nfs, csi, ...)
+/// Differs: only hostPath, local, nfs and csi PersistentVolumes can be mounted; other types
 /// fail with an error that names them.
 /// Upstream: kubernetes pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go.
 struct ClaimedVolumes: Sendable {
-    let client: KubeClient
+    let remote: RemoteVolumes
+    private var client: KubeClient { remote.client }
 
-    /// The directory behind `volume`; nil if it is not a claim.
+    /// The directory behind `volume`; nil if it is neither a claim nor an NFS export.
     func path(
         of volume: Volume, _ pod: Pod
     ) async throws(VolumeFailure) -> HostPathVolumeSource? {
+        if let nfs = volume.value["nfs"] {
+            return directory(try await remote.mount(nfs: nfs, volume.name, for: pod))
+        }
         guard let name = volume.claimName(inPod: pod.metadata.name) else { return nil }
         let namespace = pod.metadata.namespace
         let claim = try await claim(namespace, name, volume)
@@ -26,8 +30,12 @@ struct ClaimedVolumes: Sendable {
         }
         let spec = bound.value["spec"]
         if let path = spec["hostPath"] { return HostPathVolumeSource(path) }
-        if let path = spec["local"]["path"] {
-            return HostPathVolumeSource(["path": path, "type": "Directory"])
+        if let path = spec["local"]["path"].string { return directory(path) }
+        if let nfs = spec["nfs"] {
+            return directory(try await remote.mount(nfs: nfs, bound.metadata.name, for: pod))
+        }
+        if let csi = bound.csi {
+            return directory(try await remote.mount(csi, bound.metadata.name, for: pod))
         }
         let known = ["accessModes", "capacity", "claimRef", "mountOptions", "nodeAffinity"]
         let kind = (spec.object ?? Object()).names.first {
@@ -36,6 +44,10 @@ struct ClaimedVolumes: Sendable {
         throw VolumeFailure(
             volume: bound.metadata.name,
             message: "volume source \"\(kind ?? "")\" is not supported")
+    }
+
+    private func directory(_ path: String) -> HostPathVolumeSource {
+        HostPathVolumeSource(["path": .string(path), "type": "Directory"])
     }
 
     private func claim(

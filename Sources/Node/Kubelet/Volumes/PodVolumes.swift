@@ -149,12 +149,13 @@ final class PodVolumes: Sendable {
             }
         }
         let isInMemory = isInMemory(volume)
+        let remote = host.mounts.last { $0.path == claimed.value[volume.name]?.path }
         var result = CRI.Mount(
             mount.mountPath, source: source, sourcePath: path,
             isReadOnly: mount.readOnly || isFromAPI
                 || volume.persistentVolumeClaim?.readOnly == true,
-            device: isInMemory ? "tmpfs" : "/dev/vda1",
-            type: isInMemory ? "tmpfs" : "ext4")
+            device: isInMemory ? "tmpfs" : remote?.device ?? "/dev/vda1",
+            type: isInMemory ? "tmpfs" : remote?.type ?? "ext4")
         if volume.emptyDir?.medium == "Memory" {
             result.sizeBytes = volume.emptyDir?.sizeLimit?.value
         }

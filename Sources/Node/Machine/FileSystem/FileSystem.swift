@@ -75,6 +75,20 @@ package final class FileSystem: Sendable {
         state.value.mountIndex[place] = state.value.mounts.count - 1
     }
 
+    /// Removes what is mounted at `path`.
+    package func unmount(_ path: String) {
+        let rest = state.value.mounts.filter { $0.path != path }
+        state.value.mounts = rest
+        state.value.mountIndex = Dictionary(zip(rest.map(\.path), rest.indices)) { $1 }
+    }
+
+    /// The file system that has the entry `path`, and its path there. A container that mounts
+    /// something in that place makes it visible to its host, as Bidirectional propagation does.
+    package func origin(of path: String) throws(FileError) -> (files: FileSystem, path: String) {
+        let (parent, name) = try placeForNew(path)
+        return (parent.owner, Self.join(parent.path + [name]))
+    }
+
     /// Whether the root file system is read-only; mounts are not affected.
     package var isRootReadOnly: Bool {
         get { state.value.isRootReadOnly }

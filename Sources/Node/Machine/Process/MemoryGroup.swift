@@ -23,9 +23,12 @@ package final class MemoryGroup: Sendable {
     /// Whether the limit was exceeded, causing an OOM kill.
     package var hasRunOut: Bool { state.value.hasRunOut }
 
+    /// What the processes have allocated. **Unit**: bytes.
+    package var held: Int { state.value.held.values.reduce(0, +) }
+
     /// False if the limit does not allow it.
     fileprivate func hold(_ bytes: Int, for process: Int) -> Bool {
-        if bytes > limit() - state.value.held.values.reduce(0, +) {
+        if bytes > limit() - held {
             state.value.hasRunOut = true
             return false
         }

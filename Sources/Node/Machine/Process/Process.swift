@@ -57,7 +57,7 @@ package final class Process: Sendable {
         isInBackground: Bool = false
     ) {
         (self.id, self.parent, self.arguments) = (id, parent, arguments)
-        let work = Work(machine.simulation, isInBackground: isInBackground)
+        let work = Work(machine.simulation, isInBackground: isInBackground, cpu: machine.cpu)
         (self.streams, self.work, self.machine) = (streams.counting(for: work), work, machine)
         state = Confined(
             machine.simulation,

@@ -21,6 +21,8 @@ package final class SimulatedMachine: Sendable {
     package let privileges: Privileges
     /// Nil on hosts, where memory is not counted.
     package let memory: MemoryGroup?
+    /// Nil on hosts.
+    package let cpu: CPUGroup?
 
     /// Security settings that apply to processes in addition to their user's permissions.
     package struct Privileges: Sendable, Hashable {
@@ -67,14 +69,14 @@ package final class SimulatedMachine: Sendable {
         simulation: Simulation, files: FileSystem, network: NetworkNamespace, hostname: String,
         programs: ProgramCatalog, secondsFromUTC: Int = 0, user: User = .root,
         hardware: Hardware = Hardware(), privileges: Privileges = Privileges(),
-        processes: ProcessTable? = nil, memory: MemoryGroup? = nil
+        processes: ProcessTable? = nil, memory: MemoryGroup? = nil, cpu: CPUGroup? = nil
     ) {
         self.privileges = privileges
         (self.simulation, self.files, self.network) = (simulation, files, network)
         (self.hostname, self.programs, self.user) = (hostname, programs, user)
         (self.secondsFromUTC, self.hardware) = (secondsFromUTC, hardware)
         self.processes = processes ?? ProcessTable(simulation)
-        self.memory = memory
+        (self.memory, self.cpu) = (memory, cpu)
     }
 
     /// The same machine for processes that have other programs, or are in another network namespace.
@@ -86,7 +88,7 @@ package final class SimulatedMachine: Sendable {
             hostname: hostname,
             programs: programs ?? self.programs, secondsFromUTC: secondsFromUTC, user: user,
             hardware: hardware,
-            privileges: privileges, processes: processes, memory: memory)
+            privileges: privileges, processes: processes, memory: memory, cpu: cpu)
     }
 
     /// Whether the machine is a container, not a host.

@@ -8,18 +8,21 @@ import Simulation
 /// little time passes, and a process that was killed meanwhile ends there.
 package final class Work: Sendable {
     private let simulation: Simulation
+    private let cpu: CPUGroup?
     /// Nobody waits for it: the main process of a container, a job with `&`.
     package let isInBackground: Bool
     /// What was done since time last passed. **Unit**: bytes moved.
     private let pending: Confined<Int>
 
-    init(_ simulation: Simulation, isInBackground: Bool) {
+    init(_ simulation: Simulation, isInBackground: Bool, cpu: CPUGroup?) {
+        self.cpu = cpu
         (self.simulation, self.isInBackground) = (simulation, isInBackground)
         pending = Confined(simulation, 0)
     }
 
     /// Lets time pass at once.
     package func pass(_ duration: Duration) async throws(CancellationError) {
+        cpu?.charge(duration)
         if isInBackground {
             try await simulation.sleep(for: duration)
         } else {

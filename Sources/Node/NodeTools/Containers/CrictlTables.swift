@@ -100,7 +100,8 @@ struct CrictlTables {
             guard container.id.hasPrefix(options.operands.first ?? ""),
                 let usage = runtime.usage(container.id)
             else { return nil }
-            let hundredths = usage.cpuNanoCores / 100_000
+            let age = container.startedAt.map { $0.duration(to: now).inSeconds } ?? 0
+            let hundredths = Int(usage.cpuSeconds / max(age, 1) * 10_000)
             return (
                 container.id,
                 [

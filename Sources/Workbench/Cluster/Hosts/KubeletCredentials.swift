@@ -60,9 +60,9 @@ struct KubeletCredentials {
     {
         let client = try KubectlProgram.client(bootstrap, cluster, process)
         let key = process.simulation.random("kubelet keys").bytes(32)
-        let pem = try CertificateRequest.pem(
-            commonName: "system:node:" + process.machine.hostname, organization: "system:nodes",
-            privateKey: key)
+        let pem = try Applicant(
+            subject: "/O=system:nodes/CN=system:node:" + process.machine.hostname, privateKey: key
+        ).request()
         var request = CertificateSigningRequest(name: "")
         request.value["metadata"] = ["generateName": "csr-"]
         request.value["spec"] = [

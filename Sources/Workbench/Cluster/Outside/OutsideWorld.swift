@@ -13,7 +13,8 @@ import Userland
 /// Connections to it are like any others of the simulated network: they take time, they can be cut
 /// (`Cluster/network`), and TLS shows certificates of the public authority.
 ///
-/// Differs: the simulated Internet has two hosts, which serve only etcd releases.
+/// Differs: the simulated Internet has three hosts, which serve only etcd releases and our own
+/// manifests of the add-ons.
 final class OutsideWorld: Sendable {
     /// One host of the Internet.
     struct Site: Sendable {
@@ -41,7 +42,7 @@ final class OutsideWorld: Sendable {
         do {
             let authority = try PublicAuthority.make()
             var hosts: [Host] = []
-            for site in EtcdDownloads.sites {
+            for site in EtcdDownloads.sites + [AddOns.site] {
                 hosts.append(
                     Host(
                         site: site,
@@ -70,8 +71,10 @@ final class OutsideWorld: Sendable {
                 resolve(datagram)
             }
             for host in hosts {
-                serve(try host.namespace.listen(443), identity: host.identity, host.site.answer)
                 let name = host.site.name
+                serve(try host.namespace.listen(443), identity: host.identity) {
+                    AddOns.download($0.path, from: name) ?? host.site.answer($0)
+                }
                 serve(try host.namespace.listen(80), identity: nil) { request in
                     HTTPResponse(
                         status: 301,

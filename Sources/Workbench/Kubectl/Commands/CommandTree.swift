@@ -18,7 +18,7 @@ enum CommandTree {
             KubectlSet.spec,
             KubectlRollout.spec, KubectlCertificate.spec, KubectlDebug.spec, KubectlAuth.spec,
             KubectlConfigCommand.spec, KubectlExplain.spec, KubectlCompletion.spec,
-        ] + KubectlNodes.specs + KubectlEvents.specs
+        ] + KubectlNodes.specs + KubectlEvents.specs + [KubectlTop.spec]
 
     /// Commands that only report that they are not supported.
     static let refused: [CommandSpec] = [

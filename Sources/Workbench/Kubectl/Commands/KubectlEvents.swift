@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// `kubectl events`, and `kubectl top`, which this cluster has no metrics for.
+/// `kubectl events`.
 enum KubectlEvents {
     static let specs: [CommandSpec] = [
         CommandSpec(
@@ -10,27 +10,8 @@ enum KubectlEvents {
                 .string("for"), .list("types"), .bool("all-namespaces", "A"),
                 .bool("watch", "w"),
                 .bool("no-headers"), .int("chunk-size"),
-            ], body: run),
-        CommandSpec(
-            "top", summary: "Display resource (CPU/memory) usage",
-            subcommands: ["node", "pod"].map { name in
-                CommandSpec(
-                    name, aliases: name == "node" ? ["nodes", "no"] : ["pods", "po"],
-                    summary: "Display resource (CPU/memory) usage of \(name)s",
-                    flags: topFlags
-                ) { (_) async throws(KubectlError) in throw .message("Metrics API not available") }
-            }),
+            ], body: run)
     ]
-
-    /// Differs: `kubectl top` ignores its flags, because the cluster has no metrics.
-    private static var topFlags: [Flag] {
-        let flags: [Flag] = [
-            .bool("all-namespaces", "A"), .string("selector", "l"), .string("field-selector"),
-            .string("sort-by"), .bool("containers"), .bool("no-headers"), .bool("sum"),
-            .bool("use-protocol-buffers"), .bool("show-capacity"),
-        ]
-        return flags.map { $0.harmless("there is no Metrics API, which is all that top says") }
-    }
 
     @Sendable private static func run(_ invocation: Invocation) async throws(KubectlError) {
         let flags = invocation.flags

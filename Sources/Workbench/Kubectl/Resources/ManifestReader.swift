@@ -81,6 +81,9 @@ struct ManifestReader {
     private func files(of path: String) async throws(KubectlError) -> [File] {
         if path == "-" { return [("STDIN", try await invocation.readInput())] }
         if path.hasPrefix("http://") || path.hasPrefix("https://") {
+            if let host = invocation.environment.host {
+                return [(path, try await host.download(path))]
+            }
             throw .message(
                 "unable to read URL \(GoText.quoted(path)): this kubectl reads no manifests from the web"
             )

@@ -95,14 +95,30 @@ struct Rehearser {
             if looks { rehearsal.steps[index].unseen = follower.openFacts }
             follower.finishStep(in: console)
         }
+        // The lab itself may have created the namespace or the kind that a file needs.
+        for file in files where rehearsal.refusals[file].map(Self.lacksPrerequisite) == true {
+            if !dryRun(file).output.contains(where: Self.lacksPrerequisite) {
+                rehearsal.refusals[file] = nil
+            }
+        }
         return rehearsal
     }
 
-    /// A dry run: the server says what is wrong with the file, and nothing changes.
+    private static func lacksPrerequisite(_ line: String) -> Bool {
+        line.contains("no matches for kind") || line.contains("(NotFound)")
+    }
+
+    /// The server says what is wrong with the file, and nothing changes.
+    private func dryRun(_ file: String) -> ConsoleResult {
+        console.run(ConsoleCommand(input: ["kubectl create --dry-run=server -f \(file)"]))
+    }
+
     private mutating func offer(_ file: String) {
-        let line = "kubectl create --dry-run=server -f \(file)"
-        let result = console.run(ConsoleCommand(input: [line]))
-        if result.exitCode != 0 { rehearsal.refusals[file] = result.output.first ?? "" }
+        let result = dryRun(file)
+        if result.exitCode != 0 {
+            rehearsal.refusals[file] =
+                result.output.first { !$0.hasSuffix("(server dry run)") } ?? ""
+        }
     }
 
     private mutating func type(_ command: Transcript.Command, _ words: [Transcript.Word]) {

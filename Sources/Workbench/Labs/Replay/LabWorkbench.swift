@@ -18,6 +18,9 @@ package struct LabWorkbench: Sendable {
         var workbench = self
         workbench.topology = Topology(
             nodeCount: recording.nodeCount, etcdMembers: recording.etcdMembers)
+        workbench.topology.addOns = topology.addOns
+        workbench.topology.enableAdmissionPlugins = topology.enableAdmissionPlugins
+        workbench.topology.disableAdmissionPlugins = topology.disableAdmissionPlugins
         return workbench
     }
 

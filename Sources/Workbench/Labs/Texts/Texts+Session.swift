@@ -160,6 +160,7 @@ extension Texts {
         step [N]          after clock pace step: run the next reconcile and show it
         ssh MACHINE       log in to a node
         power             the machines; power off|on MACHINE switches one
+        addons [NAME]     Ingress, storage, monitoring: list them, or save a manifest
         partition A,B C   cut the network between groups of etcd members; heal joins it again
         crash M           kill etcd member M; restart M starts it (kubarium --etcd-members 5)
         timeline          the history of each etcd member; timeline --svg FILE as a picture
@@ -189,6 +190,7 @@ extension Texts {
         step [N]          在 clock pace step 之后：执行并显示下一次调谐
         ssh MACHINE       登录节点
         power             列出机器；power off|on MACHINE 关闭或开启一台
+        addons [NAME]     Ingress、存储、监控等附加组件：列出它们，或保存一份清单
         partition A,B C   切断 etcd 成员组之间的网络；heal 恢复网络
         crash M           终止 etcd 成员 M；restart M 重新启动（kubarium --etcd-members 5）
         timeline          etcd 各成员的变化过程；timeline --svg FILE 输出为图片

@@ -8,7 +8,7 @@ import Simulation
 /// ```
 /// pod-security.kubernetes.io/enforce=baseline     refuses the pod
 ///                           /warn=restricted      warns its author, also of a Deployment's template
-///                           /audit=restricted     notes it in the audit log, which this server lacks
+///                           /audit=restricted     has no effect here
 /// ```
 /// Upstream: kubernetes pod-security-admission/admission/admission.go.
 ///

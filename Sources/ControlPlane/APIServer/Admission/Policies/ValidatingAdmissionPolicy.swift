@@ -35,7 +35,7 @@ struct ValidationRules: PolicyRules {
 /// A policy says what must hold; a binding says where, with which parameters, and whether a
 /// violation is denied, warned about or only audited.
 ///
-/// Differs: a policy's `auditAnnotations` and the action `Audit` have no audit log to write to.
+/// Differs: a policy's `auditAnnotations` and the action `Audit` add nothing to the audit log.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/validating.
 final class ValidatingAdmissionPolicy: AdmissionPlugin {

@@ -1,3 +1,4 @@
+import PKI
 package import Encoding
 package import Machine
 package import PodNetwork
@@ -10,6 +11,8 @@ package struct WebClient: Sendable {
     let process: Process
     /// How long a whole exchange may take.
     var limit: Duration
+    /// The authorities (DER) that a server's certificate is verified against; nil accepts any.
+    package var authorities: [[UInt8]]?
 
     /// A client with the files and the network of `process`.
     package init(process: Process, limit: Duration = .seconds(5)) {
@@ -17,11 +20,13 @@ package struct WebClient: Sendable {
     }
 
     /// Why there is no answer.
-    package struct Failure: Error, Sendable {
-        enum Kind: Sendable { case noSuchName, refused, timedOut, other }
-        var kind: Kind
+    package struct Failure: Error, Sendable, CustomStringConvertible {
+        /// The causes that callers tell apart.
+        package enum Kind: Sendable { case noSuchName, refused, timedOut, other }
+        package var kind: Kind
         /// `dial tcp 10.0.0.1:80: connect: connection refused`.
         package var text: String
+        package var description: String { text }
     }
 
     /// **Throws** `Failure`, or `CancellationError` when the process is ended.
@@ -36,26 +41,46 @@ package struct WebClient: Sendable {
     }
 
     /// Asks for a page; anything but a body is left to the caller.
-    package func get(_ url: String) async throws -> HTTPResponse {
+    package func get(_ url: String, bearer token: String? = nil) async throws -> HTTPResponse {
+        try await send(
+            "GET", url,
+            headers: HTTPHeaders(token.map { [("Authorization", "Bearer " + $0)] } ?? []))
+    }
+
+    /// Sends one request. **Throws** as `get` does.
+    package func send(_ method: String, _ url: String, headers: HTTPHeaders, body: [UInt8] = [])
+        async throws -> HTTPResponse
+    {
         guard let address = WebAddress(url) else {
             throw Failure(kind: .other, text: "parse \"\(url)\": invalid URL")
         }
         do {
-            return try await send(HTTPRequest(method: "GET", target: address.target), to: address)
+            return try await send(
+                HTTPRequest(method: method, target: address.target, headers: headers, body: body),
+                to: address)
         } catch var failure as Failure {
-            failure.text = "Get \"\(url)\": \(failure.text)"
+            failure.text =
+                "\(method.prefix(1) + method.dropFirst().lowercased()) \"\(url)\": \(failure.text)"
             throw failure
         }
+    }
+
+    private func secure(_ connection: Connection, to host: String) async throws(Failure) {
+        guard let session = try? await connection.startTLS(TLSClientOptions(serverName: host))
+        else {
+            throw Failure(kind: .other, text: "remote error: tls: handshake failure")
+        }
+        guard let authorities else { return }
+        do {
+            try CertificateVerifier(roots: authorities).verifyServer(
+                chain: session.peerCertificateChain, hostname: host, now: process.simulation.now)
+        } catch { throw Failure(kind: .other, text: error.goText) }
     }
 
     private func exchange(_ request: HTTPRequest, _ url: WebAddress) async throws -> HTTPResponse {
         let connection = try await connect(url.host, url.port)
         defer { connection.close() }
-        if url.isSecure {
-            do { _ = try await connection.startTLS(TLSClientOptions(serverName: url.host)) } catch {
-                throw Failure(kind: .other, text: "remote error: tls: handshake failure")
-            }
-        }
+        if url.isSecure { try await secure(connection, to: url.host) }
         var request = request
         request.headers["Host"] = request.headers["Host"] ?? url.hostHeader
         request.headers["Connection"] = "close"

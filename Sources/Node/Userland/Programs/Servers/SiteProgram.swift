@@ -1,7 +1,7 @@
-import Encoding
+package import Encoding
 import Machine
-import PodNetwork
-import Simulation
+package import PodNetwork
+package import Simulation
 
 /// A server of files with an access log and 404 pages: `nginx`, and Apache.
 package struct SiteProgram: Program {
@@ -12,14 +12,14 @@ package struct SiteProgram: Program {
     let server: String
     /// The directory that is served.
     package let root: String
-    /// The last field of a line of the access log, which Apache has not.
-    let endOfLogLine: String
+    /// Whether a line of the access log ends with `X-Forwarded-For`.
+    let logsForwarding: Bool
 
     package static let nginx = SiteProgram(
         server: "nginx/\(SiteProgram.nginxVersion)", root: "/usr/share/nginx/html",
-        endOfLogLine: " \"-\"")
+        logsForwarding: true)
     package static let apache = SiteProgram(
-        server: "Apache/2.4.65 (Unix)", root: "/usr/local/apache2/htdocs", endOfLogLine: "")
+        server: "Apache/2.4.65 (Unix)", root: "/usr/local/apache2/htdocs", logsForwarding: false)
 
     /// A short page of our own, in the place of nginx's.
     static let welcome = """
@@ -51,7 +51,10 @@ package struct SiteProgram: Program {
             "\(stamp) [notice] \(process.id)#\(process.id): start worker processes\n")
         await HTTPServer(process.simulation) { request, connection in
             let response = answer(request, process)
-            await log(request, response, connection, process)
+            let line = Self.logLine(
+                request, response, from: connection.remote.address, at: process.simulation.now)
+            let forwarding = " \"\(request.headers["X-Forwarded-For"] ?? "-")\""
+            try? await process.output.write(line + (logsForwarding ? forwarding : "") + "\n")
             return response
         }.serve(listener)
         return 0
@@ -98,15 +101,24 @@ package struct SiteProgram: Program {
     }
 
     private func page(_ status: Int, _ headers: HTTPHeaders) -> HTTPResponse {
+        Self.page(status, headers, server: server)
+    }
+
+    /// The page that nginx sends with an error or a redirect.
+    package static func page(_ status: Int, _ headers: HTTPHeaders, server: String) -> HTTPResponse
+    {
         var headers = headers
         headers.append("Content-Type", "text/html")
-        let title = "\(status) \(HTTPResponse.reason(for: status))"
+        let reason =
+            [405: "Not Allowed", 503: "Service Temporarily Unavailable", 504: "Gateway Time-out"][
+                status] ?? HTTPResponse.reason(for: status)
+        let title = "\(status) \(reason)"
         let body = [
             "<html>", "<head><title>\(title)</title></head>", "<body>",
             "<center><h1>\(title)</h1></center>", "<hr><center>\(server)</center>", "</body>",
             "</html>", "",
         ].joined(separator: "\r\n")
-        return HTTPResponse(status: status, headers: headers, body: body.bytes)
+        return HTTPResponse(status: status, reason: reason, headers: headers, body: body.bytes)
     }
 
     private static func type(of path: String) -> String {
@@ -120,17 +132,17 @@ package struct SiteProgram: Program {
         }
     }
 
-    private func log(
-        _ request: HTTPRequest, _ response: HTTPResponse, _ connection: Connection,
-        _ process: Process
-    ) async {
-        let time = TimeFormat.render(CivilTime(process.simulation.now), "%d/%b/%Y:%H:%M:%S +0000")
-        let line =
-            "\(connection.remote.address) - - [\(time)] "
+    /// A line of an access log in the combined format.
+    package static func logLine(
+        _ request: HTTPRequest, _ response: HTTPResponse, from client: IPv4Address,
+        at now: SimulatedInstant
+    ) -> String {
+        let time = TimeFormat.render(CivilTime(now), "%d/%b/%Y:%H:%M:%S +0000")
+        return
+            "\(client) - - [\(time)] "
             + "\"\(request.method) \(request.target) \(request.version)\" "
             + "\(response.status) \(response.body.count) "
             + "\"\(request.headers["Referer"] ?? "-")\" "
-            + "\"\(request.headers["User-Agent"] ?? "-")\"\(endOfLogLine)\n"
-        try? await process.output.write(line)
+            + "\"\(request.headers["User-Agent"] ?? "-")\""
     }
 }

@@ -16,6 +16,8 @@ struct GreetingServer: Program {
 
     /// Where it listens, unless the variable PORT says otherwise.
     let port: Int
+    /// The processor time that an answer takes.
+    var cost: Duration?
     /// Its first line.
     let start: @Sendable (_ port: Int) -> String
     let answer: @Sendable (Visit) -> String
@@ -27,6 +29,7 @@ struct GreetingServer: Program {
         if !first.isEmpty { await server.log(first) }
         return await server.serve(on: port) { request, connection in
             await server.log("Serving request: \(request.path)")
+            if let cost { try? await process.machine.cpu?.compute(cost) }
             return .text(
                 answer(Visit(process: process, request: request, connection: connection)))
         }
@@ -43,7 +46,11 @@ struct GreetingServer: Program {
                 "node-hello",
                 GreetingServer(port: 8080, start: { _ in "" }, answer: { _ in "Hello Kubernetes!" })
             ),
-            ("hpa-example", GreetingServer(port: 80, start: { _ in "" }, answer: { _ in "OK!" })),
+            (
+                "hpa-example",
+                GreetingServer(
+                    port: 80, cost: .milliseconds(100), start: { _ in "" }, answer: { _ in "OK!" })
+            ),
             (
                 "whoami-server",
                 GreetingServer(port: 80, start: { "Starting up on port \($0)" }, answer: whoami)

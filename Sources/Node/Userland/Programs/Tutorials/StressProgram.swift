@@ -1,11 +1,9 @@
 import Machine
 import Simulation
 
-/// `stress --vm N --vm-bytes 150M [--cpu N] [--timeout 10s]`: allocates the given amount of memory.
+/// `stress --vm N --vm-bytes 150M [--cpu N] [--timeout 10s]`: allocates memory and keeps CPUs busy.
 ///
 /// Tutorials use it to show that a container is killed when it exceeds its memory limit.
-///
-/// Differs: `stress` keeps no CPU busy, since computing takes no simulated time.
 struct StressProgram: Applet {
     static let usage = "[--cpu N] [--io N] [--vm N] [--vm-bytes B] [--vm-hang N] [--timeout T]"
 
@@ -19,6 +17,9 @@ struct StressProgram: Applet {
         try await call.flush()
         let bytes = try HeadProgram.count(flags["vm-bytes"] ?? "256M")
         for _ in 0..<min(vm, 1024) { try call.process.allocate(bytes) }
+        let threads = min(max(cpu, 0), 1024)
+        call.process.machine.cpu?.spin(threads)
+        defer { call.process.machine.cpu?.spin(-threads) }
         let timeout = flags["timeout"].flatMap { GoDuration.parse($0) }
         try await call.sleep(timeout ?? .hours(24 * 365))
         try await call.print(

@@ -1,11 +1,10 @@
-import PKI
-import Simulation
+package import Simulation
 
 extension Identity {
     /// A self-signed server certificate, as Kubernetes components generate when not given one.
     ///
     /// Upstream: kubernetes client-go/util/cert/cert.go GenerateSelfSignedCertKey.
-    static func selfMade(
+    package static func selfMade(
         for name: String, addresses: [String], _ simulation: Simulation
     ) throws(PKIError) -> Identity {
         let moment = simulation.now.secondsSinceEpoch

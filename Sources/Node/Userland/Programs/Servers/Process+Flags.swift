@@ -1,11 +1,11 @@
-import Client
+package import API
 import Encoding
-import Machine
+package import Machine
 
-/// The command line of a control plane component.
+/// The command line of a server that is written in Go upstream.
 extension Process {
     /// The values of a flag, split at commas: `--name=a,b`, `--name a`, or `-v=4` for one letter.
-    func flag(_ name: String) -> [String] {
+    package func flag(_ name: String) -> [String] {
         let forms = name.count == 1 ? ["-" + name, "--" + name] : ["--" + name]
         return zip(arguments, arguments.dropFirst() + [""]).flatMap { word, next -> [String] in
             let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
@@ -15,23 +15,39 @@ extension Process {
     }
 
     /// The parsed value of a flag; nil if it is not given. **Throws** if `parse` refuses it.
-    func flag<Parsed>(_ name: String, _ parse: (String) -> Parsed?) throws(ClusterError) -> Parsed?
+    package func flag<Parsed>(_ name: String, _ parse: (String) -> Parsed?) throws(StartFailure)
+        -> Parsed?
     {
         guard let word = flag(name).last else { return nil }
         guard let value = parse(word) else {
-            throw ClusterError(
+            throw StartFailure(
                 "Error: invalid argument \(GoText.quoted(word)) for \"--\(name)\" flag")
         }
         return value
     }
 
+    /// The first document of a configuration file in YAML or JSON.
+    package func yaml(at path: String) throws(StartFailure) -> Value {
+        let bytes: [UInt8]
+        do { bytes = try files.read(resolve(path)) } catch {
+            throw StartFailure("open \(path): \(error.text.lowercased())")
+        }
+        do { return try Manifest.documents(bytes).first ?? [:] } catch {
+            throw StartFailure("\(path): \(error)")
+        }
+    }
+
     /// The value of a boolean flag; nil if it is not given.
-    func isOn(_ name: String) -> Bool? {
+    package func isOn(_ name: String) -> Bool? {
         arguments.contains("--" + name) ? true : flag(name).last.flatMap(GoText.bool)
     }
 
-    /// The log that `--v` asks for; nil without that flag.
-    var log: Klog.Output? {
-        flag("v").last.flatMap { Int($0) }.map { Klog.Output(verbosity: $0, simulation, to: error) }
-    }
+}
+
+/// Why a server does not start, as it prints it.
+package struct StartFailure: Error, CustomStringConvertible {
+    package let description: String
+
+    /// A failure with this text.
+    package init(_ description: String) { self.description = description }
 }

@@ -1,0 +1,66 @@
+package import Client
+import Encoding
+package import Machine
+package import PodNetwork
+package import Simulation
+package import Userland
+
+/// What the program of an add-on has in its container.
+package struct AddOnContainer: Sendable {
+    /// Its arguments, files and network.
+    package let process: Process
+    /// Calls the API server with the pod's service account.
+    package let client: KubeClient
+
+    /// Where the kubelet puts the service account's `token` and `ca.crt`.
+    package static let accountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount"
+
+    /// The container of `process`.
+    package init(_ process: Process, client: KubeClient) {
+        (self.process, self.client) = (process, client)
+    }
+
+    /// The cluster's clock and scheduler.
+    package var simulation: Simulation { process.simulation }
+    /// Calls other servers.
+    package var web: WebClient { WebClient(process: process) }
+
+    /// Writes a line with the time to the container's log.
+    package func log(
+        _ message: String,
+        _ fields: KeyValuePairs<String, any CustomStringConvertible & Sendable> = [:]
+    ) async {
+        let pairs = fields.map { " \($0)=\(GoText.quoted($1.description))" }
+        try? await process.error.write(
+            "\(CivilTime(simulation.now).rfc3339) \(message)\(pairs.joined())\n")
+    }
+
+    /// Answers HTTP requests until the task is cancelled.
+    package func serve(
+        on port: Int, tls: TLSServerOptions? = nil, _ handler: @escaping HTTPServer.Handler
+    ) async throws {
+        guard (1...65_535).contains(port), let listener = try? process.listen(port) else {
+            throw StartFailure("listen tcp :\(port): bind: address already in use")
+        }
+        await HTTPServer(simulation, tls: tls, handler).serve(listener)
+    }
+
+    /// Runs `body` now and then once in each `period`, until the task is cancelled.
+    package func every(_ period: Duration, _ body: () async -> Void) async throws(CancellationError)
+    {
+        while true {
+            let next = simulation.now.advanced(by: max(period, .seconds(1)))
+            await body()
+            try await simulation.sleep(until: max(next, simulation.now))
+        }
+    }
+}
+
+/// Runs all `tasks` until the first one ends, and cancels the others.
+package func together(_ tasks: [@Sendable () async throws -> Void]) async throws {
+    try await withThrowingTaskGroup(of: Void.self) { group in
+        for task in tasks { group.addTask(operation: task) }
+        defer { group.cancelAll() }
+        try await group.next()
+    }
+}

@@ -1,0 +1,133 @@
+import API
+
+/// The port of a Service that a rule leads to.
+struct Backend: Hashable, Sendable {
+    let service: NamespacedName
+    /// A number or a name.
+    let port: String
+
+    init?(_ backend: Value?, in namespace: String) {
+        guard let target = backend["service"] else { return nil }
+        service = NamespacedName(namespace: namespace, name: target["name"].string ?? "")
+        port = target["port"]["name"].string ?? String(target["port"]["number"].int ?? 0)
+    }
+
+    var name: String { "\(service.namespace)-\(service.name)-\(port)" }
+}
+
+/// One path of a host.
+struct Location: Sendable {
+    enum Match: Sendable {
+        case exact
+        /// Whole path elements: `/a` matches `/a/b`, but not `/ab`.
+        case elements
+        case start
+        case pattern(LinearPattern)
+    }
+
+    let path: String
+    let match: Match
+    let backend: Backend
+    let annotations: Annotations
+
+    /// Without a slash at the end.
+    var stem: String { path.hasSuffix("/") ? String(path.dropLast()) : path }
+
+    /// Of several that match, the greatest wins.
+    var rank: Int { if case .exact = match { .max } else { path.count } }
+
+    func matches(_ requested: String) -> Bool {
+        switch match {
+        case .exact: requested == path
+        case .elements: requested == stem || requested.hasPrefix(stem + "/")
+        case .start: requested.hasPrefix(path)
+        case .pattern(let pattern): pattern.matches(requested)
+        }
+    }
+
+    /// The path that the backend gets.
+    func rewritten(_ requested: String) -> String {
+        guard case .pattern(let pattern) = match, let target = annotations.rewriteTarget else {
+            return requested
+        }
+        return pattern.expand(target, matching: requested) ?? requested
+    }
+}
+
+/// The hosts and paths of all Ingresses of one controller. It is pure: objects in, routes out.
+///
+/// Upstream: ingress-nginx internal/ingress/controller/controller.go getBackendServers.
+struct RoutingTable: Sendable {
+    struct Server: Sendable {
+        var paths: [Location] = []
+        var fallback: Location?
+        /// The Secret with its certificate; nil without TLS.
+        var secret: NamespacedName?
+
+        /// **Order**: by precedence; of equal ones, that of the older Ingress comes first.
+        var locations: [Location] { paths + (fallback.map { [$0] } ?? []) }
+    }
+
+    /// By host; `_` takes all other hosts.
+    private(set) var servers = ["_": Server()]
+
+    /// Adds all rules of `ingress`, or none. **Order**: oldest first.
+    mutating func add(_ ingress: IngressObject) throws(Status) {
+        let (annotations, namespace) = (
+            try Annotations(ingress.metadata.annotations), ingress.metadata.namespace
+        )
+        let fallback = Backend(ingress.spec["defaultBackend"], in: namespace).map {
+            Location(path: "/", match: .start, backend: $0, annotations: annotations)
+        }
+        var rules: [(host: String, paths: [Location])] = []
+        for rule in ingress.spec["rules"].array ?? [[:]] {
+            let paths = try (rule["http"]["paths"].array ?? []).map { path throws(Status) in
+                try Self.location(path, namespace, annotations)
+            }
+            rules.append((rule["host"].string ?? "_", paths))
+        }
+        for (host, paths) in rules {
+            var server = servers[host] ?? Server()
+            server.paths = (server.paths + paths).sorted { $0.rank > $1.rank }
+            server.fallback = server.fallback ?? fallback
+            let tls = ingress.spec["tls"].array?.first { entry in
+                Self.names(of: host).contains {
+                    entry["hosts"].array?.contains(.string($0)) == true
+                }
+            }
+            server.secret =
+                server.secret
+                ?? tls.map {
+                    NamespacedName(namespace: namespace, name: $0["secretName"].string ?? "")
+                }
+            servers[host] = server
+        }
+    }
+
+    func server(for host: String) -> Server {
+        (Self.names(of: host.lowercased()) + ["_"]).compactMap { servers[$0] }[0]
+    }
+
+    /// The host itself, and the wildcard that covers it.
+    private static func names(of host: String) -> [String] {
+        [host, "*" + host.drop { $0 != "." }]
+    }
+
+    private static func location(_ entry: Value, _ namespace: String, _ annotations: Annotations)
+        throws(Status) -> Location
+    {
+        guard let backend = Backend(entry["backend"], in: namespace) else {
+            throw .badRequest("a backend must be a Service")
+        }
+        let path = entry["path"].string ?? "/"
+        var match: Location.Match =
+            entry["pathType"] == "Exact"
+            ? .exact : entry["pathType"] == "Prefix" ? .elements : .start
+        if annotations.usesRegex || annotations.rewriteTarget ?? path != path {
+            do { match = .pattern(try LinearPattern("(?i)^" + path)) } catch {
+                throw .badRequest(error.description)
+            }
+        }
+        return Location(path: path, match: match, backend: backend, annotations: annotations)
+    }
+}

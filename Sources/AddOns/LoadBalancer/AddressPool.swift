@@ -1,0 +1,55 @@
+import API
+import Encoding
+
+/// Addresses that Services of type LoadBalancer may get.
+struct IPAddressPool: APIObject {
+    static let resource = GroupVersionResource(
+        group: "metallb.io", version: "v1beta1", resource: "ipaddresspools")
+    static let kind = "IPAddressPool"
+    static let isNamespaced = true
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
+
+    /// From entries such as `192.168.2.240-192.168.2.250` and `192.168.2.240/28`; nil for an invalid one.
+    var ranges: [ClosedRange<UInt32>?] {
+        (value["spec"]["addresses"].array ?? []).map { entry in
+            let text = entry.string ?? ""
+            if let block = IPv4Block(text) { return block[0].bits...block[block.count - 1].bits }
+            let ends = text.split(separator: "-").compactMap {
+                IPv4Address(String($0).trimmed)?.bits
+            }
+            return ends.count == 2 && ends[0] <= ends[1] ? ends[0]...ends[1] : nil
+        }
+    }
+
+    func contains(_ address: IPv4Address) -> Bool {
+        ranges.contains { $0?.contains(address.bits) == true }
+    }
+}
+
+/// Asks the speakers to answer ARP for the addresses of some pools, or of all.
+struct L2Advertisement: APIObject {
+    static let resource = GroupVersionResource(
+        group: "metallb.io", version: "v1beta1", resource: "l2advertisements")
+    static let kind = "L2Advertisement"
+    static let isNamespaced = true
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
+
+    func covers(_ pool: IPAddressPool) -> Bool {
+        let names = value["spec"]["ipAddressPools"].array ?? []
+        return names.isEmpty || names.contains(.string(pool.metadata.name))
+    }
+}
+
+extension Service {
+    var wantsBalancer: Bool {
+        spec.type == "LoadBalancer" && value["spec"]["loadBalancerClass"] == nil
+    }
+
+    var balancerAddress: IPv4Address? {
+        (status["loadBalancer"]["ingress"].array?.first)["ip"].string.flatMap { IPv4Address($0) }
+    }
+}

@@ -1,0 +1,75 @@
+import Machine
+import PodNetwork
+import API
+import AddOnSupport
+import Client
+import Encoding
+import Simulation
+import Userland
+
+/// Runs on each node. For each address, one speaker answers ARP, so that its node gets the packets;
+/// kube-proxy's rules do the rest.
+///
+/// Differs: the speaker of the first ready node that may serve a Service announces it; MetalLB's speakers
+/// watch one another and fail over within seconds.
+struct Speaker: Sendable {
+    private let host: NetworkNamespace
+    private let loops: Operator
+    private let services: Informer<Service>
+    private let slices: Informer<EndpointSlice>
+    private let nodes: Informer<Node>
+    private let pools: Informer<IPAddressPool>
+    private let advertisements: Informer<L2Advertisement>
+    private let announced: Confined<Set<IPv4Address>>
+
+    init(_ container: AddOnContainer) {
+        host = container.process.network
+        loops = Operator("metallb-speaker", in: container)
+        (services, slices, nodes) = (
+            loops.watch(Service.self), loops.watch(EndpointSlice.self), loops.watch(Node.self)
+        )
+        (pools, advertisements) = (
+            loops.watch(IPAddressPool.self), loops.watch(L2Advertisement.self)
+        )
+        announced = Confined(container.simulation, [])
+    }
+
+    func run() async throws {
+        guard host.host == nil else { throw StartFailure("the speaker needs hostNetwork: true") }
+        loops.sync(on: [services, slices, nodes, pools, advertisements]) {
+            announce(services.list().filter { announcer(of: $0) == host.name })
+        }
+        defer { announce([]) }
+        try await loops.run()
+    }
+
+    private func announcer(of service: Service) -> String? {
+        guard let address = service.balancerAddress,
+            let pool = pools.list().first(where: { $0.contains(address) }),
+            advertisements.list().contains(where: { $0.covers(pool) })
+        else { return nil }
+        let serving = slices.of(service).flatMap(\.endpoints).filter { $0.conditions.ready ?? true }
+            .map(\.nodeName)
+        let isLocal = service.value["spec"]["externalTrafficPolicy"] == "Local"
+        return nodes.list().first {
+            $0.status[condition: "Ready"]?.status == "True"
+                && $0.metadata.labels["node.kubernetes.io/exclude-from-external-load-balancers"]
+                    == nil
+                && (isLocal ? serving.contains($0.metadata.name) : !serving.isEmpty)
+        }?.metadata.name
+    }
+
+    private func announce(_ services: [Service]) {
+        for service in services where service.balancerAddress.map(announced.value.contains) == false
+        {
+            loops.events.record(
+                service, .normal, reason: "nodeAssigned",
+                message: "announcing from node \"\(host.name)\" with protocol \"layer2\"")
+        }
+        let addresses = Set(services.compactMap(\.balancerAddress))
+        for address in addresses.union(announced.value) {
+            host.network.setAnswering(addresses.contains(address), for: address, by: host)
+        }
+        announced.value = addresses
+    }
+}

@@ -1,0 +1,41 @@
+import Userland
+import Machine
+import AddOnSupport
+import Encoding
+import PodNetwork
+import Simulation
+
+/// A web server that counts and times its requests for Prometheus. `/err` answers 404, and `/hash`
+/// computes for 100 ms.
+func runExampleApp(_ container: AddOnContainer) async throws {
+    let (simulation, labels) = (container.simulation, ["code", "method"])
+    let requests = Confined(
+        simulation,
+        MetricFamily(
+            "http_requests_total", .counter, labels: labels, help: "Requests that were answered."))
+    let durations = Confined(
+        simulation,
+        MetricFamily(
+            "http_request_duration_seconds", .histogram(bounds: [0.01, 0.1, 0.25, 0.5, 1, 2.5]),
+            labels: labels, help: "How long answers took."))
+    // A counter that starts with its first request would hide that request from `rate`.
+    for code in ["200", "404"] { requests.value.set(0, [code, "get"]) }
+    try await container.serve(on: 8080) { request, _ in
+        if request.path == "/metrics" {
+            return .text(MetricFamily.page([requests.value, durations.value]))
+        }
+        let start = simulation.now
+        try? await container.process.machine.cpu?.compute(
+            .milliseconds(request.path == "/hash" ? 100 : 1))
+        let response =
+            request.path == "/err"
+            ? HTTPResponse.notFound : .text("Hello from \(container.process.machine.hostname)\n")
+        let values = ["\(response.status)", request.method.lowercased()]
+        requests.value.add(1, values)
+        durations.value.observe(start.duration(to: simulation.now).inSeconds, values)
+        if response.status != 200 {
+            await container.log("error: no such page", ["path": request.path])
+        }
+        return response
+    }
+}

@@ -1,0 +1,101 @@
+import AddOnSupport
+import Encoding
+import PodNetwork
+import PromQL
+import Simulation
+import Userland
+
+/// Prometheus: scrapes its jobs, evaluates its rules, and answers queries on port 9090.
+///
+/// Differs: Prometheus keeps six hours of samples, in memory, and has no web interface.
+struct PrometheusServer: Sendable {
+    private let container: AddOnContainer
+    private let store: Confined<SeriesStore>
+    private let configuration: Confined<PrometheusConfiguration>
+    private let requests: Confined<MetricFamily>
+    private let reloads: Mailbox<Void>
+
+    /// **Unit**: milliseconds.
+    private static let retention = 6 * 3_600_000
+    private var now: SimulatedInstant { container.simulation.now }
+
+    init(_ container: AddOnContainer) {
+        self.container = container
+        store = Confined(container.simulation, SeriesStore())
+        configuration = Confined(container.simulation, PrometheusConfiguration())
+        requests = Confined(
+            container.simulation,
+            MetricFamily(
+                "prometheus_http_requests_total", .counter, labels: ["code", "handler"],
+                help: "Requests to the API."))
+        reloads = Mailbox(container.simulation)
+    }
+
+    func run() async throws {
+        try load()
+        await container.log("Server is ready to receive web requests.")
+        try await together([
+            { try await container.serve(on: 9090) { request, _ in answer(request) } },
+            {
+                try await container.every(.hours(1)) {
+                    store.value.forget(before: now.milliseconds - Self.retention)
+                }
+            },
+            { while !Task.isCancelled { try await workUntilReload() } },
+        ])
+    }
+
+    private func load() throws(StartFailure) {
+        let path = container.process.flag("config.file").last ?? "/etc/prometheus/prometheus.yml"
+        do { configuration.value = try PrometheusConfiguration(at: path, container.process) } catch
+        { throw StartFailure("Error loading config (--config.file=\(path)): \(error)") }
+    }
+
+    private func workUntilReload() async throws {
+        var tasks: [@Sendable () async throws -> Void] = [{ _ = try await reloads.next() }]
+        for job in configuration.value.jobs {
+            tasks.append {
+                try await container.every(job.interval) { await job.scrape(into: store, container) }
+            }
+        }
+        for group in configuration.value.groups {
+            tasks.append {
+                try await container.every(group.interval) { group.evaluate(store, at: now) }
+            }
+        }
+        try await together(tasks)
+        store.value.endAll(at: now.milliseconds)
+    }
+
+    private func answer(_ request: HTTPRequest) -> HTTPResponse {
+        switch request.path {
+        case "/", "/graph":
+            return .text(
+                "The web interface is not supported by Kubarium; try /api/v1/query?query=up\n")
+        case "/-/healthy": return .text("Prometheus Server is Healthy.\n")
+        case "/-/ready": return .text("Prometheus Server is Ready.\n")
+        case "/metrics": return .text(requests.value.text)
+        case "/-/reload":
+            guard container.process.isOn("web.enable-lifecycle") == true else {
+                return .text("Lifecycle API is not enabled.", status: 403)
+            }
+            guard request.method != "GET" else {
+                return .text("Only POST or PUT requests allowed", status: 405)
+            }
+            do { try load() } catch {
+                return .text("failed to reload config: \(error)\n", status: 500)
+            }
+            reloads.send(())
+            return .text("")
+        default:
+            let response = PrometheusAPI(
+                store: store.value, configuration: configuration.value, now: now.milliseconds,
+                form: FormFields(request)
+            ).answer(request.path)
+            if response.status != 404 {
+                requests.value.add(1, ["\(response.status)", request.path])
+            }
+            return response
+        }
+    }
+}

@@ -1,0 +1,81 @@
+/// Prometheus' database: for each set of labels, values in the order of time.
+///
+/// **Unit**: all times are milliseconds since 1970.
+package struct SeriesStore: Sendable {
+    struct Point: Sendable {
+        let time: Int
+        /// Nil marks the series as stale: its target no longer reports it.
+        let value: Double?
+    }
+
+    /// By the metric's name.
+    private var series: [String: [Labels: [Point]]] = [:]
+    /// The series that each source wrote last.
+    private var current: [String: Set<Labels>] = [:]
+
+    /// An empty store.
+    package init() {}
+
+    /// The labels of all series, sorted.
+    package var allLabels: [Labels] { series.values.flatMap(\.keys).sorted() }
+
+    /// Stores what a target or a rule reports now; its series that are missing become stale.
+    package mutating func write(_ samples: [Sample], from source: String, at time: Int) {
+        let reported = Set(samples.map(\.labels))
+        for labels in current[source, default: []].subtracting(reported) {
+            append(Point(time: time, value: nil), to: labels)
+        }
+        for sample in samples { append(Point(time: time, value: sample.value), to: sample.labels) }
+        current[source] = reported.isEmpty ? nil : reported
+    }
+
+    /// Marks the series of all sources as stale.
+    package mutating func endAll(at time: Int) {
+        for source in current.keys { write([], from: source, at: time) }
+    }
+
+    /// Deletes older points.
+    package mutating func forget(before time: Int) {
+        series = series.mapValues {
+            $0.mapValues { Array($0.drop { $0.time < time }) }.filter { !$1.isEmpty }
+        }
+    }
+
+    private mutating func append(_ point: Point, to labels: Labels) {
+        let name = labels[Labels.name]
+        if let last = series[name]?[labels]?.last,
+            last.time > point.time || last.time == point.time && last.value != nil
+        {
+            return
+        }
+        series[name, default: [:]][labels, default: []].append(point)
+    }
+
+    /// The points in `span` of each series that matches, sorted by labels.
+    func select(_ matchers: [Matcher], in span: ClosedRange<Int>) -> [(
+        labels: Labels, points: ArraySlice<Point>
+    )] {
+        let name = matchers.first { $0.name == Labels.name && $0.isEquality }?.value
+        let candidates = name.map { [series[$0] ?? [:]] } ?? Array(series.values)
+        return candidates.joined().filter { entry in matchers.allSatisfy { $0.matches(entry.key) } }
+            .sorted { $0.key < $1.key }.map {
+                (
+                    $0,
+                    $1[
+                        Self.index(
+                            of: span.lowerBound, in: $1)..<Self.index(
+                                of: span.upperBound + 1, in: $1)]
+                )
+            }
+    }
+
+    /// The first point at or after `time`.
+    private static func index(of time: Int, in points: [Point]) -> Int {
+        var (low, high) = (0, points.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if points[middle].time < time { low = middle + 1 } else { high = middle }
+        }
+        return low
+    }
+}

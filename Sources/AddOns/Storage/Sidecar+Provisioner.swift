@@ -1,0 +1,98 @@
+import Userland
+import AddOnSupport
+import API
+import Client
+
+/// Upstream: kubernetes-csi/external-provisioner.
+extension Sidecar {
+    private static let provisionedBy = "pv.kubernetes.io/provisioned-by"
+
+    /// Creates a volume for each claim that the binder hands to the driver, and deletes released ones.
+    func runProvisioner() async throws {
+        let (volumes, classes) = (
+            loops.watch(PersistentVolume.self), loops.watch(StorageClass.self)
+        )
+        loops.reconcile(loops.watch(PersistentVolumeClaim.self)) { claim in
+            let name = "pvc-" + claim.metadata.uid
+            guard claim.metadata.annotations[PersistentVolumeClaim.provisioner] == driver,
+                claim.spec.volumeName.isEmpty, volumes.get(name: name) == nil,
+                let storage = classes.get(name: claim.storageClassName)
+            else { return }
+            loops.events.record(
+                claim, .normal, reason: "Provisioning",
+                message:
+                    "External provisioner is provisioning volume for claim \"\(claim.namespacedName)\""
+            )
+            do throws(Status) { try await provision(name, for: claim, storage) } catch {
+                loops.events.record(
+                    claim, .warning, reason: "ProvisioningFailed",
+                    message:
+                        "failed to provision volume with StorageClass \"\(storage.metadata.name)\": \(error.message)"
+                )
+                throw error
+            }
+            loops.events.record(
+                claim, .normal, reason: "ProvisioningSucceeded",
+                message: "Successfully provisioned volume \(name)")
+        }
+        loops.reconcile(volumes) { volume in
+            guard volume.phase == "Released", volume.reclaimPolicy == "Delete",
+                !volume.metadata.isBeingDeleted,
+                volume.metadata.annotations[Self.provisionedBy] == driver,
+                let id = handle(of: volume)
+            else { return }
+            try await csi.call("Controller/DeleteVolume", ["volume_id": id])
+            try await client.delete(PersistentVolume.self, name: volume.metadata.name)
+        }
+        try await loops.run()
+    }
+
+    private func provision(
+        _ name: String, for claim: PersistentVolumeClaim, _ storage: StorageClass
+    ) async throws(Status) {
+        var request = try await source(of: claim)
+        request["name"] = .string(name)
+        request["required_bytes"] = .int(Int64(claim.request.value))
+        request["volume_mode"] = claim.value["spec"]["volumeMode"]
+        let id = try await csi.call("Controller/CreateVolume", request)["volume_id"]
+        var volume = PersistentVolume(name: name)
+        volume.metadata.annotations = [Self.provisionedBy: driver]
+        volume.value["spec"] = [
+            "capacity": ["storage": .string(claim.request.description)],
+            "accessModes": claim.value["spec"]["accessModes"] ?? [],
+            "claimRef": claim.reference, "storageClassName": .string(storage.metadata.name),
+            "persistentVolumeReclaimPolicy": storage.value["reclaimPolicy"] ?? "Delete",
+            "csi": ["driver": .string(driver), "volumeHandle": id ?? ""],
+        ]
+        try await client.create(volume)
+    }
+
+    /// The snapshot or volume whose content the new volume starts with.
+    private func source(of claim: PersistentVolumeClaim) async throws(Status) -> Value {
+        guard let source = claim.value["spec"]["dataSource"], let name = source["name"].string
+        else { return [:] }
+        let namespace = claim.metadata.namespace
+        guard source["kind"].string == VolumeSnapshot.kind else {
+            let original = try await client.get(
+                PersistentVolumeClaim.self, namespace: namespace, name: name)
+            guard original.isBound,
+                let id = handle(of: try await client.get(name: original.spec.volumeName))
+            else { throw .badRequest("claim \(name) has no volume of \(driver)") }
+            return ["source_volume_id": id]
+        }
+        let snapshot = try await client.get(VolumeSnapshot.self, namespace: namespace, name: name)
+        guard snapshot.isReady else { throw .badRequest("snapshot \(name) is not Ready") }
+        if let size = snapshot.value["status"]["restoreSize"].flatMap({ Quantity($0) }),
+            claim.request < size
+        {
+            throw .badRequest(
+                "requested volume size \(claim.request.value) is less than the size \(size.value) for the source snapshot \(name)"
+            )
+        }
+        return [
+            "snapshot_id": try await client.get(
+                VolumeSnapshotContent.self, name: snapshot.contentName
+            ).handle ?? ""
+        ]
+    }
+}

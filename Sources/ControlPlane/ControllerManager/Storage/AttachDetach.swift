@@ -1,0 +1,111 @@
+import API
+import Client
+import Encoding
+import Simulation
+
+/// Keeps one VolumeAttachment for each CSI volume and each node whose pods use it.
+///
+/// Upstream: kubernetes pkg/controller/volume/attachdetach/reconciler.
+/// Differs: a volume is detached as soon as its pods are gone, and nodes do not list `volumesAttached`.
+struct AttachDetach: Reconciler {
+    let informers: Informers
+    let attachments: Informer<VolumeAttachment>
+    let client: KubeClient
+    let events: EventRecorder
+
+    static func start(_ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>) {
+        let reconciler = Self(
+            informers: informers, attachments: Informer(client: client), client: client,
+            events: EventRecorder(client: client, component: "attachdetach-controller"))
+        let controller = Controller(
+            "attachdetach-controller", of: PersistentVolume.kind, simulation: client.simulation,
+            reconciler: reconciler)
+        let firstVolume = Mailbox<Void>(client.simulation)
+        let queue: @Sendable (String) -> Void = { name in
+            guard let volume = informers.volumes.get(name: name), volume.csi != nil else { return }
+            if !reconciler.attachments.hasSynced { firstVolume.send(()) }
+            controller.queue.add(volume.namespacedName)
+        }
+        informers.volumes.onChange { queue($0.object.metadata.name) }
+        informers.pods.onChange { change in
+            guard informers.volumes.count > 0 else { return }
+            for claim in claims(of: change.object) {
+                queue(informers.claims.get(claim)?.spec.volumeName ?? "")
+            }
+        }
+        reconciler.attachments.onChange { change in
+            controller.queue.add(NamespacedName(namespace: "", name: change.object.volumeName))
+            if case .updated(let old, let new) = change, new.isAttached, !old.isAttached {
+                reconciler.announce(new)
+            }
+        }
+        // A cluster without CSI volumes needs no watch of attachments.
+        group.addTask {
+            if (try? await firstVolume.next()) != nil { await reconciler.attachments.run() }
+        }
+        reconciler.events.start(in: &group)
+        controller.start(informers, in: &group)
+    }
+
+    func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
+        do { try await attachments.waitUntilSynced() } catch { return .done }
+        let pods = users(of: name.name)
+        let existing = attachments.list().filter { $0.volumeName == name.name }
+        for attachment in existing
+        where !attachment.metadata.isBeingDeleted
+            && !pods.contains(where: { $0.spec.nodeName == attachment.nodeName })
+        {
+            try await client.delete(VolumeAttachment.self, name: attachment.metadata.name)
+        }
+        var nodes = existing.map(\.nodeName)
+        guard let volume = informers.volumes.get(name), let source = volume.csi else {
+            return .done
+        }
+        for pod in pods {
+            guard let node = pod.spec.nodeName, !nodes.contains(node),
+                (try? await client.get(CSIDriver.self, name: source.driver))?.requiresAttachment
+                    != false
+            else { continue }
+            guard nodes.isEmpty || volume.accessModes.contains(where: { $0.hasSuffix("Many") })
+            else {
+                events.record(
+                    pod, .warning, reason: "FailedAttachVolume",
+                    message:
+                        "Multi-Attach error for volume \(GoText.quoted(name.name)) Volume is already exclusively attached to one node and can't be attached to another"
+                )
+                continue
+            }
+            var attachment = VolumeAttachment(name: source.attachmentName(on: node))
+            attachment.value["spec"] = [
+                "attacher": .string(source.driver), "nodeName": .string(node),
+                "source": ["persistentVolumeName": .string(name.name)],
+            ]
+            try await client.create(attachment)
+            nodes.append(node)
+        }
+        return .done
+    }
+
+    private func announce(_ attachment: VolumeAttachment) {
+        for pod in users(of: attachment.volumeName) where pod.spec.nodeName == attachment.nodeName {
+            events.record(
+                pod, .normal, reason: "SuccessfulAttachVolume",
+                message:
+                    "AttachVolume.Attach succeeded for volume \(GoText.quoted(attachment.volumeName))"
+            )
+        }
+    }
+
+    private func users(of volume: String) -> [Pod] {
+        guard let claim = informers.volumes.get(name: volume)?.claim else { return [] }
+        return informers.pods.list(namespace: claim.namespace).filter {
+            !$0.isTerminal && Self.claims(of: $0).contains(claim)
+        }
+    }
+
+    private static func claims(of pod: Pod) -> [NamespacedName] {
+        pod.spec.volumes.compactMap { $0.claimName(inPod: pod.metadata.name) }.map {
+            NamespacedName(namespace: pod.metadata.namespace, name: $0)
+        }
+    }
+}

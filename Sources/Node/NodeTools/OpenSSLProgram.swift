@@ -1,0 +1,176 @@
+import API
+import Encoding
+import Machine
+import PKI
+import Simulation
+import Userland
+
+/// `openssl`: makes keys, certificate requests and self-signed certificates, and shows certificates.
+///
+/// Differs: `openssl` makes only Ed25519 keys, whose signatures are the same in each run. Asked for
+/// another kind, it says so and makes an Ed25519 key.
+struct OpenSSLProgram: Applet {
+    static let usage = """
+        COMMAND
+          genpkey -algorithm ed25519 [-out FILE] | genrsa [-out FILE] [BITS]
+          req [-new|-x509] -subj /CN=NAME/O=GROUP {-key FILE|-newkey ed25519 -keyout FILE}
+              [-out FILE] [-days N] [-addext subjectAltName=DNS:NAME]
+          x509 [-in FILE] [-noout] [-subject] [-issuer] [-dates] [-enddate] [-text]
+          rand {-base64|-hex} BYTES
+        """
+
+    /// Options by name; the operand has the empty name.
+    private typealias Arguments = [String: String]
+
+    func main(_ call: Call) async throws -> Int32 {
+        switch call.arguments.first {
+        case "genpkey", "genrsa":
+            let arguments = try parse(call, values: "algorithm out pkeyopt")
+            _ = try await makeKey(arguments["algorithm"] ?? "rsa", to: arguments["out"], call)
+        case "req":
+            try await request(
+                parse(
+                    call, values: "key newkey keyout out subj days addext",
+                    switches: "new x509 nodes noenc sha256"), call)
+        case "x509":
+            try await show(
+                parse(call, values: "in", switches: "noout subject issuer dates enddate text"), call
+            )
+        case "rand":
+            let arguments = try parse(call, switches: "base64 hex")
+            guard let count = Int(arguments[""] ?? ""), (1...65_536).contains(count),
+                arguments.count == 2
+            else { throw AppletFailure("", showsUsage: true) }
+            let bytes = call.simulation.random("openssl").bytes(count)
+            try await call.print(arguments["hex"] == nil ? Base64.encode(bytes) : Hex.text(bytes))
+        case let command?: throw AppletFailure.unsupported("the command \(command)")
+        case nil: throw AppletFailure("", showsUsage: true)
+        }
+        return 0
+    }
+
+    private func parse(_ call: Call, values: String = "", switches: String = "") throws -> Arguments
+    {
+        var (arguments, rest) = (Arguments(), call.arguments.dropFirst())
+        while let word = rest.popFirst() {
+            let name = word.drop { $0 == "-" }
+            if !word.hasPrefix("-") {
+                arguments[""] = word
+            } else if values.split(separator: " ").contains(name) {
+                guard let value = rest.popFirst() else {
+                    throw AppletFailure("Option \(word) needs a value")
+                }
+                arguments[String(name)] = value
+            } else {
+                guard switches.split(separator: " ").contains(name) else {
+                    throw AppletFailure.unsupported("the option \(word)")
+                }
+                arguments[String(name)] = ""
+            }
+        }
+        return arguments
+    }
+
+    private func makeKey(_ algorithm: String, to path: String?, _ call: Call) async throws
+        -> [UInt8]
+    {
+        if algorithm.lowercased() != "ed25519" {
+            try await call.warn("Kubarium makes an Ed25519 key instead of \(algorithm)")
+        }
+        let key = call.simulation.random("openssl").bytes(32)
+        try await write(
+            Identity(chain: [], privateKey: key).privateKeyPEM, to: path, mode: 0o600, call)
+        return key
+    }
+
+    private func request(_ arguments: Arguments, _ call: Call) async throws {
+        guard let subject = arguments["subj"] else {
+            throw AppletFailure("give the name with -subj /CN=NAME")
+        }
+        guard let days = Int(arguments["days"] ?? "30"), (1...36_500).contains(days) else {
+            throw AppletFailure("-days must be from 1 to 36500")
+        }
+        let added = arguments["addext"]?.split { "=, ".contains($0) } ?? []
+        if let name = added.first, name != "subjectAltName" {
+            throw AppletFailure.unsupported("the extension \(name)")
+        }
+        func names(_ prefix: String) -> [String] {
+            added.filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
+        }
+        let key: [UInt8]
+        if let path = arguments["key"] {
+            guard let found = PEM.ed25519PrivateKey(try await text(path, call)) else {
+                throw AppletFailure("Could not read an Ed25519 private key from \(path)")
+            }
+            key = found
+        } else {
+            key = try await makeKey(
+                arguments["newkey"] ?? "ed25519", to: arguments["keyout"] ?? "privkey.pem", call)
+        }
+        let result: String
+        do {
+            let applicant = try Applicant(
+                subject: subject, privateKey: key, names: names("DNS:"), addresses: names("IP:"))
+            result =
+                try arguments["x509"] == nil
+                ? applicant.request()
+                : PEM.encode(
+                    applicant.certificate(from: call.simulation.now, lifetime: .hours(24 * days)),
+                    as: "CERTIFICATE")
+        } catch { throw AppletFailure("\(error)") }
+        try await write(result, to: arguments["out"], call)
+    }
+
+    private func show(_ arguments: Arguments, _ call: Call) async throws {
+        let pem = try await text(arguments["in"] ?? "-", call)
+        guard let der = PEM.decode(pem, type: "CERTIFICATE").first,
+            let subject = CertificateVerifier.subject(ofDER: der)
+        else {
+            throw AppletFailure("Could not read certificate from \(arguments["in"] ?? "<stdin>")")
+        }
+        let name = (subject.organizations.map { "O = " + $0 } + ["CN = " + subject.commonName])
+            .joined(separator: ", ")
+        let dates = [subject.notBefore, subject.notAfter].map {
+            TimeFormat.render(CivilTime($0), "%b %e %H:%M:%S %Y GMT")
+        }
+        let others =
+            (subject.dnsNames.map { "DNS:" + $0 } + subject.addresses.map { "IP Address:" + $0 })
+            .joined(separator: ", ")
+        let data = [
+            "Issuer: CN = " + subject.issuerCommonName, "Validity", "    Not Before: " + dates[0],
+            "    Not After : " + dates[1], "Subject: " + name,
+        ]
+        let extensions =
+            others.isEmpty
+            ? []
+            : ["X509v3 extensions:", "    X509v3 Subject Alternative Name:", "        " + others]
+        for word in call.arguments {
+            switch word.drop(while: { $0 == "-" }) {
+            case "subject": try await call.print("subject=" + name)
+            case "issuer": try await call.print("issuer=CN = " + subject.issuerCommonName)
+            case "dates": try await call.print(["notBefore=" + dates[0], "notAfter=" + dates[1]])
+            case "enddate": try await call.print("notAfter=" + dates[1])
+            case "text":
+                try await call.print(
+                    ["Certificate:", "    Data:"] + (data + extensions).map { "        " + $0 })
+            default: break
+            }
+        }
+        if arguments["noout"] == nil {
+            try await write(PEM.encode(der, as: "CERTIFICATE"), to: nil, call)
+        }
+    }
+
+    private func text(_ path: String, _ call: Call) async throws -> String {
+        Manifest.text(of: try await call.content(path))
+    }
+
+    private func write(_ text: String, to path: String?, mode: UInt16 = 0o644, _ call: Call)
+        async throws
+    {
+        guard let path else { return try await call.write(text.utf8) }
+        try call.attempt(path) { () throws(FileError) in
+            try call.files.write(call.process.resolve(path), Array(text.utf8), mode: mode)
+        }
+    }
+}
