@@ -17,7 +17,8 @@ struct Informers: Sendable {
     let pods: Informer<Pod>
     /// The pods that have not ended, by namespace. Up to 12,500 that have ended are kept besides.
     let livePods: InformerIndex<String, Pod>
-    private let podsByController: InformerIndex<History.Subject, Pod>
+    /// With those that have ended; orphans have an empty kind and name.
+    let podsByController: InformerIndex<History.Subject, Pod>
     let nodes: Informer<Node>
     let leases: Informer<Lease>
     let services: Informer<Service>

@@ -47,12 +47,22 @@ package struct Controller: Sendable {
             do { name = try await queue.next() } catch { return }
             simulation.noteTurn(of: self.name, at: name.description)
             await Klog.info(4, Self.source, "Started syncing", ["logger": self.name, "key": name])
+            let cost = ReconcileCost(simulation)
             await simulation.reconcile(
                 .init(kind, name), by: self.name, because: queue.cause(of: name)
             ) {
-                await process(name)
+                await ReconcileCost.$current.withValue(cost) { await process(name) }
             }
             await Klog.info(4, Self.source, "Finished syncing", ["logger": self.name, "key": name])
+            finish(name, after: cost.pause)
+        }
+    }
+
+    /// Until the queue is told, it merges all new events of `name` into one.
+    private func finish(_ name: NamespacedName, after pause: Duration?) {
+        guard let pause else { return queue.done(name) }
+        simulation.spawn("pause of \(self.name)") {
+            try? await simulation.sleep(for: pause)
             queue.done(name)
         }
     }

@@ -13,4 +13,9 @@ enum Defaults {
     /// The maximum jitter that candidates add to `retryPeriod`, so that they do not all retry at
     /// once. Upstream: `JitterFactor`.
     static let retryJitter = 1.2
+
+    /// The figures of `ReconcileCost`.
+    static let freeObjects = 200
+    static let timePerObject: Duration = .milliseconds(2)
+    static let reconcilePauseMax: Duration = .seconds(30)
 }

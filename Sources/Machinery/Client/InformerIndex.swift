@@ -27,5 +27,10 @@ package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Se
     }
 
     /// The objects with `key`, in the order of their names.
-    package subscript(key: Key) -> [Kind] { groups.value[key]?.objects ?? [] }
+    package subscript(key: Key) -> [Kind] {
+        ReconcileCost.counting(groups.value[key]?.objects ?? [])
+    }
+
+    /// How many objects have `key`.
+    package func count(_ key: Key) -> Int { groups.value[key]?.count ?? 0 }
 }

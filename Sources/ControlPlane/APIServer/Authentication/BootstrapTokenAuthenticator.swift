@@ -15,6 +15,7 @@ struct BootstrapTokenAuthenticator: Sendable {
 
     /// Nil for anything but a bootstrap token that is good now.
     func user(of token: String) -> UserInfo? {
+        guard token.utf8.count == 6 + 1 + 16 else { return nil }
         let parts = token.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
         guard parts.count == 2, Self.isWord(parts[0], length: 6), Self.isWord(parts[1], length: 16)
         else { return nil }

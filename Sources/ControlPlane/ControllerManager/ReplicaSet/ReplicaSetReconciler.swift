@@ -62,6 +62,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             .claimAll(candidates)
         let active = own.filter(\.isActive)
         record(active, of: set, isSettled: isSettled)
+        slowDown(forEnded: informers.podsByController.count(.init(Owner.kind, name)) - own.count)
         var failure: Status?
         if isSettled, !set.metadata.isBeingDeleted {
             do { try await scale(set, active) } catch { failure = error }
@@ -78,6 +79,10 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
         }
         return .done
     }
+
+    /// Differs: a ReplicaSet whose pods keep failing replaces them more and more slowly; upstream's
+    /// creates twenty a second without end.
+    private func slowDown(forEnded count: Int) { ReconcileCost.add(objects: 10 * max(0, count)) }
 
     private func record(_ active: [Pod], of set: Owner, isSettled: Bool) {
         let (history, wanted) = (client.simulation.history, set.spec.replicas)

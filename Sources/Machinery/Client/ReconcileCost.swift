@@ -1,0 +1,29 @@
+import Simulation
+
+/// Counts the objects that one reconcile looks at, so that a large one takes simulated time.
+///
+/// A real controller needs time for a thousand pods, and its queue merges the events that arrive
+/// meanwhile. Here code takes no time: without a pause, each pod's event would cause a look at all pods.
+///
+/// Differs: after a reconcile of more than 200 objects, the same object is reconciled again only after 2 ms
+/// for each further one, at most 30 s.
+package final class ReconcileCost: Sendable {
+    @TaskLocal static var current: ReconcileCost?
+    private let objects: Confined<Int>
+
+    init(_ simulation: Simulation) { objects = Confined(simulation, 0) }
+
+    /// Adds to the cost of the reconcile that is running, if any. Informers call it for their lists.
+    package static func add(objects count: Int) { current?.objects.value += count }
+
+    static func counting<Kind>(_ objects: [Kind]) -> [Kind] {
+        add(objects: objects.count)
+        return objects
+    }
+
+    /// Nil for a small reconcile.
+    var pause: Duration? {
+        let further = objects.value - Defaults.freeObjects
+        return further > 0 ? min(Defaults.timePerObject * further, Defaults.reconcilePauseMax) : nil
+    }
+}
