@@ -29,6 +29,16 @@ struct KilledProcessTests {
         #expect(acknowledged.filter { !found.contains("configmap/\($0)") } == [])
     }
 
+    @Test("the prompt's cluster has the add-ons and admission plugins of the command line")
+    func options() throws {
+        let root = try ScratchDirectory()
+        let output = try run(
+            "kubectl get sc\nkubectl run a --image=nginx:1.27 -o yaml\n", in: root.path("d"),
+            ["--addons=default-storageclass", "--enable-admission-plugins=AlwaysPullImages"])
+        #expect(output.contains("standard (default)"))
+        #expect(output.contains("imagePullPolicy: Always"))
+    }
+
     /// Types in one go what makes many config maps, and kills the process once `count` of them have
     /// been told. Returns all that were told by then.
     private func createAndKill(
@@ -51,8 +61,10 @@ struct KilledProcessTests {
         return Self.created(in: text)
     }
 
-    private func run(_ script: String, in directory: String) throws -> String {
-        let (process, input, output) = try start(in: directory)
+    private func run(_ script: String, in directory: String, _ options: [String] = []) throws
+        -> String
+    {
+        let (process, input, output) = try start(in: directory, options)
         try input.write(contentsOf: Data(script.utf8))
         try input.close()
         let text = String(decoding: try output.readToEnd() ?? Data(), as: UTF8.self)
@@ -62,12 +74,12 @@ struct KilledProcessTests {
     }
 
     private func start(
-        in directory: String
+        in directory: String, _ options: [String] = []
     ) throws -> (process: Process, input: FileHandle, output: FileHandle) {
         let process = Process()
         let executable = try #require(Self.executable, "build the product kubarium first")
         process.executableURL = executable
-        process.arguments = ["--nodes", "1", "--data-dir", directory]
+        process.arguments = ["--nodes", "1", "--data-dir", directory] + options
         let (input, output) = (Pipe(), Pipe())
         (process.standardInput, process.standardOutput) = (input, output)
         try process.run()

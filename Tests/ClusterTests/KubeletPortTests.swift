@@ -83,7 +83,8 @@ struct KubeletPortTests {
         }
         let answers = try get("/metrics/probes").1
         #expect(answers.contains("prober_probe_total{container=") == probed)
-        #expect(try get("/metrics/cadvisor").0 == 501)
+        #expect(try get("/metrics/cadvisor").1.contains("container_cpu_usage_seconds_total{"))
+        #expect(try get("/stats/summary").0 == 501)
     }
 
     @Test("its log files, and the log of a container")

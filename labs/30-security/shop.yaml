@@ -7,7 +7,7 @@ apiVersion: v1
 kind: Secret
 metadata: {name: bank, namespace: shop}
 data:
-  password: b3Blbi1zZXNhbWU=
+  password: c2F5IG9wZW4tc2VzYW1lIHR3aWNl
 ---
 apiVersion: v1
 kind: Pod

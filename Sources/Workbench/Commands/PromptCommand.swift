@@ -117,7 +117,7 @@ private struct SessionRunner {
         let labSession: LabSession
         do {
             labSession = try LabSession(
-                LabWorkbench(library: library, texts: language.texts),
+                LabWorkbench(library: library, texts: language.texts, topology: options.topology),
                 recording: recording, storage: try options.storage(),
                 workspace: try options.workspace.map { try Workspace(path: $0) }, store: store,
                 onShown: isTerminal ? PromptLoop.printer(appearance) : StandardOutput.show)

@@ -66,7 +66,7 @@ struct ErrorReader {
             return .noSuchFile(name, near: nearest(name, Array(attempt.labFiles.keys)))
         }
         if line.hasPrefix("The connection to the server"), line.contains("was refused") {
-            return .unreachable
+            return line.contains("localhost:8080") ? .noKubeconfig : .unreachable
         }
         return nil
     }

@@ -17,6 +17,7 @@ package enum Reason: Hashable, Sendable {
     case noSuchFile(String, near: [String])
     case forbidden(user: String, action: String)
     case unreachable
+    case noKubeconfig
     /// A cell of a table.
     case column(String, of: String, found: String, expected: String, cause: Cause?)
     case missingColumn(String)

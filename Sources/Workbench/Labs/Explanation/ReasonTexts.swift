@@ -28,6 +28,8 @@ extension Texts {
         case .noSuchFile(let name, let near):
             "there is no file \(name) here; ls shows what there is" + meant(near)
         case .forbidden(let user, let action): "\(user) may not do this: \(action)"
+        case .noKubeconfig:
+            "kubectl finds no kubeconfig here; on another machine, exit returns to the master"
         case .unreachable:
             "the API server does not answer; if you changed /etc/kubernetes/manifests, wait a "
                 + "minute, then look for a typo there or type undo"
@@ -127,6 +129,7 @@ extension Texts {
         case .alreadyExists(let kind, let name): "\(kind) \(name) 已经存在：直接继续，或先删除它"
         case .noSuchFile(let name, let near): "这里没有文件 \(name)；用 ls 查看有哪些文件" + meant(near)
         case .forbidden(let user, let action): "\(user) 没有权限：\(action)"
+        case .noKubeconfig: "kubectl 在这里找不到 kubeconfig；如果在别的机器上，用 exit 回到主节点"
         case .unreachable: "API 服务器没有响应；如果改过 /etc/kubernetes/manifests，先等一分钟，再检查是否写错，或输入 undo"
         default: chineseDifference(reason)
         }
