@@ -89,6 +89,11 @@ let machinery: [Target] =
     + component(
         "API", in: "Machinery", imports: ["Encoding", "Simulation"], tests: ["TestSupport"])
     + component("CEL", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
+    + component(
+        "Template", in: "Machinery", imports: ["API", "Encoding", "Simulation"],
+        testdata: ["testdata"])
+    + component(
+        "JQ", in: "Machinery", imports: ["API", "Encoding", "Simulation"], testdata: ["testdata"])
     + component("GoCommandLine", in: "Machinery", imports: ["Encoding", "Simulation"], tests: nil)
     + component(
         "PKI", in: "Machinery",
@@ -131,6 +136,11 @@ let controlPlane: [Target] =
         "Scheduler", in: "ControlPlane",
         imports: ["API", "CEL", "Client", "Encoding", "Simulation"])
 
+/// What a program on a machine works with.
+let onMachine: [Target.Dependency] = [
+    "API", "Encoding", "Machine", "PodNetwork", "Simulation", "Userland",
+]
+
 let node: [Target] =
     component("PodNetwork", in: "Node", imports: ["Encoding", "Simulation"])
     + component("Machine", in: "Node", imports: ["Encoding", "PodNetwork", "Simulation"])
@@ -140,31 +150,28 @@ let node: [Target] =
         testdata: ["testdata"])
     + component(
         "ContainerRuntime", in: "Node",
-        imports: ["Encoding", "Machine", "PKI", "PodNetwork", "Simulation", "Userland"])
+        imports: ["Encoding", "Machine", "PKI", "PodNetwork", "Simulation", "Userland"],
+        tests: ["ImageCatalog"])
+    + component("ImageCatalog", in: "Node", imports: onMachine + ["ContainerRuntime", "PKI"])
+    + component("Databases", in: "Node", imports: onMachine + ["CSQLite"], tests: nil)
+    + component(
+        "Docker", in: "Node", imports: onMachine + ["CNI", "ContainerRuntime", "Template"],
+        tests: nil)
     + component(
         "CNI", in: "Node",
         imports: ["API", "ContainerRuntime", "Encoding", "Machine", "PodNetwork", "Simulation"],
         tests: nil)
     + component(
-        "NodeTools", in: "Node",
-        imports: [
-            "API", "ContainerRuntime", "Encoding", "Machine", "PKI", "PodNetwork", "Simulation",
-            "Userland",
-        ], tests: nil)
+        "NodeTools", in: "Node", imports: onMachine + ["ContainerRuntime", "JQ", "PKI"], tests: nil)
     + component(
-        "Kubelet", in: "Node",
-        imports: [
-            "API", "Client", "ContainerRuntime", "Encoding", "Kinds", "Machine", "PKI",
-            "PodNetwork", "Simulation", "Userland",
-        ])
+        "Kubelet", in: "Node", imports: onMachine + ["Client", "ContainerRuntime", "Kinds", "PKI"],
+        tests: ["ImageCatalog"])
     + component(
         "Proxy", in: "Node", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"],
         tests: ["NodeTools", "TestSupport"])
 
 /// What a program in a container works with.
-let inContainer: [Target.Dependency] = [
-    "API", "Client", "Encoding", "Machine", "PodNetwork", "Simulation", "Userland",
-]
+let inContainer = onMachine + ["Client"]
 
 let addOns: [Target] =
     component(
@@ -172,7 +179,7 @@ let addOns: [Target] =
     + component("AddOnSupport", in: "AddOns", imports: inContainer, tests: nil)
     + component("PromQL", in: "AddOns", imports: ["API", "Encoding"], testdata: ["testdata"])
     + addOn("Ingress", ["PKI"]) + addOn("LoadBalancer") + addOn("Storage")
-    + addOn("Metrics", ["PKI", "PromQL"]) + addOn("LogCollection")
+    + addOn("Metrics", ["PKI", "PromQL"]) + addOn("LogCollection") + addOn("PublicFiles")
 
 /// An add-on that runs as pods; the sessions in `SessionTests` test it.
 @MainActor func addOn(_ name: String, _ more: [Target.Dependency] = []) -> [Target] {
@@ -182,11 +189,13 @@ let addOns: [Target] =
 let workbench: [Target] =
     component(
         "Kubectl", in: "Workbench",
-        imports: ["API", "Client", "Encoding", "GoCommandLine", "Simulation"],
+        imports: ["API", "Client", "Encoding", "GoCommandLine", "Simulation", "Template"],
         tests: ["TestSupport"])
     + component(
         "Etcdctl", in: "Workbench", imports: ["Encoding", "Etcd", "GoCommandLine", "Simulation"],
         testdata: ["testdata"])
+    + component(
+        "Helm", in: "Workbench", imports: onMachine + ["PublicFiles", "Template"], tests: nil)
     + component("Transcript", in: "Workbench", imports: ["Encoding"])
     + component(
         "Cluster", in: "Workbench",
@@ -195,6 +204,7 @@ let workbench: [Target] =
             "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI", "PodNetwork",
             "Proxy", "Scheduler", "Simulation", "Userland",
             "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
+            "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
         ], tests: ["ManifestFuzz"])
     + component(
         "Gateway", in: "Workbench",
@@ -215,7 +225,7 @@ let workbench: [Target] =
             "API", "AddOnSupport", "Client", "Cluster", "Encoding", "Etcd", "Etcdctl", "Machine",
             "PKI",
             "PodNetwork", "Simulation", "Transcript", "Userland",
-        ], testdata: ["testdata"])
+        ], tests: ["TestSupport"], testdata: ["testdata"])
     + component(
         "Labs", in: "Workbench",
         imports: [
@@ -225,7 +235,8 @@ let workbench: [Target] =
     + component(
         "REPL", in: "Workbench",
         imports: [
-            "API", "APIServer", "CReadline", "Cluster", "Etcdctl", "Kubectl", "Labs", "Machine",
+            "API", "APIServer", "CReadline", "Cluster", "Encoding", "Etcdctl", "Kubectl", "Labs",
+            "Machine",
             "Session", "Simulation", "Userland",
         ])
     // The labs travel as resources when this package is a dependency of another.
@@ -234,11 +245,13 @@ let workbench: [Target] =
         imports: [
             "API", "Cluster", "Encoding", "Labs", "PodNetwork", "REPL", "Session", "Simulation",
             "Transcript", arguments,
-        ], tests: nil, resources: [.copy("../../../labs"), .copy("../../../transcripts")])
+        ], tests: nil,
+        resources: [.copy("../../../labs"), .copy("../../../transcripts")])
     + component(
         "Benchmarks", in: "Workbench",
         imports: [
-            "API", "Client", "Cluster", "Etcd", "EtcdGRPC", "Gateway", "PKI", "RealEtcd",
+            "API", "Client", "Cluster", "Encoding", "Etcd", "EtcdGRPC", "Gateway", "PKI",
+            "RealEtcd",
             "Simulation",
         ] + nio, tests: nil)
     + [
@@ -249,10 +262,15 @@ let workbench: [Target] =
         program(
             "kubarium-server",
             imports: [
-                "Benchmarks", "Cluster", "Commands", "Etcd", "EtcdGRPC", "Etcdctl", "Gateway",
+                "Benchmarks", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
+                "Etcdctl", "Gateway",
                 "Labs", "ManifestFuzz", "PKI", "RaftSimulation", "RequestFuzz", "Session",
                 "Simulation", arguments,
             ]),
+        .testTarget(
+            name: "Material", dependencies: ["Session", "Simulation", "TestSupport"],
+            path: "Tests/Material",
+            exclude: ["exercises"], swiftSettings: settings),
         .testTarget(name: "TidyTests", path: "Tests/TidyTests", swiftSettings: settings),
     ]
 

@@ -1,3 +1,4 @@
+import ImageCatalog
 import Encoding
 import Machine
 import PodNetwork
@@ -57,7 +58,8 @@ struct RuntimeFixture {
             return 0
         }
         registry = ImageRegistry(simulation)
-        try StandardImages(BaseImages(simulation, applets: programs.names)).register(in: registry)
+        registry.use(
+            ImageCatalog(simulation, on: try BaseImages(simulation, applets: programs.names)))
         plugin = CalicoPlugin(ipam: ipam)
         runtime = NodeRuntime(
             simulation,

@@ -1,3 +1,4 @@
+import ImageCatalog
 import API
 import Client
 import ContainerRuntime
@@ -39,7 +40,8 @@ final class KubeletFixture: Sendable {
             firstOffset: 19)
         let programs = Self.programs
         let registry = ImageRegistry(simulation)
-        try StandardImages(BaseImages(simulation, applets: programs.names)).register(in: registry)
+        registry.use(
+            ImageCatalog(simulation, on: try BaseImages(simulation, applets: programs.names)))
         runtime = NodeRuntime(
             simulation,
             .init(

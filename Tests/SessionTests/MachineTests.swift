@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import Simulation
 import Testing
@@ -5,9 +6,7 @@ import Testing
 @testable import Session
 
 /// Sessions on the cluster's machines, from `testdata/machines`.
-///
-/// A line `$ COMMAND` is typed. Each line after it must be part of the output, or with `! ` before it
-/// must not.
+
 @Suite("Nodes as machines")
 struct MachineTests {
     private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
@@ -28,17 +27,10 @@ struct MachineTests {
             .sorted())
     func session(file: String) throws {
         let console = try console()
-        var (command, output) = ("", "")
-        for line in try lines("machines/" + file) {
-            if line.hasPrefix("$ ") {
-                command = String(line.dropFirst(2))
-                output = console.type(command).joined(separator: "\n")
-            } else {
-                let isAsExpected =
-                    output.contains(line.trimmingPrefix("! ")) != line.hasPrefix("! ")
-                #expect(isAsExpected, "\(line)\n$ \(command)\n\(output)")
-            }
+        let failures = try SessionScript(path: "\(Self.folder)/machines/\(file)").failures {
+            console.type($0[0])
         }
+        for failure in failures { Issue.record("\(failure)") }
     }
 
     @Test("the table of administrators' commands in docs/fidelity.md is true")

@@ -1,22 +1,25 @@
 package import API
 
-/// A component that a cluster gets from others: a manifest, and the images that it names.
+/// A component that a cluster gets from others: a manifest, and the programs of its images.
 package struct AddOn: Sendable {
+    /// Runs until the task is cancelled. **Throws** what the program prints before it exits with 1.
+    package typealias Body = @Sendable (AddOnContainer) async throws -> Void
+
     /// As `addons` and `--addons` call it.
     package let name: String
     /// Where the simulated Internet serves the manifest.
     package let url: String
-    /// The images that it brings to the registry.
-    package let images: [AddOnImage]
+    /// By the names that the rows of `ImageCatalog` use.
+    package let programs: KeyValuePairs<String, Body>
     /// YAML; written only when somebody asks for it.
     package let manifest: @Sendable () -> String
 
     /// An add-on with these parts.
     package init(
-        _ name: String, url: String, images: [AddOnImage],
+        _ name: String, url: String, programs: KeyValuePairs<String, Body> = [:],
         manifest: @escaping @autoclosure @Sendable () -> String
     ) {
-        (self.name, self.url, self.images, self.manifest) = (name, url, images, manifest)
+        (self.name, self.url, self.programs, self.manifest) = (name, url, programs, manifest)
     }
 
     /// The YAML of a ServiceAccount with a ClusterRole. Each rule is `VERBS RESOURCES [GROUP]`, with
@@ -52,7 +55,14 @@ package struct AddOn: Sendable {
     package static func definition<Kind: APIObject>(
         of _: Kind.Type, columns: KeyValuePairs<String, String>
     ) -> String {
-        let resource = Kind.resource
+        definition(Kind.kind, Kind.resource, isNamespaced: Kind.isNamespaced, columns: columns)
+    }
+
+    /// The same for a kind that no Swift type stands for.
+    package static func definition(
+        _ kind: String, _ resource: GroupVersionResource, isNamespaced: Bool,
+        shortNames: [String] = [], columns: KeyValuePairs<String, String> = [:]
+    ) -> String {
         let lines = columns.map { "    - {name: \($0), type: string, jsonPath: \($1)}" }
         return """
             apiVersion: apiextensions.k8s.io/v1
@@ -62,8 +72,8 @@ package struct AddOn: Sendable {
               annotations: {api-approved.kubernetes.io: unapproved}
             spec:
               group: \(resource.group)
-              scope: \(Kind.isNamespaced ? "Namespaced" : "Cluster")
-              names: {kind: \(Kind.kind), plural: \(resource.resource)}
+              scope: \(isNamespaced ? "Namespaced" : "Cluster")
+              names: {kind: \(kind), plural: \(resource.resource), shortNames: \(shortNames)}
               versions:
               - name: \(resource.version)
                 served: true
@@ -74,25 +84,5 @@ package struct AddOn: Sendable {
                 additionalPrinterColumns:
             \(lines.joined(separator: "\n"))
             """
-    }
-}
-
-/// An image with a shell and an add-on's programs.
-package struct AddOnImage: Sendable {
-    /// Runs until the task is cancelled. **Throws** what the program prints before it exits with 1.
-    package typealias Body = @Sendable (AddOnContainer) async throws -> Void
-
-    /// The repository and its tag.
-    package let reference: String
-    /// The size to pull.
-    package let megabytes: Int
-    /// The first one is the entrypoint.
-    package let programs: [(name: String, body: Body)]
-
-    /// An image with these parts.
-    package init(_ reference: String, megabytes: Int, _ programs: KeyValuePairs<String, Body>) {
-        (self.reference, self.megabytes, self.programs) = (
-            reference, megabytes, programs.map { ($0, $1) }
-        )
     }
 }

@@ -12,10 +12,8 @@ extension AddOn {
         "ingress-nginx",
         url:
             "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml",
-        images: [
-            AddOnImage(
-                "registry.k8s.io/ingress-nginx/controller:v1.13.3", megabytes: 110,
-                ["nginx-ingress-controller": { try await IngressController($0).run() }])
+        programs: [
+            "nginx-ingress-controller": { try await IngressController($0).run() }
         ],
         manifest: #"""
             apiVersion: v1

@@ -11,13 +11,9 @@ extension AddOn {
         "metallb",
         url:
             "https://raw.githubusercontent.com/metallb/metallb/main/config/manifests/metallb-native.yaml",
-        images: [
-            AddOnImage(
-                "quay.io/metallb/controller:v0.15.2", megabytes: 30,
-                ["metallb-controller": { try await AddressController($0).run() }]),
-            AddOnImage(
-                "quay.io/metallb/speaker:v0.15.2", megabytes: 50,
-                ["metallb-speaker": { try await Speaker($0).run() }]),
+        programs: [
+            "metallb-controller": { try await AddressController($0).run() },
+            "metallb-speaker": { try await Speaker($0).run() },
         ],
         manifest: #"""
             apiVersion: v1

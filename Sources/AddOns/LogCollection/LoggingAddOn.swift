@@ -6,18 +6,12 @@ extension AddOn {
         "logging",
         url:
             "https://raw.githubusercontent.com/fluent/fluentd-kubernetes-daemonset/master/fluentd-daemonset-elasticsearch.yaml",
-        images: [
-            AddOnImage(
-                "docker.elastic.co/elasticsearch/elasticsearch:8.19.0", megabytes: 200,
-                [
-                    "elasticsearch": { container in
-                        let server = Elasticsearch(container.simulation)
-                        try await container.serve(on: 9200) { request, _ in server.answer(request) }
-                    }
-                ]),
-            AddOnImage(
-                "fluent/fluentd-kubernetes-daemonset:v1-debian-elasticsearch", megabytes: 100,
-                ["fluentd": { try await Fluentd(container: $0).run() }]),
+        programs: [
+            "elasticsearch": { container in
+                let server = Elasticsearch(container.simulation)
+                try await container.serve(on: 9200) { request, _ in server.answer(request) }
+            },
+            "fluentd": { try await Fluentd(container: $0).run() },
         ],
         manifest: #"""
             apiVersion: v1

@@ -13,10 +13,8 @@ extension AddOn {
         "metrics-server",
         url:
             "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml",
-        images: [
-            AddOnImage(
-                "registry.k8s.io/metrics-server/metrics-server:v0.8.0", megabytes: 22,
-                ["metrics-server": { try await MetricsServer($0).run() }])
+        programs: [
+            "metrics-server": { try await MetricsServer($0).run() }
         ],
         manifest: #"""
             \#(serverRights)
@@ -79,13 +77,9 @@ extension AddOn {
         "prometheus",
         url:
             "https://raw.githubusercontent.com/prometheus/prometheus/main/documentation/examples/kubernetes.yaml",
-        images: [
-            AddOnImage(
-                "prom/prometheus:v2.42.0", megabytes: 90,
-                ["prometheus": { try await PrometheusServer($0).run() }, "promtool": runPromtool]),
-            AddOnImage(
-                "quay.io/brancz/prometheus-example-app:v0.5.0", megabytes: 7,
-                ["prometheus-example-app": runExampleApp]),
+        programs: [
+            "prometheus": { try await PrometheusServer($0).run() }, "promtool": runPromtool,
+            "prometheus-example-app": runExampleApp,
         ],
         manifest: #"""
             apiVersion: v1
@@ -171,10 +165,8 @@ extension AddOn {
         "grafana",
         url:
             "https://raw.githubusercontent.com/grafana/grafana/main/packaging/kubernetes/grafana.yaml",
-        images: [
-            AddOnImage(
-                "grafana/grafana:12.1.0", megabytes: 120,
-                ["grafana": { try await GrafanaServer(container: $0).run() }])
+        programs: [
+            "grafana": { try await GrafanaServer(container: $0).run() }
         ],
         manifest: #"""
             apiVersion: v1

@@ -5,7 +5,6 @@ import Client
 
 /// Upstream: kubernetes-csi/external-provisioner.
 extension Sidecar {
-    private static let provisionedBy = "pv.kubernetes.io/provisioned-by"
 
     /// Creates a volume for each claim that the binder hands to the driver, and deletes released ones.
     func runProvisioner() async throws {
@@ -36,9 +35,7 @@ extension Sidecar {
                 message: "Successfully provisioned volume \(name)")
         }
         loops.reconcile(volumes) { volume in
-            guard volume.phase == "Released", volume.reclaimPolicy == "Delete",
-                !volume.metadata.isBeingDeleted,
-                volume.metadata.annotations[Self.provisionedBy] == driver,
+            guard volume.awaitsDeletion(by: driver),
                 let id = handle(of: volume)
             else { return }
             try await csi.call("Controller/DeleteVolume", ["volume_id": id])
@@ -55,15 +52,8 @@ extension Sidecar {
         request["required_bytes"] = .int(Int64(claim.request.value))
         request["volume_mode"] = claim.value["spec"]["volumeMode"]
         let id = try await csi.call("Controller/CreateVolume", request)["volume_id"]
-        var volume = PersistentVolume(name: name)
-        volume.metadata.annotations = [Self.provisionedBy: driver]
-        volume.value["spec"] = [
-            "capacity": ["storage": .string(claim.request.description)],
-            "accessModes": claim.value["spec"]["accessModes"] ?? [],
-            "claimRef": claim.reference, "storageClassName": .string(storage.metadata.name),
-            "persistentVolumeReclaimPolicy": storage.value["reclaimPolicy"] ?? "Delete",
-            "csi": ["driver": .string(driver), "volumeHandle": id ?? ""],
-        ]
+        var volume = PersistentVolume(for: claim, storage, by: driver)
+        volume.value["spec"]["csi"] = ["driver": .string(driver), "volumeHandle": id ?? ""]
         try await client.create(volume)
     }
 

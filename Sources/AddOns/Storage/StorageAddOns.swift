@@ -34,28 +34,14 @@ extension AddOn {
         "csi-hostpath",
         url:
             "https://raw.githubusercontent.com/kubernetes-csi/csi-driver-host-path/master/deploy/kubernetes-latest/hostpath/csi-hostpath-plugin.yaml",
-        images: [
-            AddOnImage(
-                "registry.k8s.io/sig-storage/hostpathplugin:v1.17.0", megabytes: 20,
-                ["hostpathplugin": { try await HostPathDriver(container: $0).run() }]),
-            AddOnImage(
-                "registry.k8s.io/sig-storage/csi-provisioner:v5.3.0", megabytes: 20,
-                ["csi-provisioner": { try await Sidecar($0).runProvisioner() }]),
-            AddOnImage(
-                "registry.k8s.io/sig-storage/csi-attacher:v4.9.0", megabytes: 20,
-                ["csi-attacher": { try await Sidecar($0).runAttacher() }]),
-            AddOnImage(
-                "registry.k8s.io/sig-storage/csi-resizer:v1.14.0", megabytes: 20,
-                ["csi-resizer": { try await Sidecar($0).runResizer() }]),
-            AddOnImage(
-                "registry.k8s.io/sig-storage/csi-snapshotter:v8.3.0", megabytes: 20,
-                ["csi-snapshotter": { try await Sidecar($0).runSnapshotter() }]),
-            AddOnImage(
-                "registry.k8s.io/sig-storage/snapshot-controller:v8.3.0", megabytes: 20,
-                ["snapshot-controller": { try await SnapshotController($0).run() }]),
-            AddOnImage(
-                "registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.14.0", megabytes: 20,
-                ["csi-node-driver-registrar": { try await Sidecar($0).runRegistrar() }]),
+        programs: [
+            "hostpathplugin": { try await HostPathDriver(container: $0).run() },
+            "csi-provisioner": { try await Sidecar($0).runProvisioner() },
+            "csi-attacher": { try await Sidecar($0).runAttacher() },
+            "csi-resizer": { try await Sidecar($0).runResizer() },
+            "csi-snapshotter": { try await Sidecar($0).runSnapshotter() },
+            "snapshot-controller": { try await SnapshotController($0).run() },
+            "csi-node-driver-registrar": { try await Sidecar($0).runRegistrar() },
         ],
         manifest: #"""
             apiVersion: v1
@@ -170,7 +156,7 @@ extension AddOn {
         "default-storageclass",
         url:
             "https://raw.githubusercontent.com/kubernetes/minikube/master/deploy/addons/storageclass/storageclass.yaml",
-        images: [],
+        programs: [:],
         manifest: #"""
             \#(csiHostPath.manifest())
             ---
@@ -189,15 +175,11 @@ extension AddOn {
         "nfs-server",
         url:
             "https://raw.githubusercontent.com/kubernetes-csi/csi-driver-nfs/master/deploy/example/nfs-provisioner/nfs-server.yaml",
-        images: [
-            AddOnImage(
-                "itsthenetwork/nfs-server-alpine:latest", megabytes: 8,
-                [
-                    "nfsd": {
-                        try await NFSExport.serve(
-                            $0.process.environment["SHARED_DIRECTORY"] ?? "/exports", $0.process)
-                    }
-                ])
+        programs: [
+            "nfsd": {
+                try await NFSExport.serve(
+                    $0.process.environment["SHARED_DIRECTORY"] ?? "/exports", $0.process)
+            }
         ],
         manifest: #"""
             apiVersion: v1

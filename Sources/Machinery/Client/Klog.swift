@@ -10,6 +10,7 @@ package import Simulation
 package enum Klog {
     package enum Severity: String, Sendable {
         case info = "I"
+        case warning = "W"
         case error = "E"
     }
 

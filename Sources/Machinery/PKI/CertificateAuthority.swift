@@ -69,6 +69,8 @@ package final class CertificateAuthority: Sendable {
     package let commonName: String
     /// DER of the self-signed certificate.
     package let certificate: [UInt8]
+    /// The content of `ca.key`.
+    package let privateKeyPEM: String
     let privateKey: Certificate.PrivateKey
     let issuer: DistinguishedName
     /// The simulation that the authority's key is derived from.
@@ -89,9 +91,10 @@ package final class CertificateAuthority: Sendable {
         self.birth = birth
         random = simulation.random(name)
         do {
+            let raw = birth.random(name).bytes(32)
             let key = Certificate.PrivateKey(
-                try Curve25519.Signing.PrivateKey(
-                    rawRepresentation: birth.random(name).bytes(32)))
+                try Curve25519.Signing.PrivateKey(rawRepresentation: raw))
+            privateKeyPEM = Identity(chain: [], privateKey: raw).privateKeyPEM
             privateKey = key
             let name = try DistinguishedName { CommonName(commonName) }
             issuer = name
@@ -112,6 +115,22 @@ package final class CertificateAuthority: Sendable {
                 issuerPrivateKey: privateKey)
             self.certificate = try certificate.derBytes()
         } catch { throw PKIError("cannot make the authority \(commonName): \(error)") }
+    }
+
+    /// The authority of an existing certificate (DER) and its Ed25519 key.
+    package init(certificate: [UInt8], key: [UInt8], simulation: Simulation) throws {
+        let parsed = try Certificate(derEncoded: certificate)
+        privateKey = Certificate.PrivateKey(
+            try Curve25519.Signing.PrivateKey(rawRepresentation: key))
+        guard parsed.publicKey == privateKey.publicKey else {
+            throw PKIError("CA certificate and CA private key do not match")
+        }
+        (self.certificate, issuer, commonName) = (
+            certificate, parsed.subject,
+            CertificateVerifier.subject(ofDER: certificate)?.commonName ?? ""
+        )
+        (self.simulation, birth, random) = (simulation, simulation, simulation.random("openssl"))
+        privateKeyPEM = Identity(chain: [], privateKey: key).privateKeyPEM
     }
 
     /// When an authority ends: it is renewed for ten years at a time, with the key it has, before its

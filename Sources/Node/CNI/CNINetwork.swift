@@ -1,4 +1,4 @@
-import API
+package import API
 package import ContainerRuntime
 import Encoding
 package import Machine
@@ -15,6 +15,7 @@ package final class CNINetwork: NetworkPlugin {
     private struct State {
         /// The file that was read last, so that it is parsed only when it changes.
         var file: (path: String, bytes: [UInt8])?
+        var fixed: NetworkList?
         var list: NetworkList?
         /// By sandbox: the list that set it up also tears it down.
         var attached: [String: NetworkList] = [:]
@@ -28,6 +29,12 @@ package final class CNINetwork: NetworkPlugin {
     package init(_ machine: SimulatedMachine, log: @escaping @Sendable (String) -> Void) {
         (self.machine, self.log) = (machine, log)
         state = Confined(machine.simulation, State())
+    }
+
+    /// A network of one plugin with this configuration, whatever the host's files say.
+    package convenience init(_ machine: SimulatedMachine, plugin: Value) {
+        self.init(machine) { _ in }
+        state.value.fixed = try? NetworkList(path: "", bytes: JSONWriter.compact(plugin))
     }
 
     package var failure: String? { list == nil ? "cni plugin not initialized" : nil }
@@ -56,6 +63,7 @@ package final class CNINetwork: NetworkPlugin {
     }
 
     private var list: NetworkList? {
+        if let fixed = state.value.fixed { return fixed }
         let names = (try? machine.files.list(Self.configurations)) ?? []
         let path = names.first { [".conf", ".conflist", ".json"].contains(where: $0.hasSuffix) }.map
         { "\(Self.configurations)/\($0)" }

@@ -29,9 +29,14 @@ package enum NodePrograms {
         ("nft", { _ in NFTProgram() }),
         ("ipvsadm", { _ in IPVSProgram() }),
         ("conntrack", { _ in ConntrackProgram() }),
-        ("openssl", { _ in OpenSSLProgram() }),
+
         ("tcpdump", { _ in TcpdumpProgram() }),
         ("bridge", { _ in SmallProgram("link [show]", bridge) }),
+    ]
+
+    /// The programs that need no node, which images can have too.
+    package static let portable: [(String, any Program)] = [
+        ("openssl", OpenSSLProgram()), ("jq", JQProgram()),
     ]
 
     private static func bridge(_ call: Call) async throws -> Int32 {

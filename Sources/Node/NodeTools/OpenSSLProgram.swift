@@ -16,17 +16,34 @@ struct OpenSSLProgram: Applet {
           req [-new|-x509] -subj /CN=NAME/O=GROUP {-key FILE|-newkey ed25519 -keyout FILE}
               [-out FILE] [-days N] [-addext subjectAltName=DNS:NAME]
           x509 [-in FILE] [-noout] [-subject] [-issuer] [-dates] [-enddate] [-text]
+          x509 -req -in FILE -CA FILE -CAkey FILE [-out FILE] [-days N]
+          req -in FILE [-noout] [-subject|-text]
+          s_client -connect HOST:PORT [-servername NAME] [-CAfile FILE] [-showcerts]
           rand {-base64|-hex} BYTES
         """
 
     /// Options by name; the operand has the empty name.
-    private typealias Arguments = [String: String]
+    typealias Arguments = [String: String]
 
     func main(_ call: Call) async throws -> Int32 {
         switch call.arguments.first {
         case "genpkey", "genrsa":
             let arguments = try parse(call, values: "algorithm out pkeyopt")
             _ = try await makeKey(arguments["algorithm"] ?? "rsa", to: arguments["out"], call)
+        case "s_client":
+            try await connect(
+                parse(call, values: "connect servername CAfile", switches: "showcerts"), call)
+        case "x509" where call.arguments.contains("-req"):
+            try await sign(
+                parse(call, values: "in out CA CAkey days", switches: "req CAcreateserial sha256"),
+                call)
+        case "req" where call.arguments.contains("-in"):
+            let request = try await readRequest(
+                parse(call, values: "in", switches: "noout text subject verify"), call)
+            try await call.print(
+                (call.arguments.contains("-text")
+                    ? "Certificate Request:\n    Data:\n        Subject: " : "subject=")
+                    + name(request.commonName, request.organizations))
         case "req":
             try await request(
                 parse(
@@ -87,9 +104,7 @@ struct OpenSSLProgram: Applet {
         guard let subject = arguments["subj"] else {
             throw AppletFailure("give the name with -subj /CN=NAME")
         }
-        guard let days = Int(arguments["days"] ?? "30"), (1...36_500).contains(days) else {
-            throw AppletFailure("-days must be from 1 to 36500")
-        }
+        let lifetime = try lifetime(arguments)
         let added = arguments["addext"]?.split { "=, ".contains($0) } ?? []
         if let name = added.first, name != "subjectAltName" {
             throw AppletFailure.unsupported("the extension \(name)")
@@ -99,7 +114,7 @@ struct OpenSSLProgram: Applet {
         }
         let key: [UInt8]
         if let path = arguments["key"] {
-            guard let found = PEM.ed25519PrivateKey(try await text(path, call)) else {
+            guard let found = PEM.ed25519PrivateKey(try await call.text(of: path)) else {
                 throw AppletFailure("Could not read an Ed25519 private key from \(path)")
             }
             key = found
@@ -115,21 +130,20 @@ struct OpenSSLProgram: Applet {
                 try arguments["x509"] == nil
                 ? applicant.request()
                 : PEM.encode(
-                    applicant.certificate(from: call.simulation.now, lifetime: .hours(24 * days)),
+                    applicant.certificate(from: call.simulation.now, lifetime: lifetime),
                     as: "CERTIFICATE")
         } catch { throw AppletFailure("\(error)") }
         try await write(result, to: arguments["out"], call)
     }
 
     private func show(_ arguments: Arguments, _ call: Call) async throws {
-        let pem = try await text(arguments["in"] ?? "-", call)
+        let pem = try await call.text(of: arguments["in"] ?? "-")
         guard let der = PEM.decode(pem, type: "CERTIFICATE").first,
             let subject = CertificateVerifier.subject(ofDER: der)
         else {
             throw AppletFailure("Could not read certificate from \(arguments["in"] ?? "<stdin>")")
         }
-        let name = (subject.organizations.map { "O = " + $0 } + ["CN = " + subject.commonName])
-            .joined(separator: ", ")
+        let name = name(subject.commonName, subject.organizations)
         let dates = [subject.notBefore, subject.notAfter].map {
             TimeFormat.render(CivilTime($0), "%b %e %H:%M:%S %Y GMT")
         }
@@ -161,11 +175,18 @@ struct OpenSSLProgram: Applet {
         }
     }
 
-    private func text(_ path: String, _ call: Call) async throws -> String {
-        Manifest.text(of: try await call.content(path))
+    func lifetime(_ arguments: Arguments) throws -> Duration {
+        guard let days = Int(arguments["days"] ?? "30"), (1...36_500).contains(days) else {
+            throw AppletFailure("-days must be from 1 to 36500")
+        }
+        return .hours(24 * days)
     }
 
-    private func write(_ text: String, to path: String?, mode: UInt16 = 0o644, _ call: Call)
+    func name(_ commonName: String, _ organizations: [String]) -> String {
+        (organizations.map { "O = " + $0 } + ["CN = " + commonName]).joined(separator: ", ")
+    }
+
+    func write(_ text: String, to path: String?, mode: UInt16 = 0o644, _ call: Call)
         async throws
     {
         guard let path else { return try await call.write(text.utf8) }

@@ -18,6 +18,7 @@ package final class SimulatedNetwork: Sendable {
         var named: [String: [String: NetworkNamespace]] = [:]
         var captures: [PacketCapture] = []
         var blocks: [(block: IPv4Block, host: IPv4Address)] = []
+        var announced: Set<IPv4Block> = []
         var owners: [IPv4Address: NetworkNamespace] = [:]
         var answered: [IPv4Address: NetworkNamespace] = [:]
         var rules: [ObjectIdentifier: PacketRules] = [:]
@@ -103,7 +104,7 @@ package final class SimulatedNetwork: Sendable {
 
     /// Announces to all hosts that the pods of `block` are behind `host`, as Calico does by BGP.
     package func announce(_ block: IPv4Block, at host: IPv4Address) {
-        if !state.value.blocks.contains(where: { $0.block == block }) {
+        if state.value.announced.insert(block).inserted {
             state.value.blocks.append((block, host))
         }
     }

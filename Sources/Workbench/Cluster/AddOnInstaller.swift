@@ -95,7 +95,8 @@ struct AddOnInstaller: Sendable {
         while let missing = try await missing(client) {
             try checkStore()
             if cluster.simulation.now > end { throw ClusterError(missing) }
-            try await cluster.simulation.sleep(for: Defaults.bootPoll)
+            try await cluster.simulation.sleep(
+                for: Defaults.bootPoll * (1 + cluster.topology.nodeCount / 100))
         }
     }
 

@@ -1,3 +1,4 @@
+import PublicFiles
 package import AddOnSupport
 import ContainerRuntime
 import Encoding
@@ -13,10 +14,16 @@ import Userland
 /// The add-ons that a learner can install.
 package enum AddOns {
     /// **Order**: as `addons` lists them.
-    package static let all: [AddOn] = [
-        .ingressNginx, .metalLB, .nfsServer, .csiHostPath, .defaultStorageClass, .metricsServer,
-        .prometheus, .grafana, .logging,
-    ]
+    package static let all: [AddOn] =
+        [
+            .ingressNginx, .metalLB, .nfsServer, .csiHostPath, .defaultStorageClass, .metricsServer,
+            .prometheus, .grafana, .logging, .localPath, .dashboard,
+            AddOn(
+                "calico",
+                url:
+                    "https://raw.githubusercontent.com/projectcalico/calico/v3.25.0/manifests/calico.yaml",
+                manifest: AddOnManifests.calico),
+        ] + AddOn.withoutControllers
 
     /// The add-on of this name. **Throws** a sentence that lists the names.
     package static func named(_ name: String) throws(ClusterError) -> AddOn {
@@ -28,33 +35,10 @@ package enum AddOns {
         return addOn
     }
 
-    /// The host that serves the files of GitHub's repositories.
+    /// The server behind all hosts of `PublicSite`.
     static let site = OutsideWorld.Site(
-        name: "raw.githubusercontent.com", address: IPv4Address(185, 199, 109, 133),
+        name: PublicSite.hosts[0], aliases: Array(PublicSite.hosts.dropFirst()),
+        address: IPv4Address(185, 199, 109, 133),
         distance: .milliseconds(21)
     ) { _ in .text("404: Not Found", status: 404) }
-
-    /// The manifest at `path` of `host`. The third part of a path, a branch or tag, may be any.
-    static func download(_ path: String, from host: String) -> HTTPResponse? {
-        func parts(_ url: String) -> [Substring] {
-            url.split(separator: "/").enumerated().filter { $0.offset != 4 }.map(\.element)
-        }
-        return all.first { parts($0.url) == parts("https://" + host + path) }.map {
-            .text($0.manifest())
-        }
-    }
-
-    static func registerImages(on bases: BaseImages, in registry: ImageRegistry) throws(FileError) {
-        let base = try bases.alpine()
-        for image in all.flatMap(\.images) {
-            guard let reference = ImageReference(image.reference) else { throw .invalid }
-            let files = FileSystem(copying: base)
-            try files.install(image.programs.map(\.name), in: "/usr/bin")
-            registry.register(
-                Image(
-                    reference, sizeBytes: image.megabytes * 1_000_000,
-                    config: .init(entrypoint: ["/usr/bin/" + image.programs[0].name]), files: files),
-                tags: ["latest"])
-        }
-    }
 }

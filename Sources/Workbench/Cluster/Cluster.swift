@@ -1,3 +1,4 @@
+import ImageCatalog
 package import APIServer
 package import Client
 package import ContainerRuntime
@@ -36,6 +37,7 @@ package final class Cluster: Sendable {
     package let images: ImageRegistry
     /// In the order of `Topology.machines`.
     private let hosts: Confined<[ClusterNode]>
+    private let positions: [String: Int]
     let server: ServerSlot
     /// The Internet, as far as there is one.
     let outside: OutsideWorld
@@ -53,6 +55,7 @@ package final class Cluster: Sendable {
     ) throws(ClusterError) {
         self.simulation = simulation
         self.topology = topology
+        positions = Dictionary(zip(topology.machines.map(\.name), 0...)) { first, _ in first }
         network = SimulatedNetwork(simulation)
         images = ImageRegistry(simulation)
         server = ServerSlot(simulation)
@@ -102,7 +105,7 @@ package final class Cluster: Sendable {
     private func registerImages() throws(ClusterError) {
         do {
             let bases = try BaseImages(simulation, applets: BusyboxApplets.names)
-            try StandardImages(bases).register(in: images)
+            images.use(ImageCatalog(simulation, on: bases))
             try SystemImages(bases: bases, topology: topology).register(in: images)
         } catch { throw ClusterError("cannot lay out the images: \(error.text)") }
     }
@@ -140,7 +143,7 @@ package final class Cluster: Sendable {
     }
 
     /// The machine with this host name.
-    package func node(_ name: String) -> ClusterNode? { machines.first { $0.plan.name == name } }
+    package func node(_ name: String) -> ClusterNode? { positions[name].map { machines[$0] } }
 
     /// The server that answers now; nil while its container does not run.
     package internal(set) var apiServer: APIServerProcess? {

@@ -174,7 +174,7 @@ private struct MachineFiles: KubectlFiles {
 
     func exists(_ path: String) -> Bool { files.exists(path) }
 
-    func isDirectory(_ path: String) -> Bool { (try? files.stat(path))?.kind == .directory }
+    func isDirectory(_ path: String) -> Bool { files.isDirectory(path) }
 
     private static func error(_ error: FileError) -> KubectlFileError {
         KubectlFileError(error.text.lowercased())

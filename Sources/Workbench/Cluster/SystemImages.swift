@@ -1,3 +1,4 @@
+import ImageCatalog
 import ContainerRuntime
 import Machine
 import Simulation
@@ -66,9 +67,7 @@ struct SystemImages {
                 tags: entry.otherTags)
         }
         try registerOldProxy(in: registry)
-        try registerAmbassador(in: registry)
-        try registerSampleAPIServer(in: registry)
-        try AddOns.registerImages(on: bases, in: registry)
+
     }
 
     /// The program of the last kube-proxy that has mode userspace.
@@ -84,37 +83,4 @@ struct SystemImages {
             Image(reference, sizeBytes: 20_300_000, config: .init(entrypoint: [path]), files: files)
         )
     }
-
-    /// The book's image with kubectl in it: a proxy for the other containers of a pod.
-    private func registerAmbassador(in registry: ImageRegistry) throws(FileError) {
-        guard let reference = ImageReference("luksa/kubectl-proxy") else { throw .invalid }
-        let files = try bases.alpine()
-        try files.write("/kubectl", Array("#!program kubectl\n".utf8), mode: 0o755)
-        try files.write("/kubectl-proxy.sh", Array(Self.ambassadorScript.utf8), mode: 0o755)
-        registry.register(
-            Image(
-                reference, sizeBytes: 29_712_000, config: .init(entrypoint: ["/kubectl-proxy.sh"]),
-                files: files), tags: ["1.6.2"])
-    }
-
-    /// The extension API server of Kubernetes' own tests.
-    private func registerSampleAPIServer(in registry: ImageRegistry) throws(FileError) {
-        let name = "registry.k8s.io/e2e-test-images/sample-apiserver"
-        guard let reference = ImageReference(name) else { throw .invalid }
-        registry.register(
-            Image(
-                reference, sizeBytes: 24_500_000,
-                config: .init(entrypoint: ["/kube-sample-apiserver"]),
-                files: try bases.bare(programs: ["kube-sample-apiserver"])),
-            tags: ["1.17.7", "1.29.2", "1.33.8"])
-    }
-
-    private static let ambassadorScript = """
-        #!/bin/sh
-        account=/var/run/secrets/kubernetes.io/serviceaccount
-        exec /kubectl proxy --server="https://$KUBERNETES_SERVICE_HOST:$KUBERNETES_SERVICE_PORT" \\
-          --certificate-authority="$account/ca.crt" --token="$(cat $account/token)" \\
-          --accept-paths='^.*'
-
-        """
 }

@@ -1,3 +1,6 @@
+import Databases
+import Helm
+import NodeTools
 import AddOnSupport
 import API
 import APIServer
@@ -16,14 +19,22 @@ import Userland
 
 /// The programs of the cluster's own images: each runs one component until it is killed.
 enum SystemPrograms {
+    /// What hosts have installed beyond the standard programs.
+    static let tools = NodePrograms.portable + [("helm", HelmProgram())]
+
+    /// What both hosts and containers can run.
+    static let common = (tools + DatabasePrograms.all).reduce(into: StandardPrograms.catalog) {
+        $0[$1.0] = $1.1
+    }
+
     /// What containers can run: the standard programs and the components of `cluster`.
     static func catalog(of cluster: Cluster) -> ProgramCatalog {
-        var catalog = StandardPrograms.catalog
+        var catalog = common
         for (name, body) in bodies {
             catalog[name] = ComponentProgram(cluster: WeakCluster(cluster), body: body)
         }
-        for image in AddOns.all.flatMap(\.images) {
-            for (name, body) in image.programs {
+        for addOn in AddOns.all {
+            for (name, body) in addOn.programs {
                 catalog[name] = ComponentProgram(cluster: WeakCluster(cluster)) {
                     try await body(
                         AddOnContainer($1, client: inClusterClient($0, $1, direct: false)))

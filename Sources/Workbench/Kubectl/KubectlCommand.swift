@@ -1,3 +1,4 @@
+import Client
 import Encoding
 import GoCommandLine
 import Simulation
@@ -61,6 +62,11 @@ package enum KubectlCommand {
             return try await invocation.print(HelpText.of(command, path: resolution.path))
         }
         for warning in parsed.warnings { try await invocation.printError(warning + "\n") }
+        if resolution.words.prefix(while: { $0 != "--" }).contains("--dry-run") {
+            let warning = "--dry-run is deprecated and can be replaced with --dry-run=client."
+            try await invocation.printError(
+                Klog.line(.warning, at: invocation.now, "helpers.go:731", warning) + "\n")
+        }
         guard let body = command.body else { return try await showGroup(command, invocation) }
         let missing = command.required.filter { !parsed.values.isSet($0) }
         if !missing.isEmpty {

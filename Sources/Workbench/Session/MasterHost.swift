@@ -18,7 +18,7 @@ struct MasterHost {
     ]
 
     /// The prompt in the labs has a dollar sign even for root.
-    static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit\n"
+    static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit k=kubectl\n"
 
     /// The `.bashrc` of the default cluster's master, with etcdctl set up.
     private var bashrc: String {

@@ -1,3 +1,4 @@
+import Userland
 import Machine
 import Simulation
 
@@ -12,6 +13,9 @@ struct EditorProgram: Program {
     let editor: SessionEditor
 
     func run(_ process: Process) async -> Int32 {
+        if Path.name(process.arguments[0]).hasPrefix("vi"), ViProgram.isScripted(process) {
+            return await ViProgram().run(process)
+        }
         let operands = process.arguments.dropFirst().filter { !$0.hasPrefix("-") }
         let name = process.arguments.first?.split(separator: "/").last.map(String.init) ?? "vi"
         guard operands.count == 1, let operand = operands.first else {

@@ -13,7 +13,7 @@ struct NetworkProgramTests {
         let box = try ShellMachine()
         try box.machine.files.makeDirectory(SiteProgram.nginx.root, withParents: true)
         try box.machine.files.write(
-            SiteProgram.nginx.root + "/index.html", SiteProgram.welcome.bytes)
+            SiteProgram.nginx.root + "/index.html", "<title>Welcome to nginx!</title>\n".bytes)
         try box.simulation.run {
             let log = CollectingSink(box.simulation)
             let process = try box.start([server], output: log, error: log)

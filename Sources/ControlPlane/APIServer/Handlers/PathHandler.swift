@@ -132,7 +132,8 @@ struct PathHandler: Sendable {
     /// Source: a recording of Kubernetes 1.36; the build fields are ours.
     static let version: Value = [
         "major": "1", "minor": "36", "emulationMajor": "1", "emulationMinor": "36",
-        "minCompatibilityMajor": "1", "minCompatibilityMinor": "35", "gitVersion": "v1.36.2",
+        "minCompatibilityMajor": "1", "minCompatibilityMinor": "35",
+        "gitVersion": .string(Schema.kubernetesVersion),
         "gitCommit": "0000000000000000000000000000000000000000", "gitTreeState": "clean",
         "buildDate": "2026-07-01T00:00:00Z", "goVersion": "go1.27.3", "compiler": "gc",
         "platform": "linux/amd64",

@@ -47,6 +47,18 @@ package struct JSONParser {
         }
     }
 
+    /// Parses any number of values that follow one another.
+    package static func sequence(_ bytes: [UInt8]) throws(JSONError) -> [Value] {
+        try bytes.withUnsafeBufferPointer { buffer throws(JSONError) in
+            var (parser, values) = (JSONParser(bytes: buffer), [Value]())
+            while true {
+                parser.skipWhiteSpace()
+                if parser.position == buffer.count { return values }
+                values.append(try parser.value())
+            }
+        }
+    }
+
     private init(bytes: UnsafeBufferPointer<UInt8>) { self.bytes = bytes }
 
     private mutating func wholeValue() throws(JSONError) -> Value {

@@ -3,6 +3,9 @@
 /// Types are named by the first label of their group: `core/v1.Pod`, `rbac/v1.Role`,
 /// `meta/v1.ObjectMeta`. A group's types are read when the first of them is asked for.
 package struct Schema: SchemaLookup {
+    /// The release of Kubernetes that the cluster reports.
+    package static let kubernetesVersion = "v1.36.2"
+
     /// The built-in types of Kubernetes 1.36.
     package static let shared = Schema(
         groups: SchemaData.groups.map { label in
@@ -12,12 +15,12 @@ package struct Schema: SchemaLookup {
         })
 
     /// By label: `core/v1`.
-    private let groups: [Substring: SchemaGroup]
+    private let groups: [String: SchemaGroup]
 
     /// A schema of these types alone, as tests want it.
     package init(types: [TypeSchema]) {
         let byLabel = Dictionary(grouping: types) { Self.label(of: $0.name) }
-        self.init(groups: byLabel.map { label, types in SchemaGroup(String(label)) { types } })
+        self.init(groups: byLabel.map { label, types in SchemaGroup(label) { types } })
     }
 
     /// The types of one group, in the form that `SchemaText` reads. Used for files that are typed
@@ -30,13 +33,13 @@ package struct Schema: SchemaLookup {
 
     private init(groups: [SchemaGroup]) {
         self.groups = Dictionary(
-            groups.map { (Substring($0.label), $0) }, uniquingKeysWith: { first, _ in first })
+            groups.map { ($0.label, $0) }, uniquingKeysWith: { first, _ in first })
     }
 
     /// `core/v1` of `core/v1.Pod`; empty for a name without a group.
-    private static func label(of name: String) -> Substring {
+    private static func label(of name: String) -> String {
         guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")) else { return "" }
-        return name[..<dot]
+        return String(Substring(name.utf8[..<dot]))
     }
 
     /// The type with this unique name; nil if there is none.
@@ -57,7 +60,7 @@ package struct Schema: SchemaLookup {
         guard kind.group.isEmpty || Self.isBuiltIn(kind.group) else { return nil }
         let group = kind.group.isEmpty ? "core" : Substring(kind.group.utf8.prefix { $0 != 0x2e })
         let label = "\(group)/\(kind.version)"
-        if let entry = groups[label[...]]?.entries["\(label).\(kind.kind)"] { return entry }
+        if let entry = groups[label]?.entries["\(label).\(kind.kind)"] { return entry }
         return Self.machineryKinds.contains(kind.kind) ? entry(named: "meta/v1.\(kind.kind)") : nil
     }
 

@@ -23,6 +23,8 @@ package struct Image: Sendable {
         package var user: String
         package var labels: [String: String]
         package var stopSignal: Signal
+        /// What `EXPOSE` says; it opens nothing.
+        package var ports: [Int] = []
 
         package init(
             environment: Environment = ["PATH": SimulatedMachine.defaultPath],

@@ -30,6 +30,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
             if parts.count == 1 { parts.insert("library", at: 0) }
             parts.insert("docker.io", at: 0)
         }
+        if parts.count == 2, parts[0] == "docker.io" { parts.insert("library", at: 1) }
         repository = parts.joined(separator: "/")
     }
 

@@ -1,18 +1,29 @@
 package import Simulation
 
-/// Simulates all public image registries; holds the images that the labs need.
+/// Images that are made only when somebody asks for them.
+package protocol ImageSource: Sendable {
+    /// The repositories, and a description of their tags.
+    var offers: [(repository: String, tags: [String])] { get }
+    /// Whether the repository exists.
+    func has(_ repository: String) -> Bool
+    /// Nil if the repository or the tag does not exist.
+    func image(_ reference: ImageReference) -> Image?
+}
+
+/// Simulates all image registries: the images of a source, and those that were registered or pushed.
 package final class ImageRegistry: Sendable {
     private let simulation: Simulation
     private struct State {
         /// Repository to its images by tag.
         var repositories: [String: [String: Image]] = [:]
+        var source: (any ImageSource)?
         var isReachable = true
         /// Images that were requested but not found since the last `takeMissed`.
         var missed: [ImageReference] = []
     }
     private let state: Confined<State>
 
-    /// A registry with nothing in it; `StandardImages` has what a fresh cluster needs.
+    /// A registry with nothing in it.
     package init(_ simulation: Simulation) {
         self.simulation = simulation
         state = Confined(simulation, State())
@@ -27,9 +38,24 @@ package final class ImageRegistry: Sendable {
         }
     }
 
+    /// Offers the images of `source`.
+    package func use(_ source: any ImageSource) { state.value.source = source }
+
+    /// Stores a user's image. **Throws** if its repository is one of the source's.
+    package func push(_ image: Image) throws(CRI.Failure) {
+        guard state.value.source?.has(image.reference.repository) != true else {
+            throw CRI.Failure(
+                .unknown,
+                "denied: requested access to the resource is denied; tag the image with a name of your own"
+            )
+        }
+        register(image)
+    }
+
     /// The repositories that can be pulled and their tags, both sorted by name.
     package var offers: [(repository: String, tags: [String])] {
-        state.value.repositories.sorted { $0.key < $1.key }.map { ($0.key, $0.value.keys.sorted()) }
+        (state.value.repositories.map { ($0.key, $0.value.keys.sorted()) }
+            + (state.value.source?.offers ?? [])).sorted { $0.0 < $1.0 }
     }
 
     /// Returns the images that were requested but not found since the last call, each once.
@@ -47,8 +73,11 @@ package final class ImageRegistry: Sendable {
     /// The image without a pull, as one that was preloaded on a node.
     package func image(_ reference: ImageReference) -> Image? {
         let tags = state.value.repositories[reference.repository]
-        guard let digest = reference.digest else { return tags?[reference.tag] }
-        return tags?.sorted { $0.key < $1.key }.first { $0.value.digest == digest }?.value
+        let own =
+            reference.digest == nil
+            ? tags?[reference.tag]
+            : tags?.sorted { $0.key < $1.key }.first { $0.value.digest == reference.digest }?.value
+        return own ?? state.value.source?.image(reference)
     }
 
     /// Downloads an image, which takes as long as its size needs; only asks for its digest if the
@@ -74,7 +103,10 @@ package final class ImageRegistry: Sendable {
         if image(reference) == nil, !state.value.missed.contains(reference) {
             state.value.missed.append(reference)
         }
-        guard state.value.repositories[reference.repository] != nil else {
+        guard
+            state.value.repositories[reference.repository] != nil
+                || state.value.source?.has(reference.repository) == true
+        else {
             throw CRI.Failure(
                 .unknown,
                 start + "pull access denied, repository does not exist or may require "

@@ -77,7 +77,8 @@ package final class NodeRuntime: RuntimeService, Sendable {
     }
 
     let simulation: Simulation
-    let configuration: Configuration
+    /// What it was made with.
+    package let configuration: Configuration
     let deviceFiles: DeviceFiles
     package let events: Mailbox<CRI.ContainerEvent>
     private let state: Confined<State>
@@ -374,17 +375,25 @@ package final class NodeRuntime: RuntimeService, Sendable {
         state.value.images[reference] = configuration.registry.image(reference)
     }
 
+    /// Puts an image on the node that was built or loaded there.
+    package func store(_ image: Image) { state.value.images[image.reference] = image }
+
+    /// The image of this name, if the node has it.
+    package func image(_ name: String) -> Image? {
+        ImageReference(name).flatMap { state.value.images[$0] }
+    }
+
     /// Deletes an image from the node; containers that use it keep running.
     package func removeImage(_ name: String) {
         if let reference = ImageReference(name) { state.value.images[reference] = nil }
     }
 
     package func imageStatus(_ name: String) -> CRI.ImageStatus? {
-        ImageReference(name).flatMap { state.value.images[$0] }.map(status)
+        image(name).map(status)
     }
 
     package func imageFiles(_ name: String) -> FileSystem? {
-        ImageReference(name).flatMap { state.value.images[$0] }?.files
+        image(name)?.files
     }
 
     package func images() -> [CRI.ImageStatus] {

@@ -32,4 +32,16 @@ enum ProcessFiles {
         try proc.link("/1", to: "self")
         for name in ["uid_map", "gid_map"] { try proc.write("/self/" + name, (map + "\n").bytes) }
     }
+
+    /// `/proc/self/mounts` and `/proc/mounts`.
+    static func addMounts(of files: FileSystem, to proc: FileSystem) throws(FileError) {
+        try proc.addGenerated("/self/mounts") { [weak files] in
+            guard let files else { return [] }
+            let rows =
+                [("overlay / overlay", files.isRootReadOnly)]
+                + files.mounts.map { ("\($0.device) \($0.path) \($0.type)", $0.isReadOnly) }
+            return rows.map { "\($0) \($1 ? "ro" : "rw"),relatime 0 0\n" }.joined().bytes
+        }
+        try proc.link("/mounts", to: "self/mounts")
+    }
 }

@@ -21,7 +21,7 @@ package struct KubeletConfiguration: Sendable {
     package var memory = "8Gi"
     package var ephemeralStorage = "\(HostDisk.capacity >> 30)Gi"
     package var podsMax = 110
-    package var kubeletVersion = "v1.36.2"
+    package var kubeletVersion = Schema.kubernetesVersion
     package var containerRuntimeVersion = "containerd://" + NodeRuntime.version
     package var osImage = "Debian GNU/Linux 12 (bookworm)"
     package var kernelVersion = "5.15.0-67-generic"

@@ -14,6 +14,22 @@ extension FileSystem {
         try write(path, Array(text.utf8), mode: mode)
     }
 
+    /// The paths of all that lies below `directory`, relative to it, parents first. Links are not followed.
+    package func descendants(of directory: String) -> [String] {
+        var (found, pending) = ([String](), Array(((try? list(directory)) ?? []).reversed()))
+        while let name = pending.popLast() {
+            found.append(name)
+            let path = Path.join(directory, name)
+            if (try? linkStat(path))?.kind == .directory {
+                pending += ((try? list(path)) ?? []).reversed().map { "\(name)/\($0)" }
+            }
+        }
+        return found
+    }
+
+    /// Whether `path` leads to a directory.
+    package func isDirectory(_ path: String) -> Bool { (try? stat(path))?.kind == .directory }
+
     /// Creates the executable files in `directory` that run the built-in programs `names`.
     package func install(_ names: [String], in directory: String) throws(FileError) {
         try makeDirectory(directory, withParents: true)

@@ -21,7 +21,12 @@ extension FileSystem {
     /// Split by bytes: every look at a file comes through here, and breaking text into
     /// characters is slow.
     static func components(_ path: String) -> [String] {
-        path.utf8.split(separator: UInt8(ascii: "/")).map { String(Substring($0)) }
+        var path = path
+        return path.withUTF8 {
+            $0.split(separator: UInt8(ascii: "/")).map {
+                String(decoding: UnsafeBufferPointer(rebasing: $0), as: UTF8.self)
+            }
+        }
     }
 
     static func join(_ components: some Sequence<String>) -> String {
@@ -48,9 +53,12 @@ extension FileSystem {
     /// **Throws** `.notFound`, `.notDirectory`, `.tooManyLinks` or `.nameTooLong`, as Linux does.
     func walk(_ path: String, followsLast: Bool = true) throws(FileError) -> Place {
         guard path.utf8.count <= Defaults.pathLengthMax else { throw .nameTooLong }
-        var pending = Array(Self.components(path).reversed())
+        var pending = Self.components(path)
+        pending.reverse()
         let root = Step(owner: self, node: rootNode, isReadOnly: isRootReadOnly)
         var (trail, names, key) = ([root], [String](), "")
+        trail.reserveCapacity(pending.count + 1)
+        names.reserveCapacity(pending.count)
         var linksLeft = Defaults.linkDepthMax
         while let name = pending.popLast() {
             if name == "." { continue }

@@ -1,3 +1,4 @@
+import API
 import Encoding
 package import Machine
 package import Simulation
@@ -47,7 +48,8 @@ extension Applet {
 
 /// Why an applet gave up.
 package struct AppletFailure: Error {
-    var message: String
+    /// The text, without the name of the program.
+    package var message: String
     var status: Int32
     /// Shows how the program is called, too.
     var showsUsage: Bool
@@ -120,6 +122,29 @@ package final class Call: Sendable {
         try await flush()
         try await process.error.write(text + "\n")
         return status
+    }
+
+    /// Prints `text` and returns the exit code 0.
+    package func succeed(_ text: String) async throws -> Int32 {
+        try await print(text)
+        return 0
+    }
+
+    /// The text of a file in any encoding that editors save; `-` is standard input.
+    package func text(of path: String) async throws -> String {
+        Manifest.text(of: try await content(path))
+    }
+
+    /// Writes a file, and creates the directories above it.
+    package func save(_ bytes: [UInt8], as path: String, mode: UInt16 = 0o644) throws {
+        let target = process.resolve(path)
+        try attempt(path) { () throws(FileError) in
+            if !files.exists(Path.parent(target)) {
+                try files.makeDirectory(Path.parent(target), withParents: true)
+            }
+            try process.checkWrite(target)
+            try files.write(target, bytes, mode: mode)
+        }
     }
 
     /// Shows an error that does not end the program.

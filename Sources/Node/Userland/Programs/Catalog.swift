@@ -8,7 +8,8 @@ extension StandardPrograms {
             ("cat", CatProgram()), ("head", HeadProgram()), ("tail", TailProgram()),
             ("grep", GrepProgram()), ("egrep", GrepProgram()), ("fgrep", GrepProgram()),
             ("sort", SortProgram()), ("sed", SedProgram()), ("expr", ExprProgram()),
-            ("xargs", XargsProgram()), ("awk", AwkProgram()),
+            ("xargs", XargsProgram()), ("awk", AwkProgram()), ("vi", ViProgram()),
+            ("diff", LayoutPrograms.diff),
         ] + SmallTextPrograms.all + EncodingPrograms.all
 
     static let fileTools: [(String, any Program)] =
@@ -27,6 +28,7 @@ extension StandardPrograms {
             ("uname", UnameProgram()), ("sysctl", SysctlProgram()),
             ("nsenter", NamespaceEntryProgram()), ("watch", WatchProgram()),
         ] + ProcessPrograms.all + HostPrograms.all
+        + AccountProgram.names.map { ($0, AccountProgram()) }
 }
 
 extension StandardPrograms {
@@ -37,11 +39,19 @@ extension StandardPrograms {
             ("httpd", FileServerProgram()),
         ] + NetworkPrograms.all
 
+    /// What hosts have beyond BusyBox, and containers can install.
+    static let tools: [(String, any Program)] =
+        [
+            ("tree", TreeProgram()), ("git", GitProgram()), ("column", LayoutPrograms.column),
+            ("envsubst", LayoutPrograms.envsubst),
+        ] + PackageManager.names.map { ($0, PackageManager()) } + MissingPrograms.all
+
     /// The main programs of particular images; hosts do not have them.
     static let ofImages: [(String, any Program)] =
         [
             ("pause", PauseProgram()), ("nginx", SiteProgram.nginx), ("apache", SiteProgram.apache),
-            ("agnhost", AgnhostProgram()), ("hosts-dns", HostsNameServer()),
+            ("agnhost", AgnhostProgram()), ("cgi-server", CGIServer()),
+            ("hosts-dns", HostsNameServer()),
             ("nnp", SmallProgram(IDProgram.effectiveUser)),
         ] + TutorialPrograms.all
 }

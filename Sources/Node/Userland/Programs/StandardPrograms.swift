@@ -7,12 +7,12 @@ package enum StandardPrograms {
     package static var catalog: ProgramCatalog {
         var catalog = ProgramCatalog()
         for (name, program) in shells { catalog[name] = program }
-        for (name, program) in applets + ofImages { catalog[name] = program }
+        for (name, program) in applets + tools + ofImages { catalog[name] = program }
         return catalog
     }
 
     /// What a host has of them.
-    package static var hostNames: [String] { shells.map(\.0) + applets.map(\.0) }
+    package static var hostNames: [String] { (shells + applets + tools).map(\.0) }
 
     private static let shells: [(String, any Program)] = [
         ("sh", ShellProgram(.ash)), ("ash", ShellProgram(.ash)), ("bash", ShellProgram(.bash)),

@@ -224,6 +224,11 @@ struct Arithmetic {
     private mutating func name() -> String {
         let start = position
         while position < bytes.count, bytes[position].isNamePart { position += 1 }
+        if bytes[position...].first == UInt8(ascii: "["),
+            let end = bytes[position...].firstIndex(of: UInt8(ascii: "]"))
+        {
+            position = end + 1
+        }
         return text(bytes[start..<position])
     }
 

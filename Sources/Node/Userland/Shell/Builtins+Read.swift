@@ -4,7 +4,7 @@ import Simulation
 extension Builtins {
     static let read: Builtin = { shell, arguments, io in
         var names: [String] = []
-        var isRaw = false
+        var (isRaw, isArray) = (false, false)
         var limit: Int?
         var delimiter = UInt8.newline
         var index = 1
@@ -22,6 +22,7 @@ extension Builtins {
             case "p": if io.terminal != nil { await io.complain(value ?? "") }
             case "n": limit = Int(value ?? "")
             case "d": delimiter = value?.utf8.first ?? 0
+            case "a": isArray = true
             case "r", "s", "e", "t": break
             default:
                 throw ShellFailure(
@@ -33,7 +34,13 @@ extension Builtins {
             throw ShellFailure("read: '\(name)': bad variable name", status: 1, isFatal: false)
         }
         let line = try await readLine(io, isRaw: isRaw, delimiter: delimiter, limit: limit)
-        try assign(line.characters, to: names.isEmpty ? ["REPLY"] : names, shell)
+        if isArray, let name = names.first {
+            var builder = FieldBuilder(splits: true, separators: shell.state.separators)
+            builder.appendSplitting(line.characters.map(\.byte))
+            try shell.assign(name, array: ShellArray(builder.finish().map { text($0.text) }))
+        } else {
+            try assign(line.characters, to: names.isEmpty ? ["REPLY"] : names, shell)
+        }
         return line.isComplete ? 0 : 1
     }
 

@@ -12,7 +12,8 @@ extension Builtins {
         "unset": unset,
         "set": set,
         "shift": shift,
-        "local": local,
+        "local": local, "declare": local, "typeset": local, "mapfile": mapFile,
+        "readarray": mapFile,
         "getopts": getopts,
         "let": { shell, arguments, _ in
             var value = 0
@@ -79,7 +80,9 @@ extension Builtins {
             if shell.state.variables[name]?.isReadOnly == true {
                 throw ShellFailure("unset: \(name): is read only", status: 2, isFatal: false)
             }
-            if !isFunction, shell.state.variables[name] != nil {
+            if let (array, key) = try shell.element(name) {
+                try shell.assign(array, key: key, nil)
+            } else if !isFunction, shell.state.variables[name] != nil {
                 shell.state.variables[name] = nil
             } else {
                 shell.state.functions[name] = nil
@@ -146,8 +149,31 @@ extension Builtins {
         return 0
     }
 
+    private static let mapFile: Builtin = { shell, arguments, io in
+        let names = arguments.dropFirst().filter { $0 != "-t" }
+        guard names.allSatisfy(\.isShellName) else {
+            throw ShellFailure(
+                "\(arguments[0]): only -t is supported by this shell", isFatal: false)
+        }
+        var bytes: [UInt8] = []
+        while bytes.count < ShellLimits.expansionBytes,
+            let more = try await io.input.read(upTo: .max)
+        { bytes += more }
+        try shell.assign(
+            names.first ?? "MAPFILE",
+            array: ShellArray(bytes.lines.map { text($0) + (arguments.contains("-t") ? "" : "\n") })
+        )
+        return 0
+    }
+
+    /// `local`, and `declare`, which also works outside a function.
     private static let local: Builtin = { shell, arguments, _ in
-        guard !shell.state.hidden.isEmpty else {
+        let letters = arguments.filter { $0.hasPrefix("-") }.joined()
+        if arguments[0] != "local", let other = letters.first(where: { !"-aAgrx".contains($0) }) {
+            throw ShellFailure(
+                "\(arguments[0]): -\(other): not supported by this shell", isFatal: false)
+        }
+        guard !shell.state.hidden.isEmpty || arguments[0] != "local" else {
             let isBash = shell.state.dialect.isBash
             throw ShellFailure(
                 isBash ? "local: can only be used in a function" : "local: not in a function",
@@ -156,13 +182,22 @@ extension Builtins {
         let depth = shell.state.hidden.count - 1
         for word in arguments.dropFirst() where !word.hasPrefix("-") {
             let (name, value) = split(word, shell)
-            try checkName(name, word, "local", shell)
-            if shell.state.hidden[depth][name] == nil {
+            try checkName(name, word, arguments[0], shell)
+            if depth >= 0, !letters.contains("g"), shell.state.hidden[depth][name] == nil {
                 let before = shell.state.variables[name]
                 shell.state.hidden[depth].updateValue(before, forKey: name)
                 shell.state.variables[name] = nil
             }
             if let value { try shell.assign(name, value) }
+            if letters.contains("A"), !shell.array(name).isAssociative {
+                try shell.assign(name, array: ShellArray(isAssociative: true))
+            }
+            if letters.contains("x") {
+                shell.state.variables[name, default: .init()].isExported = true
+            }
+            if letters.contains("r") {
+                shell.state.variables[name, default: .init()].isReadOnly = true
+            }
         }
         return 0
     }

@@ -63,8 +63,8 @@ enum Builtins {
     /// Builtins of real shells that have no meaning here.
     static let refused: [String: Builtin] = Dictionary(
         uniqueKeysWithValues: [
-            "times", "fc", "bg", "fg", "ulimit", "bind", "declare",
-            "typeset", "mapfile", "readarray", "pushd", "popd", "dirs", "disown", "suspend",
+            "times", "fc", "bg", "fg", "ulimit", "bind", "pushd", "popd", "dirs", "disown",
+            "suspend",
         ].map { name in
             (
                 name,

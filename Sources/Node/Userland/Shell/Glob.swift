@@ -175,7 +175,7 @@ enum CharacterClass {
 
 extension Process {
     /// The paths that match a pattern, sorted; empty if none does.
-    func paths(matching pattern: String) -> [String] {
+    package func paths(matching pattern: String) -> [String] {
         let isAbsolute = pattern.hasPrefix("/")
         let parts = pattern.split(separator: "/").map(String.init)
         var found = [isAbsolute ? "/" : ""]

@@ -43,6 +43,10 @@ extension Interpreter {
             return try await loop(over: items, name, body, io)
         case .loop(let condition, let body, let isUntil):
             return try await loop(while: condition, body, isUntil: isUntil, io)
+        case .counting(let start, let condition, let step, let body):
+            return try await reporting(io) {
+                try await loop(from: start, condition, step, body, io)
+            }
         case .choice(let subject, let clauses):
             return try await choose(subject, clauses, io)
         case .function(let name, let body):
@@ -115,6 +119,22 @@ extension Interpreter {
             if isOver { return status }
             if !goesOn { return state.lastStatus }
         }
+    }
+
+    private func loop(
+        from start: Word, _ condition: Word, _ step: Word, _ body: Script, _ io: Descriptors
+    ) async throws -> Int32 {
+        func holds(_ word: Word) async throws -> Bool {
+            let expression = try await singleText(word, io)
+            return try expression.allSatisfy(\.isWhitespace) || arithmetic(expression) != 0
+        }
+        state.loopDepth += 1
+        defer { state.loopDepth -= 1 }
+        _ = try await holds(start)
+        while try await holds(condition), try await turn({ try await run(body, io) }) {
+            _ = try await holds(step)
+        }
+        return state.lastStatus
     }
 
     /// One turn of a loop; false if the loop is left.

@@ -1,3 +1,5 @@
+import API
+
 /// The conditions of `[[ ]]`.
 extension Interpreter {
     func evaluate(_ condition: Condition, _ io: Descriptors) async throws -> Bool {
@@ -19,6 +21,9 @@ extension Interpreter {
             case "!=": return Glob(try await pattern(right, io)).matches(value) == false
             case "=~":
                 let expression = try await singleText(right, io)
+                let groups = (try? LinearPattern(expression))?.allMatches(in: value, limit: 1)
+                    .first?.groups
+                try assign("BASH_REMATCH", array: ShellArray(groups?.map { $0 ?? "" } ?? []))
                 do throws(RegularExpression.Failure) {
                     return try RegularExpression(expression, syntax: .extended).firstMatch(
                         in: value.bytes) != nil

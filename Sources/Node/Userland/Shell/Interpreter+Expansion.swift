@@ -6,7 +6,7 @@ extension Interpreter {
     /// The fields that `words` become.
     func fields(_ words: [Word], _ io: Descriptors) async throws -> [String] {
         var result: [String] = []
-        for word in words {
+        for word in state.dialect.isBash ? try words.flatMap({ try $0.expandingBraces() }) : words {
             if let plain = word.plainText, isPlain(plain) {
                 result.append(plain)
                 continue
@@ -49,13 +49,18 @@ extension Interpreter {
     }
 
     private func expand(
-        _ parts: [WordPart], into builder: inout FieldBuilder, isQuoted: Bool, _ io: Descriptors
+        _ parts: [WordPart], into builder: inout FieldBuilder, isQuoted: Bool,
+        splitsText: Bool = false, _ io: Descriptors
     ) async throws {
         for (index, part) in parts.enumerated() {
             switch part {
             case .literal(let literal):
                 let shown = index == 0 && !isQuoted ? tilde(literal) : literal
-                builder.append(shown.bytes, isQuoted: isQuoted)
+                if splitsText {
+                    add(shown, to: &builder, isQuoted: isQuoted)
+                } else {
+                    builder.append(shown.bytes, isQuoted: isQuoted)
+                }
             case .quoted(let quoted): builder.append(quoted.bytes, isQuoted: true)
             case .doubleQuoted(let inner):
                 if !isOnlyAllParameters(inner) || state.positional.isEmpty && inner.isEmpty {
@@ -74,6 +79,7 @@ extension Interpreter {
             case .processOutput(let script):
                 let file = try hold(try await output(of: script, io))
                 builder.append(file.bytes, isQuoted: true)
+            case .list: throw ShellFailure(state.dialect.message(.unexpected("(", expecting: nil)))
             case .arithmetic(let word):
                 let value = try arithmetic(try await singleText(word, io))
                 builder.append(String(value).bytes, isQuoted: isQuoted)
@@ -91,10 +97,9 @@ extension Interpreter {
 
     /// `"$@"` without parameters expands to zero fields.
     private func isOnlyAllParameters(_ parts: [WordPart]) -> Bool {
-        guard parts.count == 1, case .parameter(let parameter) = parts[0],
-            case .none = parameter.modifier
-        else { return false }
-        return parameter.name == "@"
+        guard parts.count == 1, case .parameter(let parameter) = parts[0] else { return false }
+        if case .fallback = parameter.modifier { return false }
+        return parameter.allSign == "@"
     }
 
     /// The value of an assignment: there a tilde counts behind a colon, too, as PATH needs it.
@@ -133,7 +138,7 @@ extension Interpreter {
     }
 
     private func output(of script: Script, _ io: Descriptors) async throws -> [UInt8] {
-        let sink = SubstitutionSink(process.simulation)
+        let sink = BoundedSink(process.simulation, ShellLimits.expansionBytes)
         var inner = io
         inner.set(1, to: sink)
         let child = try startSubshell(inner, text: "$()") { shell, io in
@@ -170,14 +175,7 @@ extension Interpreter {
 
     /// The value of an expression, its assignments made.
     func arithmetic(_ expression: String) throws -> Int {
-        let variables = state.variables
-        let special = state.positional
-        var evaluator = Arithmetic(expression) { name in
-            if let number = Int(name), number > 0, number <= special.count {
-                return special[number - 1]
-            }
-            return variables[name]?.value
-        }
+        var evaluator = Arithmetic(expression) { [self] in try? value(at: $0) }
         do {
             let value = try evaluator.evaluate()
             for (name, value) in evaluator.assignments { try assign(name, String(value)) }
@@ -239,23 +237,25 @@ extension Interpreter {
         _ parameter: Parameter, into builder: inout FieldBuilder, isQuoted: Bool,
         _ io: Descriptors
     ) async throws {
-        let name = parameter.name
-        if name == "@" || name == "*", !state.positional.isEmpty {
-            let items = try await modified(state.positional, parameter.modifier, io)
-            return expandAll(items, name: name, into: &builder, isQuoted: isQuoted)
+        if let items = try await items(of: parameter, io) {
+            return expandAll(
+                items, name: parameter.allSign ?? "@", into: &builder, isQuoted: isQuoted)
         }
-        if name == "@", case .none = parameter.modifier { return }
-        let current = value(name)
+        let name = try await reference(
+            parameter.name, parameter.allSign == nil ? parameter.index : nil, io)
+        let current = try value(at: name)
         if case .fallback(let sign, let coversEmpty, let word) = parameter.modifier {
             let isMissing = current == nil || (coversEmpty && current == "")
             switch sign {
             case "+":
                 if !isMissing {
-                    try await expand(word.parts, into: &builder, isQuoted: isQuoted, io)
+                    try await expand(
+                        word.parts, into: &builder, isQuoted: isQuoted, splitsText: true, io)
                 }
                 return
             case "-" where isMissing:
-                return try await expand(word.parts, into: &builder, isQuoted: isQuoted, io)
+                return try await expand(
+                    word.parts, into: &builder, isQuoted: isQuoted, splitsText: true, io)
             case "=" where isMissing:
                 let new = try await singleText(word, io)
                 try assign(name, new)
@@ -309,12 +309,12 @@ extension Interpreter {
         }
     }
 
-    private func modified(
+    func modified(
         _ items: [String], _ modifier: Parameter.Modifier, _ io: Descriptors
     ) async throws -> [String] {
         switch modifier {
-        case .none, .fallback: return items
-        case .length: return [String(items.count)]
+        case .none, .fallback, .length: return items
+        case .indirect: return try items.map { try value(at: $0) ?? "" }
         case .trim(let fromEnd, let longest, let word):
             let glob = Glob(try await pattern(word, io))
             return items.map { Trimming.trim($0, glob, fromEnd: fromEnd, longest: longest) }
@@ -334,102 +334,5 @@ extension Interpreter {
                 return changed + item.dropFirst(head.count)
             }
         }
-    }
-}
-
-/// What `${x#...}`, `${x/.../...}` and `${x:1:2}` do to a text.
-enum Trimming {
-    static func trim(_ text: String, _ glob: Glob, fromEnd: Bool, longest: Bool) -> String {
-        let scalars = Array(text.unicodeScalars)
-        let lengths = longest ? Array((0...scalars.count).reversed()) : Array(0...scalars.count)
-        for length in lengths {
-            if fromEnd, glob.matches(scalars.suffix(length)) {
-                return string(scalars.dropLast(length))
-            }
-            if !fromEnd, glob.matches(scalars.prefix(length)) {
-                return string(scalars.dropFirst(length))
-            }
-        }
-        return text
-    }
-
-    static func replace(
-        _ text: String, _ glob: Glob, _ new: String, all: Bool, anchor: Character?
-    ) -> String {
-        let scalars = Array(text.unicodeScalars)
-        var result = String.UnicodeScalarView()
-        var index = 0
-        var isDone = false
-        while index <= scalars.count {
-            let mayStart = !isDone && (anchor != "#" || index == 0)
-            if mayStart, let end = longestMatch(scalars, glob, from: index, anchor: anchor),
-                end > index
-            {
-                result.append(contentsOf: new.unicodeScalars)
-                index = end
-                isDone = !all
-                continue
-            }
-            if index < scalars.count { result.append(scalars[index]) }
-            index += 1
-        }
-        return String(result)
-    }
-
-    private static func longestMatch(
-        _ scalars: [Unicode.Scalar], _ glob: Glob, from start: Int, anchor: Character?
-    ) -> Int? {
-        guard start < scalars.count else { return nil }
-        if !glob.hasWildcards {
-            let length = glob.plainText.unicodeScalars.count
-            guard length > 0, start + length <= scalars.count else { return nil }
-            if anchor == "%", start + length != scalars.count { return nil }
-            return glob.matches(scalars[start..<start + length]) ? start + length : nil
-        }
-        for end in stride(from: scalars.count, to: start, by: -1) {
-            if glob.matches(scalars[start..<end]) { return end }
-            if anchor == "%" { return nil }
-        }
-        return nil
-    }
-
-    static func substring(_ text: String, from offset: Int, count: Int?) -> String {
-        let scalars = Array(text.unicodeScalars)
-        let start = offset < 0 ? max(0, scalars.count &+ offset) : min(offset, scalars.count)
-        if offset < 0, scalars.count &+ offset < 0 { return "" }
-        var end = scalars.count
-        if let count {
-            end = count < 0 ? max(start, scalars.count &+ count) : start + min(count, end - start)
-        }
-        return string(scalars[start..<end])
-    }
-
-    private static func string(_ scalars: ArraySlice<Unicode.Scalar>) -> String {
-        var view = String.UnicodeScalarView()
-        view.append(contentsOf: scalars)
-        return String(view)
-    }
-}
-
-/// Collects the output of a command substitution. Output beyond the size limit of a word breaks the
-/// pipe, so that the command ends.
-private final class SubstitutionSink: ByteSink, Sendable {
-    private struct State {
-        var bytes: [UInt8] = []
-        var isFull = false
-    }
-    private let state: Confined<State>
-
-    init(_ simulation: Simulation) { state = Confined(simulation, State()) }
-
-    var bytes: [UInt8] { state.value.bytes }
-    var isFull: Bool { state.value.isFull }
-
-    func write(_ bytes: [UInt8]) async throws(WriteError) {
-        guard state.value.bytes.count + bytes.count <= ShellLimits.expansionBytes else {
-            state.value.isFull = true
-            throw .broken
-        }
-        state.value.bytes += bytes
     }
 }

@@ -28,7 +28,17 @@ extension Interpreter {
                 failure.isFatal = name == "exec" && failure.isFatal
                 throw failure
             }
-            return try await run(fields, named: name, values, inner, isTail: isTail)
+            let status = try await run(fields, named: name, values, inner, isTail: isTail)
+            if status == 0, Self.declarations.contains(name) {
+                // The builtin has made the variables; their lists are assigned now.
+                for assignment in words.compactMap(Assignment.init) {
+                    let isReadOnly = state.variables[assignment.name]?.isReadOnly == true
+                    state.variables[assignment.name]?.isReadOnly = false
+                    defer { state.variables[assignment.name]?.isReadOnly = isReadOnly }
+                    try await assignList(assignment, io)
+                }
+            }
+            return status
         } catch let failure as ShellFailure {
             await complain(failure, inner)
             if failure.isFatal { throw givingUp(failure.status) }
@@ -97,14 +107,19 @@ extension Interpreter {
         }
     }
 
+    private static let declarations = ["export", "readonly", "local", "declare", "typeset"]
+
     /// The fields of a command. Assignments among the arguments of `export` are not split.
     private func commandFields(_ words: [Word], _ io: Descriptors) async throws -> [String] {
         guard let name = words.first?.plainText,
-            ["export", "readonly", "local", "declare", "typeset"].contains(name)
+            Self.declarations.contains(name)
         else { return try await fields(words, io) }
         var result = [name]
         for word in words.dropFirst() {
-            if let assignment = Assignment(word) {
+            if let assignment = Assignment(word), assignment.list != nil {
+                try checkWritable(assignment.name)
+                result.append(assignment.name)
+            } else if let assignment = Assignment(word) {
                 let sign = assignment.isAppending ? "+=" : "="
                 result.append(assignment.name + sign + (try await singleText(assignment.value, io)))
             } else {
@@ -116,24 +131,32 @@ extension Interpreter {
 
     private func assignOnly(_ assignments: [Assignment], _ io: Descriptors) async throws -> Int32 {
         for assignment in assignments {
+            if try await assignList(assignment, io) { continue }
             let value = try await value(of: assignment, io)
             await trace(["\(assignment.name)=\(value)"], io)
-            try assign(assignment.name, value)
+            try assign(await reference(assignment.name, assignment.index, io), value)
         }
         return state.substitutionStatus
     }
 
     private func value(of assignment: Assignment, _ io: Descriptors) async throws -> String {
         let new = try await assignedText(assignment.value, io)
-        return assignment.isAppending ? (state.value(assignment.name) ?? "") + new : new
+        guard assignment.isAppending else { return new }
+        return (try value(at: await reference(assignment.name, assignment.index, io)) ?? "") + new
     }
 
-    /// Sets a variable.
-    func assign(_ name: String, _ value: String) throws {
+    func checkWritable(_ name: String) throws {
         if state.variables[name]?.isReadOnly == true {
             let text = state.dialect.isBash ? "readonly variable" : "is read only"
             throw ShellFailure("\(name): \(text)", status: state.dialect.isBash ? 1 : 2)
         }
+    }
+
+    /// Sets a variable, or the element `name[index]`.
+    func assign(_ name: String, _ value: String) throws {
+        if let (array, key) = try element(name) { return try assign(array, key: key, value) }
+        if state.variables[name]?.array != nil { return try assign(name, key: "0", value) }
+        try checkWritable(name)
         if name == "OPTIND" { state.getoptsOffset = 1 }
         state.variables[name, default: ShellState.Variable()].value = value
     }

@@ -85,6 +85,7 @@ final class Interpreter: Sendable {
         var status: Int32
         if pipeline.commands.count == 1 {
             status = try await run(pipeline.commands[0], io, isTail: isTail)
+            state.stageStatuses = [status]
         } else {
             status = try await runStages(pipeline.commands, io)
         }
@@ -114,6 +115,7 @@ final class Interpreter: Sendable {
         }
         var codes: [Int32] = []
         for child in children { codes.append(try await wait(for: child)) }
+        state.stageStatuses = codes
         if state.options.failsInPipes { return codes.last { $0 != 0 } ?? 0 }
         return codes.last ?? 0
     }

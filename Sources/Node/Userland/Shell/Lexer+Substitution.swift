@@ -60,7 +60,7 @@ extension Lexer {
             position += 1
             if byte == .backquote {
                 var inner = Lexer(raw, dialect: dialect, isFinal: true)
-                inner.depth = depth
+                (inner.depth, inner.aliases) = (depth, aliases)
                 inner.line = line
                 var parser = Parser(lexer: inner)
                 return .command(try parser.script(until: []))
@@ -100,7 +100,7 @@ extension Lexer {
 
     mutating func arithmetic(from start: Int, to end: Int) throws(SyntaxError) -> WordPart {
         var inner = Lexer(Array(input[start..<end]), dialect: dialect, isFinal: true)
-        inner.depth = depth
+        (inner.depth, inner.aliases) = (depth, aliases)
         let parts = try inner.doubleQuoted(until: nil)
         position = end + 2
         return .arithmetic(Word(parts: parts))
@@ -110,18 +110,19 @@ extension Lexer {
 
     /// `${...}` from after its brace.
     private mutating func braced(isQuoted: Bool) throws(SyntaxError) -> Parameter {
-        if peek() == UInt8(ascii: "#"), let next = peek(1), next != UInt8(ascii: "}") {
-            position += 1
-            let parameter = Parameter(name: try bracedName(), modifier: .length)
-            try expectBrace()
-            return parameter
-        }
-        if peek() == UInt8(ascii: "!"), peek(1) != UInt8(ascii: "}") {
-            throw .unsupported("${!name}")
-        }
+        let sign = ["#", "!"].first { starts(with: $0.bytes) && peek(1) != UInt8(ascii: "}") }
+        if sign != nil { position += 1 }
         var parameter = Parameter(name: try bracedName())
-        if peek() == UInt8(ascii: "[") { throw dialect.arrayError("${\(parameter.name)[...]}") }
-        parameter.modifier = try modifier(isQuoted: isQuoted)
+        if dialect.isBash, peek() == UInt8(ascii: "[") {
+            position += 1
+            parameter.index = try bracedWord(isQuoted: false, stops: "]".bytes).word
+        }
+        if let sign {
+            try expectBrace()
+            parameter.modifier = sign == "#" ? .length : .indirect
+        } else {
+            parameter.modifier = try modifier(isQuoted: isQuoted)
+        }
         return parameter
     }
 

@@ -18,6 +18,7 @@ struct Lexer: Sendable {
     var line = 1
     /// How deep the text is nested here.
     var depth = 0
+    var aliases: [String: String] = [:]
     let dialect: ShellDialect
     /// Nothing follows the text: what is unfinished stays so.
     let isFinal: Bool
@@ -246,7 +247,7 @@ struct Lexer: Sendable {
         input.removeSubrange(lineEnd + 1..<max(start, lineEnd + 1))
         if delimiter.hasQuotes { return Word(parts: [.quoted(text(body))]) }
         var inner = Lexer(body, dialect: dialect, isFinal: true)
-        inner.depth = depth
+        (inner.depth, inner.aliases) = (depth, aliases)
         return Word(parts: [.doubleQuoted(try inner.doubleQuoted(until: nil))])
     }
 

@@ -95,7 +95,7 @@ extension Parser {
     }
 
     private mutating func loopOver() throws(SyntaxError) -> CommandKind {
-        if try peekOperator() == "(" { throw .unsupported("for ((") }
+        if try peekOperator() == "(" { return try counting() }
         guard let name = try peekPlain(), name.isShellName else { throw .badLoopVariable }
         advance()
         try skipNewlines()
@@ -111,6 +111,15 @@ extension Parser {
         if try peekOperator() == ";" { advance() }
         try skipNewlines()
         return .loopOver(name: name, words: words, body: try doGroup())
+    }
+
+    private mutating func counting() throws(SyntaxError) -> CommandKind {
+        guard case .arithmetic(let head) = try parenthesised(),
+            let (start, rest) = head.cut(at: ";"), let (condition, step) = rest.cut(at: ";")
+        else { throw .badLoopVariable }
+        if try peekOperator() == ";" { advance() }
+        try skipNewlines()
+        return .counting(start: start, condition: condition, step: step, body: try doGroup())
     }
 
     private mutating func choice() throws(SyntaxError) -> CommandKind {

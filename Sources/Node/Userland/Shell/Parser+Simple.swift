@@ -11,14 +11,13 @@ extension Parser {
                 redirections.append(redirection)
                 continue
             }
-            guard case .word(let word) = try peek() else { break }
+            guard case .word(var word) = try peek() else { break }
             if words.isEmpty, try expandAlias(word, &expanded) { continue }
             advance()
+            if lexer.peek() == UInt8(ascii: "("), Assignment(word)?.value.parts.isEmpty == true {
+                word.parts.append(.list(try list()))
+            }
             if words.isEmpty, let assignment = Assignment(word) {
-                if lexer.peek() == UInt8(ascii: "("), assignment.value.parts.isEmpty {
-                    if lexer.dialect.isBash { throw .unsupported("arrays") }
-                    throw try unexpected()
-                }
                 assignments.append(assignment)
                 continue
             }
@@ -33,6 +32,21 @@ extension Parser {
         return Command(
             kind: .simple(assignments: assignments, words: words), redirections: redirections,
             line: line)
+    }
+
+    /// The elements of an array, in parentheses.
+    private mutating func list() throws(SyntaxError) -> [Word] {
+        guard lexer.dialect.isBash else { throw try unexpected() }
+        try expectOperator("(")
+        var words: [Word] = []
+        try skipNewlines()
+        while case .word(let word) = try peek() {
+            words.append(word)
+            advance()
+            try skipNewlines()
+        }
+        try expectOperator(")")
+        return words
     }
 
     private mutating func function(_ word: Word) throws(SyntaxError) -> CommandKind {
@@ -102,16 +116,10 @@ extension Assignment {
     /// The assignment that a word is, if its unquoted start says so.
     init?(_ word: Word) {
         guard case .literal(let start)? = word.parts.first else { return nil }
-        let bytes = start.bytes
-        guard let sign = bytes.firstIndex(of: UInt8(ascii: "=")) else { return nil }
-        var end = sign
-        isAppending = end > 0 && bytes[end - 1] == UInt8(ascii: "+")
-        if isAppending { end -= 1 }
-        name = text(bytes[..<end])
-        guard name.isShellName else { return nil }
-        value = word
-        let rest = text(bytes[(sign + 1)...])
-        value.parts.removeFirst()
-        if !rest.isEmpty { value.parts.insert(.literal(rest), at: 0) }
+        name = text(start.utf8.prefix(while: \.isNamePart))
+        guard name.isShellName, var rest = word.after(name) else { return nil }
+        if let (key, tail) = rest.after("[")?.cut(at: "]") { (index, rest) = (key, tail) }
+        guard let assigned = rest.after("=") ?? rest.after("+=") else { return nil }
+        (value, isAppending) = (assigned, rest.after("=") == nil)
     }
 }

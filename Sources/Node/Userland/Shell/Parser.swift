@@ -7,7 +7,11 @@ struct Parser {
     private var peeked: Lexer.Token?
     /// The lexer before `peeked` was read.
     private var beforePeek: Lexer?
-    var aliases: [String: String] = [:]
+    /// Kept in the lexer, so that they also hold inside `$(...)`.
+    var aliases: [String: String] {
+        get { lexer.aliases }
+        set { lexer.aliases = newValue }
+    }
 
     init(lexer: Lexer) { self.lexer = lexer }
 

@@ -45,11 +45,6 @@ package struct ShellDialect: Sendable, Hashable {
         isBash ? "cd: \(path): \(error.text)" : "cd: can't cd to \(path): \(error.text)"
     }
 
-    /// Arrays are bash's; this shell has none.
-    func arrayError(_ what: String) -> SyntaxError {
-        isBash ? .unsupported("arrays") : .badSubstitution(what)
-    }
-
     func message(_ error: SyntaxError) -> String {
         switch error {
         case .unsupported(let what): return "\(what): not supported by this shell"

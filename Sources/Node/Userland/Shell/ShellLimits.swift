@@ -20,6 +20,8 @@ enum ShellLimits {
     static let inputBytes = 32 << 20
     /// **Unit**: bytes of commands that a shell takes from its standard input: `yes | sh` ends.
     static let commandBytes = 4 << 20
+    /// Words that braces may expand to, and elements of an array.
+    static let braceWords = 100_000
     /// Processes of one machine before `fork` fails.
     static let processes = 400
     /// Commands that a sed script may run.

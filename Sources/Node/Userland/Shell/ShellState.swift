@@ -7,6 +7,8 @@ struct ShellState: Sendable {
         var value: String?
         var isExported = false
         var isReadOnly = false
+        /// Set instead of `value` for an array.
+        var array: ShellArray?
     }
 
     /// A command started with `&`.
@@ -35,6 +37,8 @@ struct ShellState: Sendable {
     var lastStatus: Int32 = 0
     /// Exit status of the last command substitution, for `x=$(false)`.
     var substitutionStatus: Int32 = 0
+    /// `PIPESTATUS`.
+    var stageStatuses: [Int32] = []
     var lastBackground: Int?
     var jobs: [Job] = []
     var line = 1
@@ -83,7 +87,7 @@ struct ShellState: Sendable {
         return environment
     }
 
-    func value(_ name: String) -> String? { variables[name]?.value }
+    func value(_ name: String) -> String? { variables[name]?.value ?? variables[name]?.array?["0"] }
 
     /// The characters that split fields.
     var separators: [UInt8] { variables["IFS"]?.value?.bytes ?? [.space, .tab, .newline] }

@@ -46,6 +46,8 @@ indirect enum CommandKind: Sendable {
     /// `words` is nil for a loop over the positional parameters.
     case loopOver(name: String, words: [Word]?, body: Script)
     case loop(condition: Script, body: Script, isUntil: Bool)
+    /// `for ((start; condition; step))`.
+    case counting(start: Word, condition: Word, step: Word, body: Script)
     case choice(subject: Word, clauses: [(patterns: [Word], body: Script)])
     case function(name: String, body: Command)
     case test(Condition)
@@ -57,6 +59,11 @@ struct Assignment: Sendable {
     var name: String
     var value: Word
     var isAppending: Bool
+    /// `name[index]=value`.
+    var index: Word?
+
+    /// The words of `name=(a b)`.
+    var list: [Word]? { if case .list(let words)? = value.parts.first { words } else { nil } }
 }
 
 /// One redirection: `2> file`, `<< END`.
@@ -108,6 +115,8 @@ indirect enum WordPart: Sendable {
     case command(Script)
     /// `<(...)`: the name of a file that holds what the commands print.
     case processOutput(Script)
+    /// `(a b)` after the `=` of an assignment.
+    case list([Word])
     case arithmetic(Word)
 }
 
@@ -116,6 +125,8 @@ struct Parameter: Sendable {
     enum Modifier: Sendable {
         case none
         case length
+        /// `${!name[@]}` for the keys of an array, `${!name}` for the variable that `name` names.
+        case indirect
         /// `-`, `=`, `?`, `+`; with `:` also for an empty value.
         case fallback(Character, coversEmpty: Bool, Word)
         /// `#`, `##`, `%`, `%%`.
@@ -127,6 +138,11 @@ struct Parameter: Sendable {
     }
     var name: String
     var modifier: Modifier = .none
+    /// `${name[index]}`.
+    var index: Word?
+
+    /// `@` or `*` if it stands for all positional parameters, or for all elements of an array.
+    var allSign: String? { [index?.plainText ?? name].first { $0 == "@" || $0 == "*" } }
 }
 
 /// What stands between `[[` and `]]`.

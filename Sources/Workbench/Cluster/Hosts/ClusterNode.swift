@@ -1,3 +1,4 @@
+import Docker
 import NodeTools
 import CNI
 import ContainerRuntime
@@ -23,6 +24,7 @@ package final class ClusterNode: Sendable {
 
     private struct State {
         var kubelet: KubeletProcess?
+        var docker: DockerEngine?
         var isOn = false
         var boots: Int
     }
@@ -64,6 +66,13 @@ package final class ClusterNode: Sendable {
         set { state.value.kubelet = newValue }
     }
 
+    /// Made when `docker` first runs.
+    var docker: DockerEngine {
+        let engine = state.value.docker ?? DockerEngine(on: machine, beside: runtime)
+        state.value.docker = engine
+        return engine
+    }
+
     /// How often the machine was started before this time.
     var bootCount: Int { state.value.boots }
 
@@ -87,6 +96,7 @@ package final class ClusterNode: Sendable {
         (state.value.isOn, state.value.boots) = (false, bootCount + 1)
         services.halt()
         runtime.halt()
+        state.value.docker?.halt()
         network.network.reset(network)
         guard !plan.isControlPlane else { return }
         network.isUp = false

@@ -1,3 +1,4 @@
+import Docker
 import CNI
 import Client
 import ContainerRuntime
@@ -15,7 +16,7 @@ struct HostFactory {
     private let ipam: IPAM
     private let hostFiles: HostFiles
     private let system: FileSystem
-    private var hostPrograms = StandardPrograms.catalog
+    private var hostPrograms = SystemPrograms.common
     private let containerPrograms: ProgramCatalog
 
     /// The programs of hosts that need their machine or their cluster.
@@ -26,6 +27,9 @@ struct HostFactory {
         }
         for name in ["reboot", "shutdown", "poweroff", "halt"] {
             programs[name] = { ShutdownProgram(node: $1) }
+        }
+        for name in ["docker", "podman", "nerdctl"] {
+            programs[name] = { DockerProgram($1.docker) }
         }
         programs["kubelet"] = { KubeletProgram(cluster: $0, node: $1) }
         programs["kubeadm"] = { KubeadmProgram(cluster: $0, node: $1) }
@@ -39,7 +43,10 @@ struct HostFactory {
             topology: cluster.topology, pki: cluster.pki,
             publicAuthority: try PublicAuthority.make().certificatePEM)
         system = try hostFiles.system(
-            cluster.simulation, programs: StandardPrograms.hostNames + Self.programs.keys.sorted())
+            cluster.simulation,
+            programs: StandardPrograms.hostNames + SystemPrograms.tools.map(\.0) + [
+                "mysql", "mysqldump", "psql",
+            ] + Self.programs.keys.sorted())
         containerPrograms = SystemPrograms.catalog(of: cluster)
         for (name, make) in Self.programs {
             hostPrograms[name] = HostProgram(cluster: WeakCluster(cluster), make: make)

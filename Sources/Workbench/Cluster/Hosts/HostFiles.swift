@@ -50,7 +50,8 @@ struct HostFiles {
         try files.put(PublicAuthority.hostBundle, publicAuthority)
         for directory in [
             "/root", "/tmp", "/var/log", "/var/lib/etcd", "/etc/kubernetes/manifests",
-            "/etc/cni/net.d", "/var/lib/kubelet",
+            "/etc/cni/net.d", "/home", "/lib", "/media", "/mnt", "/opt", "/srv", "/usr/local/bin",
+            "/var/tmp", "/var/lib/kubelet",
         ] {
             try files.makeDirectory(directory, withParents: true)
         }
@@ -66,6 +67,7 @@ struct HostFiles {
         if let tokens = topology.tokenFile {
             try files.put(StaticPods.tokenFile, tokens, mode: 0o600)
         }
+        try files.put("/etc/kubernetes/pki/ca.key", pki.authority.privateKeyPEM, mode: 0o600)
         try putIdentity("apiserver", pki.apiServer, into: files)
         try putIdentity("apiserver-etcd-client", pki.apiServerEtcdClient, into: files)
         try putIdentity("apiserver-kubelet-client", pki.apiServerKubeletClient, into: files)

@@ -227,7 +227,7 @@ enum AddOnManifests {
         """
     }
 
-    private static let calico = """
+    static let calico = """
         apiVersion: v1
         kind: ServiceAccount
         metadata: {name: calico-node, namespace: kube-system}

@@ -1,3 +1,4 @@
+import PublicFiles
 import Encoding
 import PKI
 import PodNetwork
@@ -13,12 +14,13 @@ import Userland
 /// Connections to it are like any others of the simulated network: they take time, they can be cut
 /// (`Cluster/network`), and TLS shows certificates of the public authority.
 ///
-/// Differs: the simulated Internet has three hosts, which serve only etcd releases and our own
-/// manifests of the add-ons.
+/// Differs: the simulated Internet serves only etcd releases and our own manifests, repositories and
+/// charts, which `docs/material.md` lists.
 final class OutsideWorld: Sendable {
     /// One host of the Internet.
     struct Site: Sendable {
         var name: String
+        var aliases: [String] = []
         var address: IPv4Address
         /// **Unit**: time for one way, beyond the machine room's own.
         var distance: Duration
@@ -49,7 +51,7 @@ final class OutsideWorld: Sendable {
                         namespace: network.makeHost(
                             site.name, addresses: [site.address], distance: site.distance),
                         identity: try authority.issue(
-                            commonName: site.name, names: [site.name], for: .server,
+                            commonName: site.name, names: [site.name] + site.aliases, for: .server,
                             lifetime: Defaults.publicLifetime)))
             }
             self.hosts = hosts
@@ -58,7 +60,8 @@ final class OutsideWorld: Sendable {
 
     /// The addresses of a name on the Internet; nil if there is no such name.
     func addresses(of name: String) -> [IPv4Address]? {
-        let found = hosts.filter { $0.site.name == name.lowercased() }.map(\.site.address)
+        let found = hosts.filter { ([$0.site.name] + $0.site.aliases).contains(name.lowercased()) }
+            .map(\.site.address)
         return found.isEmpty ? nil : found
     }
 
@@ -73,14 +76,18 @@ final class OutsideWorld: Sendable {
             for host in hosts {
                 let name = host.site.name
                 serve(try host.namespace.listen(443), identity: host.identity) {
-                    AddOns.download($0.path, from: name) ?? host.site.answer($0)
+                    PublicSite(AddOns.all).answer($0.path, at: $0.headers["Host"] ?? name)
+                        ?? host.site.answer($0)
                 }
                 serve(try host.namespace.listen(80), identity: nil) { request in
                     HTTPResponse(
                         status: 301,
                         headers: HTTPHeaders([
                             ("Content-Length", "0"),
-                            ("Location", "https://\(name)\(request.target)"),
+                            (
+                                "Location",
+                                "https://\(request.headers["Host"] ?? name)\(request.target)"
+                            ),
                         ]))
                 }
             }

@@ -18,14 +18,13 @@ enum CommandTree {
             KubectlSet.spec,
             KubectlRollout.spec, KubectlCertificate.spec, KubectlDebug.spec, KubectlAuth.spec,
             KubectlConfigCommand.spec, KubectlExplain.spec, KubectlCompletion.spec,
-        ] + KubectlNodes.specs + KubectlEvents.specs + [KubectlTop.spec]
+        ] + KubectlNodes.specs + KubectlEvents.specs + [KubectlTop.spec, Kustomizer.spec]
 
     /// Commands that only report that they are not supported.
     static let refused: [CommandSpec] = [
-        .refused(
-            "kustomize", summary: "Build a kustomization target", why: "write plain manifests"),
+
         .refused(
             "plugin", summary: "Provides utilities for interacting with plugins",
-            why: "there are no plugins"),
+            why: "there are no plugins")
     ]
 }

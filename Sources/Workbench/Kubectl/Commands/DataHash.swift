@@ -14,7 +14,7 @@ enum DataHash {
     }
 
     /// Ten characters; those of hexadecimal that could make up bad words are replaced.
-    private static func hash(_ object: Value, _ name: String) -> String {
+    static func hash(_ object: Value, _ name: String) -> String {
         var content: Value = [
             "kind": object["kind"] ?? "", "name": .string(name), "data": object["data"] ?? [:],
         ]

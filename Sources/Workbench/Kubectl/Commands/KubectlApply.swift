@@ -32,7 +32,7 @@ enum KubectlApply {
         if let word = invocation.arguments.first {
             throw invocation.usage("Unexpected args: [\(word)]")
         }
-        let files = flags.list("filename")
+        let files = flags.manifests
         guard !files.isEmpty else {
             throw .message("must specify one of -f and -k")
         }

@@ -32,7 +32,7 @@ enum KubectlCertificate {
         _ decision: Decision, _ invocation: Invocation
     ) async throws(KubectlError) {
         var words = invocation.arguments
-        guard !words.isEmpty || !invocation.flags.list("filename").isEmpty else {
+        guard !words.isEmpty || !invocation.flags.manifests.isEmpty else {
             throw .message("one or more CSRs must be specified as <name> or -f <filename>")
         }
         if !words.isEmpty { words.insert("certificatesigningrequests.certificates.k8s.io", at: 0) }

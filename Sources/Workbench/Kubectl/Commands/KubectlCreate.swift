@@ -12,7 +12,7 @@ enum KubectlCreate {
         subcommands: CreateGenerators.specs, body: run)
 
     @Sendable static func run(_ invocation: Invocation) async throws(KubectlError) {
-        let files = invocation.flags.list("filename")
+        let files = invocation.flags.manifests
         if let word = invocation.arguments.first {
             throw invocation.usage("Unexpected args: [\(word)]")
         }

@@ -68,7 +68,7 @@ enum KubectlDelete {
         -> ResourceSelection
     {
         let flags = invocation.flags
-        if !flags.list("filename").isEmpty {
+        if !flags.manifests.isEmpty {
             return try await invocation.select(latest: false)
         }
         guard !invocation.arguments.isEmpty else { throw Invocation.nothingNamed }

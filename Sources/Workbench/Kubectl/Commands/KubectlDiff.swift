@@ -29,7 +29,7 @@ enum KubectlDiff {
         if let word = invocation.arguments.first {
             throw invocation.usage("Unexpected args: [\(word)]")
         }
-        let files = invocation.flags.list("filename")
+        let files = invocation.flags.manifests
         guard !files.isEmpty else { throw .message("must specify one of -f and -k") }
         if invocation.flags.bool("force-conflicts"), !invocation.flags.bool("server-side") {
             throw .message("--force-conflicts only works with --server-side")

@@ -13,7 +13,7 @@ enum KubectlExec {
     @Sendable static func run(_ invocation: Invocation) async throws(KubectlError) {
         let split = invocation.argumentsBeforeDash
         let words = invocation.arguments
-        let isFromFile = !invocation.flags.list("filename").isEmpty
+        let isFromFile = !invocation.flags.manifests.isEmpty
         let targets = words.prefix(split ?? (isFromFile ? 0 : 1))
         let command = Array(words.dropFirst(targets.count))
         guard isFromFile || !targets.isEmpty else {

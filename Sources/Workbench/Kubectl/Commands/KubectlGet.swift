@@ -48,8 +48,8 @@ enum KubectlGet {
         _ invocation: Invocation
     ) async throws(KubectlError) -> ([Target], Bool, [KubectlError]) {
         let flags = invocation.flags
-        if !flags.list("filename").isEmpty {
-            let selection = try await ManifestReader(invocation).read(flags.list("filename"))
+        if !flags.manifests.isEmpty {
+            let selection = try await ManifestReader(invocation).read(flags.manifests)
             let targets = selection.infos.map {
                 Target(mapping: $0.mapping, name: $0.name, namespace: $0.namespace)
             }

@@ -40,7 +40,7 @@ private struct KeyChanger {
         let flags = invocation.flags
         let (resources, changes) = try KeyChanges.split(invocation.arguments, noun)
         if flags.bool("list") { return try await list(resources) }
-        if resources.isEmpty, flags.list("filename").isEmpty {
+        if resources.isEmpty, flags.manifests.isEmpty {
             throw .message(
                 "one or more resources must be specified as <resource> <name> or <resource>/<name>")
         }

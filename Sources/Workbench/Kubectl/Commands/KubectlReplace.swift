@@ -15,7 +15,7 @@ enum KubectlReplace {
         if let path = invocation.flags.string("raw") {
             return try await KubectlRaw.send("PUT", path, invocation)
         }
-        let files = invocation.flags.list("filename")
+        let files = invocation.flags.manifests
         guard !files.isEmpty else {
             throw invocation.usage("must specify --filename to replace")
         }

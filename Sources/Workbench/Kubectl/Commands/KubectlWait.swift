@@ -77,7 +77,7 @@ enum KubectlWait {
     private static func select(
         _ goal: Goal, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceSelection {
-        guard case .creation = goal, invocation.flags.list("filename").isEmpty else {
+        guard case .creation = goal, invocation.flags.manifests.isEmpty else {
             return try await invocation.select()
         }
         let parsed = try ResourceArguments.parse(

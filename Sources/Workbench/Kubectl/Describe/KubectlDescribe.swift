@@ -10,7 +10,7 @@ enum KubectlDescribe {
         ], body: run)
 
     @Sendable static func run(_ invocation: Invocation) async throws(KubectlError) {
-        guard !invocation.arguments.isEmpty || !invocation.flags.list("filename").isEmpty else {
+        guard !invocation.arguments.isEmpty || !invocation.flags.manifests.isEmpty else {
             throw .message(
                 "You must specify the type of resource to describe. Use \"kubectl api-resources\" for a"
                     + " complete list of supported resources.\n")
@@ -37,7 +37,7 @@ enum KubectlDescribe {
     private static func selection(_ invocation: Invocation) async throws(KubectlError)
         -> ResourceSelection
     {
-        if !invocation.flags.list("filename").isEmpty { return try await invocation.select() }
+        if !invocation.flags.manifests.isEmpty { return try await invocation.select() }
         let parsed = try ResourceArguments.parse(
             invocation.arguments, try await invocation.mapper(),
             hasSelector: invocation.flags.isSet("selector"))

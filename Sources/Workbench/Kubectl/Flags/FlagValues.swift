@@ -58,5 +58,8 @@ struct FlagValues: Sendable {
 
     func duration(_ name: String) -> Duration? { string(name).flatMap(GoDuration.parse) }
 
+    /// What `-f` and `-k` name.
+    var manifests: [String] { list("filename") + list("kustomize") }
+
     func list(_ name: String) -> [String] { self[name] ?? [] }
 }

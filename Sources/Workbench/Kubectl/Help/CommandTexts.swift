@@ -262,6 +262,9 @@ enum CommandTexts {
           kubectl get pods -o wide
           # Everything about one pod
           kubectl get pod web -o yaml
+        kustomize [DIRECTORY]
+          # What apply -k would send
+          kubectl kustomize overlays/production
         label TYPE NAME KEY=VALUE... [KEY-...]
           # Add a label to a pod
           kubectl label pod web tier=front

@@ -17,6 +17,11 @@ struct ManifestReader {
     func read(
         _ paths: [String], toSend: Bool = false
     ) async throws(KubectlError) -> ResourceSelection {
+        if let folder = invocation.flags.string("kustomize") {
+            guard paths.count == 1 else { throw .message("only one of -f or -k can be specified") }
+            return try await read(
+                [(folder, Array(Kustomizer.yaml(of: folder, invocation).utf8))], toSend: toSend)
+        }
         var files: [File] = []
         for path in paths { files += try await self.files(of: path) }
         return try await read(files, toSend: toSend)
@@ -78,7 +83,7 @@ struct ManifestReader {
         path == "-" ? try await invocation.readInput() : try bytes(path)
     }
 
-    private func files(of path: String) async throws(KubectlError) -> [File] {
+    func files(of path: String) async throws(KubectlError) -> [File] {
         if path == "-" { return [("STDIN", try await invocation.readInput())] }
         if path.hasPrefix("http://") || path.hasPrefix("https://") {
             if let host = invocation.environment.host {
@@ -132,7 +137,7 @@ struct ManifestReader {
     // MARK: - Objects
 
     /// The items of a `List`; nil for another object.
-    private static func items(of value: Value) -> [Value]? {
+    static func items(of value: Value) -> [Value]? {
         value["kind"].string?.hasSuffix("List") == true ? value["items"].array : nil
     }
 

@@ -38,7 +38,7 @@ extension Invocation {
     /// The flags by which commands choose objects.
     static let fileFlags: [Flag] = [
         .list("filename", "f"), .bool("recursive", "R"),
-        .string("kustomize", "k").refused("write plain manifests and name them with -f"),
+        .string("kustomize", "k"),
     ]
 
     /// The objects that `-f`, or else the arguments, name; fetched from the server.
@@ -49,7 +49,7 @@ extension Invocation {
         arguments words: [String]? = nil, latest: Bool = true, orAll: Bool = false
     ) async throws(KubectlError) -> ResourceSelection {
         let words = words ?? arguments
-        let files = flags.list("filename")
+        let files = flags.manifests
         if !files.isEmpty {
             var selection = try await ManifestReader(self).read(files)
             if latest, !flags.bool("local") { try await fetch(&selection) }

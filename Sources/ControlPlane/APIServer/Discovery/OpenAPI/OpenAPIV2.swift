@@ -22,7 +22,8 @@ enum OpenAPIV2 {
         used.formUnion(catalog.kinds.compactMap(OpenAPINames.kind))
         let schemas = OpenAPISchemas(.v2, catalog: catalog, custom: custom).closure(of: used)
         return [
-            "swagger": "2.0", "info": ["title": "Kubernetes", "version": "v1.36.2"],
+            "swagger": "2.0",
+            "info": ["title": "Kubernetes", "version": .string(Schema.kubernetesVersion)],
             "paths": listed, "definitions": .object(schemas), "parameters": shared(paths),
             "securityDefinitions": [
                 "BearerToken": [

@@ -50,7 +50,8 @@ enum OpenAPIV3 {
         used.formUnion(kinds.compactMap(OpenAPINames.kind))
         let schemas = OpenAPISchemas(.v3, catalog: catalog, custom: custom).closure(of: used)
         return [
-            "openapi": "3.0.0", "info": ["title": "Kubernetes", "version": "v1.36.2"],
+            "openapi": "3.0.0",
+            "info": ["title": "Kubernetes", "version": .string(Schema.kubernetesVersion)],
             "paths": listed,
             "components": [
                 "schemas": .object(schemas),

@@ -99,7 +99,7 @@ package struct WebClient: Sendable {
     }
 
     /// Opens a TCP connection to a host by name or address.
-    func connect(_ host: String, _ port: Int) async throws -> Connection {
+    package func connect(_ host: String, _ port: Int) async throws -> Connection {
         let address = try await resolve(host)
         do throws(SocketError) {
             return try await process.network.connect(to: Endpoint(address, port))

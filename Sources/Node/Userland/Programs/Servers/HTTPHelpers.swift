@@ -38,7 +38,7 @@ extension HTTPResponse {
 
 /// The fields of a query, and of a form that was posted: `a=1&b=two%20words`.
 package struct FormFields: Sendable {
-    private var values: [String: String] = [:]
+    private(set) var values: [String: String] = [:]
 
     init(_ query: String) { add(query) }
 

@@ -4,94 +4,162 @@ package import PodNetwork
 package import Simulation
 
 /// A server of files with an access log and 404 pages: `nginx`, and Apache.
-package struct SiteProgram: Program {
-    /// The version that the nginx images report.
-    package static let nginxVersion = "1.29.3"
+package struct SiteProgram: Applet {
+    package static let usage = "[-v] [-t] [-s reload|stop|quit] [-c FILE] [-g DIRECTIVES]"
 
-    /// As the header `Server` says it.
-    let server: String
-    /// The directory that is served.
-    package let root: String
-    /// Whether a line of the access log ends with `X-Forwarded-For`.
-    let logsForwarding: Bool
+    static let nginx = SiteProgram(isNginx: true, root: "/usr/share/nginx/html")
+    static let apache = SiteProgram(isNginx: false, root: "/usr/local/apache2/htdocs")
 
-    package static let nginx = SiteProgram(
-        server: "nginx/\(SiteProgram.nginxVersion)", root: "/usr/share/nginx/html",
-        logsForwarding: true)
-    package static let apache = SiteProgram(
-        server: "Apache/2.4.65 (Unix)", root: "/usr/local/apache2/htdocs", logsForwarding: false)
+    let isNginx: Bool
+    /// The directory that is served unless the configuration names another.
+    let root: String
 
-    /// A short page of our own, in the place of nginx's.
-    static let welcome = """
-        <!DOCTYPE html>
-        <html>
-        <head>
-        <title>Welcome to nginx!</title>
-        </head>
-        <body>
-        <h1>Welcome to nginx!</h1>
-        <p>The web server of this pod is running.</p>
-        </body>
-        </html>
-
-        """
-
-    func run(_ process: Process) async -> Int32 {
-        process.endOnRequest()
-        let port = Self.port(process)
-        guard let listener = try? process.listen(port) else {
-            let name = Path.name(process.arguments.first ?? "")
-            try? await process.error.write(
-                "\(name): [emerg] bind() to 0.0.0.0:\(port) failed (98: Address already in use)\n")
-            return 1
+    package func main(_ call: Call) async throws -> Int32 {
+        let (process, options) = (
+            call.process, try Options(isNginx ? call.arguments : [], "vVts:c:g:")
+        )
+        if options.has("v") || options.has("V") {
+            return try await call.fail("nginx version: \(product(process))", status: 0)
         }
-        let time = CivilTime(process.simulation.now)
-        let stamp = TimeFormat.render(time, "%Y/%m/%d %H:%M:%S")
-        try? await process.error.write(
-            "\(stamp) [notice] \(process.id)#\(process.id): start worker processes\n")
-        await HTTPServer(process.simulation) { request, connection in
-            let response = answer(request, process)
-            let line = Self.logLine(
-                request, response, from: connection.remote.address, at: process.simulation.now)
-            let forwarding = " \"\(request.headers["X-Forwarded-For"] ?? "-")\""
-            try? await process.output.write(line + (logsForwarding ? forwarding : "") + "\n")
-            return response
-        }.serve(listener)
+        let path = process.resolve(options["c"] ?? "/etc/nginx/nginx.conf")
+        let isConfigured = isNginx && (options.has("c") || call.files.exists("/etc/nginx"))
+        let servers = Confined(
+            call.simulation,
+            isConfigured ? try SiteConfiguration.read(path, process).servers : [SiteConfiguration()]
+        )
+        if options.has("t") {
+            return try await call.fail(
+                "nginx: configuration file \(path) test is successful", status: 0)
+        }
+        if let signal = options["s"] {
+            let processes = process.machine.processes
+            guard
+                let master = processes.all.first(where: {
+                    Path.name($0.arguments[0]) == "nginx" && $0.id != process.id
+                })
+            else { throw AppletFailure("[error] nginx is not running") }
+            return processes.signal(master.id, signal == "reload" ? .hangUp : .terminate) ? 0 : 1
+        }
+        process.endOnRequest()
+        process.handle(.hangUp) {
+            servers.value = (try? SiteConfiguration.read(path, process).servers) ?? servers.value
+        }
+        for log in servers.value.compactMap({ $0["access_log"]?.first })
+        where log.hasPrefix("/var/") && (try? call.files.linkStat(log)) == nil {
+            try? call.files.write(log, [])
+        }
+        try await serve(servers, process)
         return 0
     }
 
-    /// The port that the configuration listens on; 80 if it does not say.
-    private static func port(_ process: Process) -> Int {
-        for path in ["/etc/nginx/conf.d/default.conf", "/etc/nginx/nginx.conf"] {
-            for line in ((try? process.files.read(path)) ?? []).lines {
-                let words = text(line).split(whereSeparator: {
-                    $0 == " " || $0 == ";" || $0 == "\t"
-                })
-                if words.first == "listen", words.count > 1,
-                    let port = Int(words[1].split(separator: ":").last ?? "")
-                {
-                    return port
-                }
-            }
-        }
-        return 80
+    /// As the header `Server` says it.
+    private func product(_ process: Process) -> String {
+        isNginx
+            ? "nginx/" + (process.environment["NGINX_VERSION"] ?? "1.29.3") : "Apache/2.4.65 (Unix)"
     }
 
-    private func answer(_ request: HTTPRequest, _ process: Process) -> HTTPResponse {
-        var headers = HTTPHeaders()
-        headers.append("Server", server)
-        headers.append("Date", CivilTime(process.simulation.now).httpDate)
-        guard request.method == "GET" || request.method == "HEAD" else {
-            return page(405, headers)
+    private func serve(_ servers: Confined<[SiteConfiguration]>, _ process: Process) async throws {
+        let listeners = try Set(servers.value.flatMap(\.ports)).sorted().map { port in
+            guard let listener = try? process.listen(port) else {
+                throw AppletFailure(
+                    "[emerg] bind() to 0.0.0.0:\(port) failed (98: Address already in use)")
+            }
+            return listener
         }
-        let target = String(request.target.prefix { $0 != "?" })
-        var path = process.resolve(root + "/" + target)
-        guard path == root || path.hasPrefix(root + "/") else { return page(400, headers) }
-        if (try? process.files.stat(path))?.kind == .directory { path += "/index.html" }
+        let stamp = TimeFormat.render(CivilTime(process.simulation.now), "%Y/%m/%d %H:%M:%S")
+        try? await process.error.write(
+            "\(stamp) [notice] \(process.id)#\(process.id): start worker processes\n")
+        await withDiscardingTaskGroup { group in
+            for listener in listeners {
+                let port = listener.local.port
+                let secure = servers.value.first {
+                    $0.all("listen").contains { $0.words.starts(with: ["\(port)", "ssl"]) }
+                }
+                let server = HTTPServer(
+                    process.simulation,
+                    tls: AgnhostServer(process).certificate(secure?["ssl_certificate"]?.first)
+                ) { request, connection in
+                    let (own, host) = (
+                        servers.value.filter { $0.ports.contains(port) },
+                        request.headers["Host"]?.prefix { $0 != ":" } ?? ""
+                    )
+                    let site =
+                        own.first { $0["server_name"]?.contains(String(host)) == true } ?? own.first
+                        ?? SiteConfiguration()
+                    return await handle(
+                        request, from: connection, site.location(request.path), process)
+                }
+                group.addTask { await server.serve(listener) }
+            }
+        }
+        if listeners.isEmpty { await process.simulation.waitUntilCancelled() }
+    }
+
+    private func handle(
+        _ request: HTTPRequest, from connection: Connection, _ site: SiteConfiguration,
+        _ process: Process
+    ) async -> HTTPResponse {
+        let variables: KeyValuePairs = [
+            "$hostname": process.machine.hostname, "$host": request.headers["Host"] ?? "",
+            "$remote_addr": "\(connection.remote.address)",
+            "$server_addr": "\(connection.local.address)", "$request_uri": request.target,
+            "$uri": request.path,
+        ]
+        func filled(_ text: String) -> String {
+            variables.reduce(text) { $0.replacing($1.key, with: $1.value) }
+        }
+        var response = await answer(request, site, process, returning: site["return"]?.map(filled))
+        for header in site.all("add_header") where header.words.count > 1 {
+            response.headers[header.words[0]] = filled(header.words[1])
+        }
+        let line =
+            Self.logLine(
+                request, response, from: connection.remote.address, at: process.simulation.now)
+            + (isNginx ? " \"\(request.headers["X-Forwarded-For"] ?? "-")\"\n" : "\n")
+        // The image links its log to standard output; a volume at /var/log/nginx hides that link.
+        let log = site["access_log"]?.first ?? "/dev/stdout"
+        if (try? process.files.readLink(log)) ?? log == "/dev/stdout" {
+            try? await process.output.write(line)
+        } else if log != "off" {
+            try? process.files.append(log, line.bytes)
+        }
+        return response
+    }
+
+    private func answer(
+        _ request: HTTPRequest, _ site: SiteConfiguration, _ process: Process,
+        returning words: [String]?
+    ) async -> HTTPResponse {
+        var headers = HTTPHeaders([
+            ("Server", product(process)), ("Date", CivilTime(process.simulation.now).httpDate),
+        ])
+        func page(_ status: Int) -> HTTPResponse {
+            Self.page(status, headers, server: product(process))
+        }
+        if let words, let status = Int(words.first ?? "") {
+            if status / 100 == 3 { headers["Location"] = words.last }
+            return words.count > 1 && status / 100 != 3
+                ? HTTPResponse(status: status, headers: headers, body: words[1].bytes)
+                : page(status)
+        }
+        if let url = site["proxy_pass"]?.first {
+            return await pass(request, to: url, site, process) ?? page(502)
+        }
+        guard request.method == "GET" || request.method == "HEAD" else { return page(405) }
+        guard !request.path.split(separator: "/").contains("..") else { return page(400) }
+        var path = process.resolve(
+            site["alias"]?.first.map { $0 + request.path.trimmingPrefix(site.prefix) }
+                ?? (site["root"]?.first ?? root) + "/" + request.path)
+        if process.files.isDirectory(path) {
+            guard
+                let index = (site["index"] ?? ["index.html"]).first(where: {
+                    process.files.exists("\(path)/\($0)")
+                })
+            else { return page(403) }
+            path += "/" + index
+        }
         guard let status = try? process.files.stat(path), let body = try? process.files.read(path)
-        else {
-            return page(404, headers)
-        }
+        else { return page(404) }
         headers.append("Content-Type", Self.type(of: path))
         headers.append("Content-Length", String(body.count))
         headers.append("Last-Modified", CivilTime(status.modified).httpDate)
@@ -100,8 +168,26 @@ package struct SiteProgram: Program {
         return HTTPResponse(status: 200, headers: headers, body: body)
     }
 
-    private func page(_ status: Int, _ headers: HTTPHeaders) -> HTTPResponse {
-        Self.page(status, headers, server: server)
+    /// The answer of the server behind `proxy_pass`. A path in `url` replaces that of the location.
+    private func pass(
+        _ request: HTTPRequest, to url: String, _ site: SiteConfiguration, _ process: Process
+    ) async -> HTTPResponse? {
+        let parts = url.split(separator: "/", maxSplits: 3, omittingEmptySubsequences: false)
+        var headers = request.headers
+        // Ends a loop of proxies, as running out of connections does.
+        headers.append("Via", "1.1 nginx")
+        guard parts.count > 2, headers.fields.count < 60 else { return nil }
+        headers["Host"] = nil
+        let host =
+            site.all("upstream").first { $0.prefix == parts[2] }?.all("server").first?.words.first
+            ?? String(parts[2])
+        let target =
+            parts.count > 3
+            ? "/\(parts[3])\(request.target.trimmingPrefix(site.prefix))" : request.target
+        var response = try? await WebClient(process: process, limit: .seconds(60)).send(
+            request.method, "\(parts[0])//\(host)\(target)", headers: headers, body: request.body)
+        response?.headers["Transfer-Encoding"] = nil
+        return response
     }
 
     /// The page that nginx sends with an error or a redirect.

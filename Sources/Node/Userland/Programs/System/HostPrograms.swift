@@ -22,7 +22,11 @@ enum HostPrograms {
             environment[String(word[..<sign])] = String(word[word.index(after: sign)...])
             words.removeFirst()
         }
-        if words.isEmpty, options.has("i") || options.has("s") { words = ["bash"] }
+        if words.isEmpty && (options.has("i") || options.has("s"))
+            || words.filter({ $0 != "-" && $0 != "root" }) == ["su"]
+        {
+            words = ["bash"]
+        }
         guard let name = words.first else { throw AppletFailure("", showsUsage: true) }
         return try await call.runProgram(Array(words), environment: environment) { error in
             AppletFailure("\(name): command not found", status: error.exitCode)

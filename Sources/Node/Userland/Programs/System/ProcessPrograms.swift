@@ -66,7 +66,7 @@ enum ProcessPrograms {
 
     /// Programs that people try and that have no meaning here.
     private static let refused: [(String, String)] = [
-        ("vi", "vi needs a full-screen terminal; write files with cat > FILE or echo"),
+
         ("ssh", "containers cannot log in to machines; use ssh on the master"),
         ("telnet", "use nc"),
     ]

@@ -2,13 +2,13 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `redis-server [FILE] [--NAME VALUE]...`: a key-value store for strings and lists.
+/// `redis-server [FILE] [--NAME VALUE]...`: a key-value store for strings, lists and hashes.
 ///
 /// It saves its data to its directory on a graceful shutdown and loads it at start, so data on a
 /// volume at `/data` outlives the pod.
 ///
-/// Differs: Redis shows `maxmemory` but does not enforce it, and has no replicas and no append-only
-/// file.
+/// Differs: Redis shows `maxmemory` but does not enforce it; `appendonly` saves the whole dump
+/// after each write. There is no Sentinel and no cluster mode.
 struct RedisServer: Program {
     private static let version = "7.4.7"
 
@@ -31,6 +31,7 @@ struct RedisServer: Program {
         await session.load()
         await log.write("M", "Ready to accept connections tcp")
         await withDiscardingTaskGroup { group in
+            group.addTask { await session.follow() }
             while let connection = try? await listener.accept() {
                 group.addTask { await session.converse(connection) }
             }
@@ -83,10 +84,13 @@ struct RedisServer: Program {
 private final class RedisSession: Sendable {
     private let process: Process
     private let store: Confined<RedisStore>
+    /// The connections on which replicas wait for writes.
+    private let replicas: Confined<[Connection]>
 
     init(_ process: Process, _ store: RedisStore) {
         self.process = process
         self.store = Confined(process.simulation, store)
+        replicas = Confined(process.simulation, [])
     }
 
     private var path: String {
@@ -95,10 +99,48 @@ private final class RedisSession: Sendable {
 
     func load() async {
         guard let dump = try? process.files.read(path) else { return }
-        let reader = HTTP1.Reader(process.simulation, FixedSource(process.simulation, dump))
+        await replay(FixedSource(process.simulation, dump))
+    }
+
+    private func replay(_ commands: any ByteSource) async {
+        let reader = HTTP1.Reader(process.simulation, commands)
         while let command = try? await RedisValue.read(from: reader) {
+            store.value.now = process.simulation.now
             _ = store.value.answer(command.words)
         }
+    }
+
+    /// As a replica, takes the master's keys and then each of its writes; reconnects every second.
+    func follow() async {
+        let settings = store.value.settings
+        guard let (host, port) = settings["replicaof"].halves(at: " ") else { return }
+        repeat {
+            guard let master = try? await WebClient(process: process).connect(host, Int(port) ?? 0)
+            else { continue }
+            try? await master.write(
+                [["AUTH", settings["masterauth"]], ["SYNC"]].flatMap {
+                    RedisValue.list($0.map(RedisValue.word)).encoded
+                })
+            await replay(master)
+            master.close()
+        } while (try? await process.simulation.sleep(for: .seconds(1))) != nil
+    }
+
+    /// Runs a command, and passes it on if it has written.
+    private func run(_ command: RedisValue) async -> RedisValue {
+        store.value.now = process.simulation.now
+        let (before, writes) = (
+            store.value.settings["replicaof"].isEmpty ? nil : store.value, store.value.writes
+        )
+        let answer = store.value.answer(command.words)
+        guard store.value.writes != writes else { return answer }
+        if let before {
+            store.value = before
+            return .error("READONLY You can't write against a read only replica.")
+        }
+        if store.value.settings["appendonly"] == "yes" { save() }
+        for replica in replicas.value { try? await replica.write(command.encoded) }
+        return answer
     }
 
     /// Whether it could be written.
@@ -110,7 +152,10 @@ private final class RedisSession: Sendable {
 
     /// Answers one client, command by command.
     func converse(_ connection: Connection) async {
-        defer { connection.close() }
+        defer {
+            connection.close()
+            replicas.value.removeAll { $0 === connection }
+        }
         let reader = HTTP1.Reader(process.simulation, connection)
         var password = store.value.settings["requirepass"]
         while let command = try? await RedisValue.read(from: reader) {
@@ -127,9 +172,17 @@ private final class RedisSession: Sendable {
                     : .error("WRONGPASS invalid username-password pair or user is disabled.")
             case _ where !password.isEmpty: answer = .error("NOAUTH Authentication required.")
             case "SAVE": answer = save() ? .ok : .error("ERR")
-            default:
-                store.value.now = process.simulation.now
-                answer = store.value.answer(words)
+            case "SYNC":
+                replicas.value.append(connection)
+                try? await connection.write(
+                    RedisValue.list([.word("FLUSHALL")]).encoded + store.value.dump)
+                continue
+            case "INFO":
+                let role = store.value.settings["replicaof"].isEmpty ? "master" : "slave"
+                answer = .word(
+                    "# Server\r\nredis_mode:standalone\r\n# Replication\r\nrole:\(role)\r\nconnected_slaves:\(replicas.value.count)\r\n"
+                )
+            default: answer = await run(command)
             }
             guard (try? await connection.write(answer.encoded)) != nil else { return }
         }

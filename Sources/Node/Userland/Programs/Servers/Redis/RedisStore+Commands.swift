@@ -2,7 +2,7 @@ import Simulation
 
 /// The commands of Redis that learners type: keys, strings, numbers, lists, settings.
 ///
-/// Differs: Redis has no commands for hashes, sets, streams, transactions or scripts.
+/// Differs: Redis has no commands for sets, streams, transactions or scripts.
 /// Source: "Redis commands", redis.io.
 extension RedisStore {
     private struct Refusal: Error {
@@ -16,14 +16,15 @@ extension RedisStore {
 
     /// How many words each takes after its name.
     private static let arity: [String: ClosedRange<Int>] = [
-        "PING": 0...1, "ECHO": 1...1, "SELECT": 1...1, "CONFIG": 2...3, "INFO": 0...1,
+        "PING": 0...1, "ECHO": 1...1, "SELECT": 1...1, "CONFIG": 2...3,
         "DBSIZE": 0...0, "FLUSHALL": 0...1, "FLUSHDB": 0...1,
         "GET": 1...1, "SET": 2...5, "SETEX": 3...3, "APPEND": 2...2, "STRLEN": 1...1,
         "INCR": 1...1, "DECR": 1...1, "INCRBY": 2...2, "DECRBY": 2...2,
         "DEL": 1...1000, "EXISTS": 1...1000, "TYPE": 1...1, "KEYS": 1...1, "EXPIRE": 2...2,
         "TTL": 1...1, "PERSIST": 1...1,
         "LPUSH": 2...1000, "RPUSH": 2...1000, "LPOP": 1...1, "RPOP": 1...1, "LLEN": 1...1,
-        "LRANGE": 3...3,
+        "LRANGE": 3...3, "HSET": 3...1001, "HGET": 2...2, "HDEL": 2...1000, "HGETALL": 1...1,
+        "HLEN": 1...1,
     ]
 
     /// Does what a client asks for; `command` is its name and the words behind it.
@@ -42,7 +43,7 @@ extension RedisStore {
             if let answer = aboutServer(name, words) { return answer }
             if let answer = try aboutKeys(name, words) { return answer }
             if let answer = try aboutTexts(name, words) { return answer }
-            return try aboutLists(name, words)
+            return try name.hasPrefix("H") ? aboutHashes(name, words) : aboutLists(name, words)
         } catch { return .error(error.text) }
     }
 
@@ -55,9 +56,7 @@ extension RedisStore {
         case "FLUSHALL", "FLUSHDB":
             removeAll()
             return .ok
-        case "INFO":
-            let lines = ["# Server", "redis_mode:standalone", "# Replication", "role:master"]
-            return .word((lines + ["connected_slaves:0", ""]).joined(separator: "\r\n"))
+
         case "CONFIG": return configure(words)
         default: return nil
         }
@@ -99,6 +98,7 @@ extension RedisStore {
             case nil: return .status("none")
             case .text: return .status("string")
             case .list: return .status("list")
+            case .hash: return .status("hash")
             }
         case "EXPIRE":
             guard self[key] != nil else { return .integer(0) }
@@ -155,7 +155,7 @@ extension RedisStore {
         switch self[key]?.content {
         case nil: return nil
         case .text(let text): return text
-        case .list: throw .kind
+        case .list, .hash: throw .kind
         }
     }
 
@@ -192,7 +192,27 @@ extension RedisStore {
         return .integer(sum)
     }
 
-    // MARK: - Lists
+    // MARK: - Hashes and lists
+
+    private mutating func aboutHashes(_ name: String, _ words: [String]) throws(Refusal)
+        -> RedisValue
+    {
+        guard case .hash(var fields) = self[words[0]]?.content ?? .hash([:]) else { throw .kind }
+        let count = fields.count
+        switch name {
+        case "HGET": return fields[words[1]].map { .word($0) } ?? .nothing
+        case "HGETALL": return .list(fields.sorted(by: <).flatMap { [.word($0), .word($1)] })
+        case "HLEN": return .integer(count)
+        case "HDEL": for field in words.dropFirst() { fields[field] = nil }
+        default:
+            guard words.count % 2 == 1 else { throw .syntax }
+            for index in stride(from: 1, to: words.count, by: 2) {
+                fields[words[index]] = words[index + 1]
+            }
+        }
+        if fields.isEmpty { self[words[0]] = nil } else { put(.hash(fields), at: words[0]) }
+        return .integer(abs(fields.count - count))
+    }
 
     private mutating func aboutLists(
         _ name: String, _ words: [String]
@@ -202,7 +222,7 @@ extension RedisStore {
         switch self[key]?.content {
         case nil: break
         case .list(let known): items = known
-        case .text: throw .kind
+        case .text, .hash: throw .kind
         }
         switch name {
         case "LPUSH": items = words.dropFirst().reversed() + items

@@ -10,6 +10,7 @@ struct RedisStore: Sendable {
     enum Content: Sendable, Hashable {
         case text(String)
         case list([String])
+        case hash([String: String])
     }
 
     struct Entry: Sendable, Hashable {
@@ -20,7 +21,9 @@ struct RedisStore: Sendable {
 
     var now: SimulatedInstant
     var settings = RedisSettings()
-    private var entries: [String: Entry] = [:]
+    private var entries: [String: Entry] = [:] { didSet { writes += 1 } }
+    /// Grows with each change of a key.
+    private(set) var writes = 0
 
     init(now: SimulatedInstant) { self.now = now }
 
@@ -48,6 +51,7 @@ struct RedisStore: Sendable {
             switch entry.content {
             case .text(let text): commands.append(["SET", key, text])
             case .list(let items): commands.append(["RPUSH", key] + items)
+            case .hash(let fields): commands += fields.sorted(by: <).map { ["HSET", key, $0, $1] }
             }
             if let end = entry.end {
                 commands.append(["EXPIRE", key, "\(now.duration(to: end).components.seconds + 1)"])
@@ -62,13 +66,16 @@ struct RedisSettings: Sendable {
     private(set) var values: [String: String] = [
         "appendonly": "no", "bind": "* -::*", "databases": "16", "dbfilename": "dump.rdb",
         "dir": "/data", "maxmemory": "0", "maxmemory-policy": "noeviction", "port": "6379",
-        "requirepass": "", "save": "3600 1 300 100 60 10000", "timeout": "0",
+        "requirepass": "", "save": "3600 1 300 100 60 10000", "timeout": "0", "replicaof": "",
+        "masterauth": "", "protected-mode": "no", "loglevel": "notice", "appendfsync": "everysec",
+        "daemonize": "no", "tcp-keepalive": "300",
     ]
 
     subscript(name: String) -> String { values[name] ?? "" }
 
     /// Sets one that is known; false for others.
     mutating func set(_ name: String, _ value: String) -> Bool {
+        let name = name == "slaveof" ? "replicaof" : name
         guard values[name] != nil else { return false }
         values[name] = name == "maxmemory" ? Self.bytes(value) : value
         return true

@@ -22,7 +22,10 @@ package struct BaseImages: Sendable {
         for name in applets { try common.addProgram(name, at: "/bin/" + name) }
         busyboxFiles = FileSystem(copying: common)
         try busyboxFiles.link("/usr/bin/env", to: "../../bin/env")
-        try common.makeDirectory("/etc/ssl/certs", withParents: true)
+        for path in ["/etc/ssl/certs", "/lib", "/mnt", "/opt", "/srv"] {
+            try common.makeDirectory(path, withParents: true)
+        }
+        try common.link("/usr/bin/env", to: "../../bin/env")
         try common.write("/etc/ssl/certs/ca-certificates.crt", authorities)
         alpineFiles = FileSystem(copying: common)
         try alpineFiles.write("/etc/group", "root:x:0:root\n".bytes)
@@ -33,6 +36,8 @@ package struct BaseImages: Sendable {
         try debianFiles.write("/etc/os-release", Self.debianRelease.bytes)
         try debianFiles.link("/var/run", to: "/run")
         try debianFiles.addProgram("bash", at: "/bin/bash")
+        try debianFiles.install(["apt", "apt-get"], in: "/usr/bin")
+        try alpineFiles.install(["apk"], in: "/sbin")
     }
 
     private static let alpineRelease = """
@@ -77,24 +82,10 @@ package struct BaseImages: Sendable {
 
     var busybox: FileSystem { FileSystem(copying: busyboxFiles) }
 
-    /// A small Linux with a shell and BusyBox, the base of many images. `users` and `groups` are
-    /// extra lines for `/etc/passwd` and `/etc/group`.
-    package func alpine(users: String = "", groups: String = "") throws(FileError) -> FileSystem {
-        try copy(alpineFiles, users, groups)
-    }
+    /// A small Linux with a shell and BusyBox, the base of many images.
+    package var alpine: FileSystem { FileSystem(copying: alpineFiles) }
 
-    func debian(users: String = "", groups: String = "") throws(FileError) -> FileSystem {
-        try copy(debianFiles, users, groups)
-    }
-
-    private func copy(
-        _ original: FileSystem, _ users: String, _ groups: String
-    ) throws(FileError) -> FileSystem {
-        let files = FileSystem(copying: original)
-        if !users.isEmpty { try files.append("/etc/passwd", users.bytes) }
-        if !groups.isEmpty { try files.append("/etc/group", groups.bytes) }
-        return files
-    }
+    var debian: FileSystem { FileSystem(copying: debianFiles) }
 
     /// Only its own programs at the root, as distroless and scratch images have them.
     package func bare(programs: [String]) throws(FileError) -> FileSystem {

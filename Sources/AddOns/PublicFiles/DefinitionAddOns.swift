@@ -1,0 +1,73 @@
+import API
+package import AddOnSupport
+
+/// Differs: cert-manager, the Gateway API and the VerticalPodAutoscaler have only their kinds, without
+/// schemas; no controller acts on their objects. Flannel's pods are stand-ins beside Calico.
+extension AddOn {
+    /// The add-ons that exercises install for their objects alone.
+    package static let withoutControllers = [
+        AddOn(
+            "cert-manager",
+            url:
+                "https://github.com/cert-manager/cert-manager/releases/latest/download/cert-manager.yaml",
+            manifest: kinds(
+                of: "cert-manager.io", ["Certificate cert", "CertificateRequest", "Issuer"],
+                global: "ClusterIssuer")),
+        AddOn(
+            "gateway-api",
+            url:
+                "https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml",
+            manifest: kinds(
+                of: "gateway.networking.k8s.io",
+                ["Gateway gtw", "HTTPRoute", "GRPCRoute", "ReferenceGrant"],
+                global: "GatewayClass gc")),
+        AddOn(
+            "vpa",
+            url:
+                "https://raw.githubusercontent.com/kubernetes/autoscaler/master/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml",
+            manifest: kinds(of: "autoscaling.k8s.io", ["VerticalPodAutoscaler vpa"])),
+        AddOn(
+            "flannel",
+            url: "https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",
+            manifest: flannel),
+    ]
+
+    /// Each entry is a kind and its short names.
+    private static func kinds(of group: String, _ namespaced: [String], global: String...) -> String
+    {
+        (namespaced + global).reduce("# Only the kinds: Kubarium has no controller for them.\n") {
+            text, entry in
+            let words = entry.split(separator: " ").map(String.init)
+            let resource = GroupVersionResource(
+                group: group, version: "v1",
+                resource: words[0].lowercased() + (words[0].hasSuffix("s") ? "es" : "s"))
+            return text + "---\n"
+                + definition(
+                    words[0], resource, isNamespaced: namespaced.contains(entry),
+                    shortNames: Array(words.dropFirst()))
+        }
+    }
+
+    private static let flannel = """
+        # A stand-in: the pods of this cluster keep Calico's network.
+        apiVersion: v1
+        kind: Namespace
+        metadata: {name: kube-flannel}
+        ---
+        apiVersion: apps/v1
+        kind: DaemonSet
+        metadata: {name: kube-flannel-ds, namespace: kube-flannel}
+        spec:
+          selector:
+            matchLabels: {app: flannel}
+          template:
+            metadata:
+              labels: {app: flannel}
+            spec:
+              hostNetwork: true
+              tolerations: [{operator: Exists}]
+              containers:
+              - {name: kube-flannel, image: "ghcr.io/flannel-io/flannel:v0.27.4"}
+
+        """
+}

@@ -1,0 +1,123 @@
+import API
+package import AddOnSupport
+import Client
+import Simulation
+
+/// Gives each claim a directory on the node that the scheduler has chosen for its pod.
+///
+/// Upstream: rancher/local-path-provisioner.
+struct LocalPathProvisioner {
+    private static let (name, root) = ("rancher.io/local-path", "/opt/local-path-provisioner")
+    private static let nodeAnnotation = "local.path.provisioner/selected-node"
+
+    let container: AddOnContainer
+
+    func run() async throws {
+        let loops = Operator("local-path-provisioner", in: container)
+        let (volumes, classes) = (
+            loops.watch(PersistentVolume.self), loops.watch(StorageClass.self)
+        )
+        loops.reconcile(loops.watch(PersistentVolumeClaim.self)) { claim in
+            guard claim.metadata.annotations[PersistentVolumeClaim.provisioner] == Self.name,
+                claim.spec.volumeName.isEmpty,
+                let node = claim.metadata.annotations[PersistentVolumeClaim.selectedNode],
+                let storage = classes.get(name: claim.storageClassName)
+            else { return }
+            var volume = PersistentVolume(for: claim, storage, by: Self.name)
+            guard volumes.get(name: volume.metadata.name) == nil else { return }
+            volume.metadata.annotations[Self.nodeAnnotation] = node
+            volume.value["spec"]["hostPath"] = [
+                "type": "DirectoryOrCreate",
+                "path": .string(
+                    "\(Self.root)/\(volume.metadata.name)_\(claim.metadata.namespace)_\(claim.metadata.name)"
+                ),
+            ]
+            volume.value["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"] = [
+                [
+                    "matchExpressions": [
+                        [
+                            "key": "kubernetes.io/hostname", "operator": "In",
+                            "values": [.string(node)],
+                        ]
+                    ]
+                ]
+            ]
+            try await container.client.create(volume)
+        }
+        loops.reconcile(volumes) { if $0.awaitsDeletion(by: Self.name) { try await delete($0) } }
+        try await loops.run()
+    }
+
+    /// A helper pod on the volume's node removes the directory.
+    private func delete(_ volume: PersistentVolume) async throws {
+        let (client, namespace, name) = (
+            container.client, "local-path-storage", "helper-pod-delete-" + volume.metadata.name
+        )
+        var helper = Pod(namespace: namespace, name: name)
+        helper.value["spec"] = [
+            "nodeName": .string(volume.metadata.annotations[Self.nodeAnnotation] ?? ""),
+            "restartPolicy": "OnFailure",
+            "volumes": [["name": "data", "hostPath": ["path": .string(Self.root)]]],
+            "containers": [
+                [
+                    "name": "helper", "image": "busybox",
+                    "args": ["rm", "-rf", volume.value["spec"]["hostPath"]["path"] ?? ""],
+                    "volumeMounts": [["name": "data", "mountPath": .string(Self.root)]],
+                ]
+            ],
+        ]
+        do { try await client.create(helper) } catch { if error.code != 409 { throw error } }
+        try await container.simulation.sleep(for: .seconds(5))
+        guard try await client.get(Pod.self, namespace: namespace, name: name).isTerminal else {
+            throw Status.internalError("\(name) has not finished")
+        }
+        try await client.delete(Pod.self, namespace: namespace, name: name)
+        try await client.delete(PersistentVolume.self, name: volume.metadata.name)
+    }
+
+    private static let rights = AddOn.account(
+        "local-path-provisioner", in: "local-path-storage", "list,watch persistentvolumeclaims",
+        "list,watch,create,delete persistentvolumes", "get,create,delete pods",
+        "list,watch storageclasses storage.k8s.io")
+
+    fileprivate static let manifest = """
+        apiVersion: v1
+        kind: Namespace
+        metadata: {name: local-path-storage}
+        ---
+        \(rights)
+        ---
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: local-path-provisioner, namespace: local-path-storage}
+        spec:
+          selector:
+            matchLabels: {app: local-path-provisioner}
+          template:
+            metadata:
+              labels: {app: local-path-provisioner}
+            spec:
+              serviceAccountName: local-path-provisioner
+              containers:
+              - name: local-path-provisioner
+                image: rancher/local-path-provisioner:v0.0.32
+        ---
+        apiVersion: storage.k8s.io/v1
+        kind: StorageClass
+        metadata: {name: local-path}
+        provisioner: \(name)
+        volumeBindingMode: WaitForFirstConsumer
+
+        """
+}
+
+extension AddOn {
+    /// The StorageClass `local-path`.
+    package static let localPath = AddOn(
+        "local-path-provisioner",
+        url:
+            "https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml",
+        programs: [
+            "local-path-provisioner": { try await LocalPathProvisioner(container: $0).run() }
+        ], manifest: LocalPathProvisioner.manifest)
+}

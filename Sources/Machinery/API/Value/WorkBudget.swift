@@ -1,0 +1,69 @@
+/// Bounds the time and memory of a program that a user wrote, such as a template or a jq filter.
+///
+/// The limits count work, not time, so a program fails in the same place on every machine.
+package struct WorkBudget {
+    /// A limit was met; the text names it.
+    package struct Exceeded: Error, CustomStringConvertible {
+        package let description: String
+    }
+
+    /// The largest text or value. **Unit**: bytes; a node of a tree counts as `nodeBytes`.
+    package static let valueBytes = 64 << 20
+    private static let (nodeBytes, stepBytes, deepestCall, deepestValue) = (16, 1024, 300, 200)
+
+    private var left = 3_000_000 * stepBytes
+    private var depth = 0
+
+    /// A budget of three million steps.
+    package init() {}
+
+    /// Counts one step, which nests until `leave`.
+    package mutating func enter() throws(Exceeded) {
+        guard depth < Self.deepestCall else {
+            throw Exceeded(description: "calls are nested more than \(Self.deepestCall) deep")
+        }
+        try charge(bytes: Self.stepBytes)
+        depth += 1
+    }
+
+    /// Ends the innermost step.
+    package mutating func leave() { depth -= 1 }
+
+    /// Counts `times` pieces of `bytes` each. **Order**: before they are allocated.
+    package mutating func charge(bytes: Int, times: Int = 1) throws(Exceeded) {
+        guard times <= Self.valueBytes / max(bytes, 1) else { throw Self.tooLarge }
+        left -= bytes * max(times, 0)
+        if left < 0 {
+            throw Exceeded(description: "the program takes more than three million steps")
+        }
+    }
+
+    /// Counts a value that the program has built, and returns it.
+    package mutating func charged(_ value: Value) throws(Exceeded) -> Value {
+        var size = 0
+        try Self.measure(value, depth: 0, into: &size)
+        try charge(bytes: size)
+        return value
+    }
+
+    private static let tooLarge = Exceeded(
+        description:
+            "a value is larger than \(valueBytes >> 20) MB or nested more than \(deepestValue) deep"
+    )
+
+    private static func measure(_ value: Value, depth: Int, into size: inout Int) throws(Exceeded) {
+        size += nodeBytes
+        guard size <= valueBytes, depth <= deepestValue else { throw tooLarge }
+        switch value {
+        case .string(let text): size += text.utf8.count
+        case .array(let items):
+            for item in items { try measure(item, depth: depth + 1, into: &size) }
+        case .object(let members):
+            for member in members {
+                size += member.name.utf8.count
+                try measure(member.value, depth: depth + 1, into: &size)
+            }
+        default: break
+        }
+    }
+}

@@ -1,0 +1,96 @@
+/// A position in a text, for hand-written parsers of small languages.
+package struct TextCursor {
+    private let bytes: [UInt8]
+    /// **Unit**: bytes from the start.
+    package private(set) var position = 0
+    /// The line of `position`, from 1.
+    package private(set) var line = 1
+
+    /// A cursor at the start of `text`.
+    package init(_ text: String) { bytes = Array(text.utf8) }
+
+    /// Whether all of the text is read.
+    package var isAtEnd: Bool { position >= bytes.count }
+
+    /// The byte `offset` ahead as a character: NUL past the end, and `_` for any byte beyond ASCII.
+    package func peek(_ offset: Int = 0) -> Character {
+        guard position + offset < bytes.count else { return "\0" }
+        return bytes[position + offset] < 128
+            ? Character(Unicode.Scalar(bytes[position + offset])) : "_"
+    }
+
+    /// Whether `text` comes next.
+    package func sees(_ text: String) -> Bool { bytes[position...].starts(with: text.utf8) }
+
+    /// Moves `count` bytes on, at most to the end.
+    package mutating func advance(_ count: Int = 1) {
+        for _ in 0..<min(count, bytes.count - position) {
+            if bytes[position] == 10 { line += 1 }
+            position += 1
+        }
+    }
+
+    /// Reads `text` if it comes next.
+    package mutating func take(_ text: String) -> Bool {
+        guard sees(text) else { return false }
+        advance(text.utf8.count)
+        return true
+    }
+
+    /// Reads characters as long as `isPart` holds.
+    @discardableResult
+    package mutating func take(while isPart: (Character) -> Bool) -> String {
+        let start = position
+        while !isAtEnd, isPart(peek()) { advance() }
+        return text(from: start)
+    }
+
+    /// Reads up to `end`, which stays unread, or to the end of the text.
+    @discardableResult
+    package mutating func take(upTo end: String) -> String {
+        let start = position
+        while !isAtEnd, !sees(end) { advance() }
+        return text(from: start)
+    }
+
+    /// Reads letters, digits and underscores.
+    package mutating func name() -> String { take { $0.isLetter || $0.isNumber || $0 == "_" } }
+
+    /// Reads `word` if it comes next as a whole name.
+    package mutating func take(word: String) -> Bool {
+        var ahead = self
+        return ahead.name() == word && take(word)
+    }
+
+    /// Reads blanks and line ends.
+    package mutating func skipSpace() { take(while: \.isWhitespace) }
+
+    /// Reads a string up to the same quote as the one that comes next; nil if it does not end.
+    package mutating func quoted(hasEscapes: Bool = true) -> String? {
+        var (text, quote) = ("", peek())
+        advance()
+        while !isAtEnd {
+            text += take { $0 != quote && !(hasEscapes && $0 == "\\") }
+            if take(String(quote)) { return text }
+            text += escape()
+        }
+        return nil
+    }
+
+    /// Reads a backslash and what it escapes, such as `\n` or `\u00e9`.
+    package mutating func escape() -> String {
+        advance()
+        let (letter, start) = (peek(), position)
+        advance(letter == "u" ? 5 : 1)
+        if letter == "u" {
+            return UInt32(text(from: start + 1), radix: 16).flatMap(Unicode.Scalar.init).map(
+                String.init) ?? "\u{FFFD}"
+        }
+        return ["n": "\n", "t": "\t", "r": "\r"][letter] ?? text(from: start)
+    }
+
+    /// What was read since `start`.
+    package func text(from start: Int) -> String {
+        String(decoding: bytes[start..<position], as: UTF8.self)
+    }
+}

@@ -1,0 +1,186 @@
+import API
+import Encoding
+
+/// Parses one file of templates.
+struct TemplateParser {
+    private var cursor: TextCursor
+    private let file: String
+    private let isFunction: (String) -> Bool
+    private var defined: [String: [TemplateNode]] = [:]
+    private var depth = 0
+
+    /// The file's own nodes under its name, and those of each `define` in it.
+    static func parse(_ text: String, file: String, isFunction: @escaping (String) -> Bool)
+        throws(TemplateError) -> [String: [TemplateNode]]
+    {
+        var parser = TemplateParser(text, file, isFunction)
+        do {
+            let (nodes, end) = try parser.nodes()
+            if let end { throw TemplateError("unexpected {{\(end)}}") }
+            return parser.defined.merging([file: nodes]) { $1 }
+        } catch {
+            var error = error as? TemplateError ?? TemplateError("\(error)")
+            error.place = "\(file):\(parser.cursor.line)"
+            throw error
+        }
+    }
+
+    private init(_ text: String, _ file: String, _ isFunction: @escaping (String) -> Bool) {
+        (cursor, self.file, self.isFunction) = (TextCursor(text), file, isFunction)
+    }
+
+    /// Nodes up to the word `end` or `else`, which is returned; its action stays open.
+    private mutating func nodes() throws -> ([TemplateNode], end: String?) {
+        var nodes: [TemplateNode] = []
+        while true {
+            var text = cursor.take(upTo: "{{")
+            guard cursor.take("{{") else { return (nodes + [.text(text)], nil) }
+            if cursor.peek(1).isWhitespace, cursor.take("-") {
+                while text.last?.isWhitespace == true { text.removeLast() }
+            }
+            nodes.append(.text(text))
+            cursor.skipSpace()
+            for end in ["end", "else"] where cursor.take(word: end) { return (nodes, end) }
+            nodes.append(try action())
+        }
+    }
+
+    private mutating func action() throws -> TemplateNode {
+        try deeper()
+        defer { depth -= 1 }
+        for kind in [TemplateNode.Control.if, .with, .range] where cursor.take(word: kind.rawValue)
+        { return try control(kind) }
+        for word in ["define", "block", "template"] where cursor.take(word: word) {
+            return try named(word)
+        }
+        let node: TemplateNode
+        if cursor.take("/*") {
+            cursor.take(upTo: "*/")
+            cursor.advance(2)
+            node = .text("")
+        } else {
+            node =
+                try cursor.take(word: "break")
+                ? .leaveLoop : cursor.take(word: "continue") ? .nextTurn : .action(pipeline())
+        }
+        try close()
+        return node
+    }
+
+    private mutating func control(_ kind: TemplateNode.Control) throws -> TemplateNode {
+        let subject = try pipeline()
+        try close()
+        let (body, end) = try nodes()
+        guard let end else { throw TemplateError("unexpected EOF") }
+        // `else if` shares the `end` of the first `if`.
+        if end == "else", !isAtClose() {
+            return .control(kind, subject, body: body, otherwise: [try action()])
+        }
+        try close()
+        return .control(kind, subject, body: body, otherwise: end == "else" ? try block() : [])
+    }
+
+    private mutating func named(_ word: String) throws -> TemplateNode {
+        cursor.skipSpace()
+        guard case .literal(.string(let name)) = try operand().root else {
+            throw TemplateError("\(word) needs a name in quotes")
+        }
+        let argument = isAtClose() ? nil : try pipeline()
+        try close()
+        if word != "template" { defined[name] = try block() }
+        return word == "define" ? .text("") : .template(name, argument)
+    }
+
+    private mutating func block() throws -> [TemplateNode] {
+        let (nodes, end) = try nodes()
+        guard end == "end" else {
+            throw TemplateError(end == nil ? "unexpected EOF" : "unexpected {{else}}")
+        }
+        try close()
+        return nodes
+    }
+
+    private mutating func isAtClose() -> Bool {
+        cursor.skipSpace()
+        return cursor.sees("}}") || cursor.sees("-}}") || cursor.isAtEnd
+    }
+
+    private mutating func close() throws {
+        cursor.skipSpace()
+        if cursor.take("-}}") { return cursor.skipSpace() }
+        guard cursor.take("}}") else { throw TemplateError("unclosed action") }
+    }
+
+    private mutating func deeper() throws {
+        depth += 1
+        if depth > 100 { throw TemplateError("nested too deeply") }
+    }
+
+    // MARK: - Pipelines
+
+    private mutating func pipeline() throws -> Pipeline {
+        try deeper()
+        defer { depth -= 1 }
+        cursor.skipSpace()
+        let start = cursor
+        var result = Pipeline(place: "\(file):\(cursor.line)")
+        while cursor.take("$") {
+            result.variables.append(cursor.name())
+            cursor.take { $0.isWhitespace || $0 == "," }
+        }
+        result.isDeclaration = cursor.take(":=")
+        if !result.isDeclaration, !cursor.take("=") { (cursor, result.variables) = (start, []) }
+        repeat {
+            var command: [Operand] = []
+            while !isAtClose(), !"|)".contains(cursor.peek()) { command.append(try operand()) }
+            if command.isEmpty {
+                throw TemplateError(
+                    cursor.isAtEnd ? "unclosed action" : "missing value for command")
+            }
+            result.commands.append(command)
+        } while cursor.take("|")
+        result.source = cursor.text(from: start.position).trimmed
+        return result
+    }
+
+    private mutating func operand() throws -> Operand {
+        var operand = Operand(root: try root())
+        while cursor.take(".") { operand.fields += [cursor.name()].filter { !$0.isEmpty } }
+        if cursor.sees("-") { throw TemplateError("bad character U+002D '-'") }
+        return operand
+    }
+
+    private mutating func root() throws -> Operand.Root {
+        let first = cursor.peek()
+        if first == "." { return .dot }
+        if cursor.take("$") { return .variable(cursor.name()) }
+        if cursor.take("(") {
+            let inner = try pipeline()
+            guard cursor.take(")") else { throw TemplateError("unclosed left paren") }
+            return .nested(inner)
+        }
+        if first == "\"" || first == "`" {
+            guard let text = cursor.quoted(hasEscapes: first == "\"") else {
+                throw TemplateError("unterminated quoted string")
+            }
+            return .literal(.string(text))
+        }
+        if first.isNumber || first == "-" {
+            let text = cursor.take { $0.isNumber || "-.e".contains($0) }
+            guard let number = Double(text) else {
+                throw TemplateError("bad number syntax: \"\(text)\"")
+            }
+            return .literal(Int64(text).map(Value.int) ?? Value(real: number))
+        }
+        let name = cursor.name()
+        if let constant = (["true": true, "false": false, "nil": .null] as [String: Value])[name] {
+            return .literal(constant)
+        }
+        guard isFunction(name) else {
+            throw TemplateError(
+                name.isEmpty
+                    ? "unexpected \"\(first)\" in operand" : "function \"\(name)\" not defined")
+        }
+        return .function(name)
+    }
+}

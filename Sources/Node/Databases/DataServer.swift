@@ -1,0 +1,110 @@
+import API
+import Machine
+import PodNetwork
+import Simulation
+import Userland
+
+/// A refusal of a server, in the words that its client prints.
+struct DataError: Error, CustomStringConvertible {
+    let description: String
+
+    init(_ description: String) { self.description = description }
+}
+
+/// What a server knows about one connection.
+protocol DataSession {
+    mutating func answer(_ request: Value) throws -> Value
+}
+
+/// Accepts connections and answers their requests.
+///
+/// Differs: MySQL, PostgreSQL, MongoDB and RabbitMQ speak a protocol of Kubarium's own, so only the
+/// clients inside the cluster can use them. None of them replicates.
+struct DataServer: Sendable {
+    /// The most that a request, an answer or a database may hold. **Unit**: bytes.
+    static let limit = 8 << 20
+
+    let process: Process
+
+    /// Logs `ready` and serves until the process is asked to end.
+    func serve(
+        on port: Int, ready: String, session: @escaping @Sendable (Connection) -> any DataSession
+    ) async throws {
+        try await accept(on: port, ready: ready) { connection in
+            var session = session(connection)
+            while let request = try await connection.receive() {
+                let answer: Value
+                do { answer = try session.answer(request) } catch {
+                    answer = ["error": .string((error as? FileError)?.text ?? "\(error)")]
+                }
+                try await connection.send(answer)
+            }
+        }
+    }
+
+    func accept(
+        on port: Int, ready: String,
+        _ converse: @escaping @Sendable (Connection) async throws -> Void
+    ) async throws {
+        process.endOnRequest()
+        guard (1...65_535).contains(port), let listener = try? process.listen(port) else {
+            throw AppletFailure("cannot listen on port \(port): Address already in use")
+        }
+        try await log(ready)
+        await withDiscardingTaskGroup { group in
+            while let connection = try? await listener.accept() {
+                group.addTask {
+                    try? await converse(connection)
+                    connection.close()
+                }
+            }
+            group.cancelAll()
+        }
+    }
+
+    func log(_ line: String) async throws {
+        try await process.error.write("\(CivilTime(process.simulation.now).rfc3339) \(line)\n")
+    }
+}
+
+/// A JSON document in a server's data directory.
+struct DataFile: Sendable {
+    let files: FileSystem
+    let path: String
+
+    var exists: Bool { files.exists(path) }
+    var value: Value { (try? JSONParser.parse(files.read(path))) ?? [:] }
+
+    func change(_ body: (inout Value) throws -> Void) throws {
+        var value = value
+        try body(&value)
+        let text = JSONWriter.text(value)
+        guard text.utf8.count <= DataServer.limit else {
+            throw DataError("a database holds at most \(DataServer.limit >> 20) MB in Kubarium")
+        }
+        try files.put(path, text)
+    }
+}
+
+extension Connection {
+    func send(_ value: Value) async throws { try await write(JSONWriter.compact(value) + [10]) }
+
+    /// The next line of JSON; each side sends one and then waits.
+    func receive() async throws -> Value? {
+        var bytes: [UInt8] = []
+        while bytes.last != 10, bytes.count < 4 * DataServer.limit, let more = try await read() {
+            bytes += more
+        }
+        return try? JSONParser.parse(bytes)
+    }
+}
+
+extension Process {
+    /// The first of the variables that is set, itself or through `NAME_FILE`.
+    func setting(_ names: String...) -> String? {
+        names.compactMap {
+            environment[$0]
+                ?? environment[$0 + "_FILE"].flatMap(files.text)?.filter { !$0.isNewline }
+        }.first { !$0.isEmpty }
+    }
+}

@@ -1,0 +1,140 @@
+import API
+import Encoding
+import Machine
+import PodNetwork
+import Simulation
+import Userland
+
+/// `psql`, `pg_isready` and `pg_dump`.
+struct PostgresClient: DataClient {
+    static let usage =
+        #"[-h HOST] [-p PORT] [-U USER] [-Atql] [-c SQL | -f FILE] [DATABASE | URL]; at the prompt \l \c \dt \d \q"#
+
+    func converse(_ call: Call) async throws -> Int32 {
+        let options = try LongOptions(
+            call.arguments,
+            "h,host= p,port= U,username= d,dbname= c,command= f,file= t,tuples-only A,no-align q,quiet l,list w,no-password W,password"
+        )
+        let environment = call.process.environment
+        var address = DataAddress(
+            host: options["host"] ?? environment["PGHOST"] ?? "localhost",
+            port: Int(options["port"] ?? environment["PGPORT"] ?? "") ?? 5432,
+            user: options["username"] ?? environment["PGUSER"] ?? call.process.machine.user.name,
+            password: environment["PGPASSWORD"] ?? "")
+        address.read(
+            options["dbname"] ?? options.operands.first ?? environment["PGDATABASE"]
+                ?? (options.has("list") ? "postgres" : ""))
+        if address.database.isEmpty { address.database = address.user }
+        if call.name == "pg_isready" {
+            let connection = try? await address.connect(call) { _ in "" }
+            connection?.close()
+            try await call.print(
+                "\(address.host):\(address.port) - "
+                    + (connection == nil ? "no response" : "accepting connections"))
+            return connection == nil ? 2 : 0
+        }
+        let failed =
+            "\(call.name): error: connection to server at \"\(address.host)\", port \(address.port) failed: "
+        let connection = try await address.connect(call) {
+            failed + ($0 ? "Connection refused" : "could not translate host name")
+        }
+        defer { connection.close() }
+        do { try await logIn(connection, address, call) } catch let error as DataError {
+            return try await call.fail(
+                failed + error.description.replacing("ERROR", with: "FATAL"), status: 2)
+        }
+        let console = SQLConsole(connection, .postgres, database: address.database)
+        if call.name == "pg_dump" {
+            try await console.dump(call)
+        } else {
+            try await read(console, options, call)
+        }
+        return 0
+    }
+
+    private func logIn(_ connection: Connection, _ address: DataAddress, _ call: Call) async throws
+    {
+        do { try await connection.ask(address.login) } catch let error as DataError
+            where address.password.isEmpty && error.description.contains("password")
+        {
+            var address = address
+            address.password =
+                try await call.process.streams.terminal?.readLine(
+                    prompt: "Password for user \(address.user): ") ?? ""
+            try await connection.ask(address.login)
+        }
+    }
+
+    private func read(_ console: SQLConsole, _ options: LongOptions, _ call: Call) async throws {
+        func take(_ line: String) async throws {
+            for statement in console.statements(
+                after: line.hasPrefix("\\") ? try sql(forCommand: line) + ";" : line)
+            {
+                var result = try await console.run(statement.source)
+                if statement.begins("SHOW") { result.columns = ["Name"] }
+                if !result.columns.isEmpty {
+                    try await call.print(lines(result, options))
+                } else if !options.has("quiet") {
+                    try await call.print(tag(statement, result, console))
+                }
+            }
+        }
+        var commands = options.all("command") + (options.has("list") ? ["\\l"] : [])
+        if let path = options["file"] { commands.append(try await call.text(of: path)) }
+        try await call.eachLine(
+            of: commands.isEmpty ? nil : commands.joined(separator: "\n;\n"),
+            prompt: { console.database + (console.pending.isEmpty ? "=# " : "-# ") }, take)
+        try await take(";")
+    }
+
+    private func sql(forCommand line: String) throws -> String {
+        let words = line.dropFirst().split { " ;".contains($0) }
+        switch (words.first, words.count) {
+        case ("l", 1), ("list", 1): return "SHOW DATABASES"
+        case ("dt", 1), ("d", 1): return "SHOW TABLES"
+        case ("d", 2): return "DESCRIBE \(words[1])"
+        case ("c", 2), ("connect", 2): return "USE \"\(words[1])\""
+        default:
+            throw DataError(line + #" is not supported by Kubarium; use \l, \c, \dt, \d or \q"#)
+        }
+    }
+
+    private func tag(_ statement: SQLStatement, _ result: SQLResult, _ console: SQLConsole)
+        -> String
+    {
+        let words = statement.keywords
+        return switch words[0] {
+        case "INSERT": "INSERT 0 \(result.changes)"
+        case "UPDATE", "DELETE": "\(words[0]) \(result.changes)"
+        case "CREATE", "DROP", "ALTER":
+            words.prefix(2).joined(separator: " ").replacing("USER", with: "ROLE")
+        case "USE": "You are now connected to database \"\(console.database)\"."
+        default: words[0]
+        }
+    }
+
+    private func lines(_ result: SQLResult, _ options: LongOptions) -> [String] {
+        let (isBare, count) = (
+            options.has("tuples-only"),
+            "(\(result.rows.count) row\(result.rows.count == 1 ? "" : "s"))"
+        )
+        if options.has("no-align") {
+            let cells = result.cells(null: "")
+            return (isBare ? cells : [result.columns] + cells + [[count]]).map {
+                $0.joined(separator: "|")
+            }
+        }
+        let (widths, cells) = result.aligned(null: "")
+        let titles = zip(result.columns, widths).map {
+            " \($0.rightAligned(($1 + $0.count) / 2).leftAligned($1)) "
+        }
+        let rows = cells.map {
+            String((" " + $0.joined(separator: " | ")).reversed().drop { $0 == " " }.reversed())
+        }
+        let head = [
+            titles.joined(separator: "|"),
+            widths.map { String(repeating: "-", count: $0 + 2) }.joined(separator: "+"),
+        ]
+        return isBare ? rows + [""] : head + rows + [count, ""]
+    }
+}

@@ -1,0 +1,105 @@
+import Encoding
+import Machine
+import PodNetwork
+import Simulation
+import Userland
+
+/// `mysqld` and `postgres`, with what their images do at the first start.
+///
+/// The variables for passwords count only while the data directory is empty, as in the real images.
+struct SQLServer: Applet {
+    static let usage = "[--port=PORT]"
+
+    let dialect: SQLDialect
+
+    func main(_ call: Call) async throws -> Int32 {
+        let (process, server) = (call.process, DataServer(process: call.process))
+        let directory =
+            dialect == .mySQL
+            ? process.flag("datadir").last ?? "/var/lib/mysql"
+            : process.setting("PGDATA") ?? "/var/lib/postgresql/data"
+        var session = SQLSession(
+            dialect: dialect, process: process, directory: process.resolve(directory))
+        let fresh = session
+        if !session.users.exists {
+            do {
+                try dialect == .mySQL ? setUpMySQL(&session) : setUpPostgres(&session)
+                try await server.log("Initialized the database files in \(directory)")
+                let scripts = "/docker-entrypoint-initdb.d"
+                for name in (try? call.files.list(scripts)) ?? [] where name.hasSuffix(".sql") {
+                    try await server.log("running \(scripts)/\(name)")
+                    try session.run(call.files.text("\(scripts)/\(name)") ?? "")
+                }
+            } catch {
+                return try await call.fail(
+                    (error as? FileError).map { "\(directory): \($0.text)" } ?? "\(error)")
+            }
+        }
+        let port = Int(process.flag("port").last ?? process.setting("PGPORT") ?? "") ?? dialect.port
+        let ready =
+            dialect == .mySQL
+            ? "mysqld: ready for connections. Version: '\(session.version)'  port: \(port)"
+            : "LOG:  database system is ready to accept connections"
+        try await server.serve(on: port, ready: ready) { connection in
+            var session = fresh
+            if !connection.local.address.isLoopback {
+                session.peer = "\(connection.remote.address)"
+            }
+            return session
+        }
+        return 0
+    }
+
+    private func setUpMySQL(_ session: inout SQLSession) throws {
+        let process = session.process
+        func setting(_ name: String) -> String? {
+            process.setting("MYSQL_" + name, "MARIADB_" + name)
+        }
+        let isOpen =
+            process.setting(
+                "MYSQL_ALLOW_EMPTY_PASSWORD", "MARIADB_ALLOW_EMPTY_ROOT_PASSWORD",
+                "ALLOW_EMPTY_PASSWORD") != nil
+        guard
+            let password = setting("ROOT_PASSWORD") ?? setting("RANDOM_ROOT_PASSWORD").map({ _ in
+                process.simulation.random("sql").uuid()
+            }) ?? (isOpen ? "" : nil)
+        else {
+            throw DataError(
+                "[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\nSet MYSQL_ROOT_PASSWORD, MYSQL_ALLOW_EMPTY_PASSWORD or MYSQL_RANDOM_ROOT_PASSWORD."
+            )
+        }
+        if setting("USER") == "root" {
+            throw DataError(
+                "[ERROR] [Entrypoint]: MYSQL_USER cannot be root; use MYSQL_ROOT_PASSWORD.")
+        }
+        try setUp(&session, owner: "root", password, database: setting("DATABASE"))
+        guard let user = setting("USER"), let own = setting("PASSWORD") else { return }
+        try session.setPassword(own, of: user)
+        try session.grant(session.database, to: user)
+    }
+
+    private func setUpPostgres(_ session: inout SQLSession) throws {
+        let process = session.process
+        let password = process.setting("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")
+        guard password != nil || process.setting("POSTGRES_HOST_AUTH_METHOD") == "trust" else {
+            throw DataError(
+                "Error: Database is uninitialized and superuser password is not specified.\nSet POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust."
+            )
+        }
+        let owner = process.setting("POSTGRES_USER") ?? "postgres"
+        try setUp(
+            &session, owner: owner, password ?? "",
+            database: process.setting("POSTGRES_DB") ?? owner)
+    }
+
+    private func setUp(
+        _ session: inout SQLSession, owner: String, _ password: String, database: String?
+    ) throws {
+        for name in dialect.systemDatabases + [database].compactMap(\.self) {
+            try session.create(database: name)
+        }
+        try session.setPassword(password, of: owner)
+        try session.grant("*", to: owner)
+        (session.user, session.database) = (owner, database ?? "")
+    }
+}

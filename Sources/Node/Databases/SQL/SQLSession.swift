@@ -1,0 +1,189 @@
+import API
+import Encoding
+import Machine
+import Simulation
+import Userland
+
+/// One client of an SQL server. The data directory has `NAME.db` for each database, and `users.json`.
+///
+/// Differs: an SQL user has all rights on a database or none. A transaction fails at COMMIT if another
+/// client has written to the same database meanwhile.
+struct SQLSession: DataSession {
+    let dialect: SQLDialect
+    let process: Process
+    let directory: String
+    /// The client's address, or `localhost`.
+    var peer = "localhost"
+    var user: String?
+    var database = ""
+    /// The databases that an open transaction has written, before and after.
+    var transaction: [String: (old: [UInt8], new: [UInt8])]?
+
+    var users: DataFile { DataFile(files: process.files, path: directory + "/users.json") }
+    var databases: [String] {
+        ((try? process.files.list(directory)) ?? []).filter { $0.hasSuffix(".db") }.map {
+            String($0.dropLast(3))
+        }
+    }
+
+    func path(_ database: String) -> String { "\(directory)/\(database).db" }
+
+    mutating func answer(_ request: Value) throws -> Value {
+        guard user != nil else { return try logIn(request) }
+        var answer = try run(request.text("sql")).value
+        answer["database"] = .string(database)
+        return answer
+    }
+
+    private mutating func logIn(_ request: Value) throws -> Value {
+        let (name, password) = (request.text("user"), request.text("password"))
+        let isTrusted =
+            dialect == .postgres
+            && (peer == "localhost" || process.setting("POSTGRES_HOST_AUTH_METHOD") == "trust")
+        guard let account = users.value[name],
+            isTrusted || account["password"] == Self.hash(password)
+        else {
+            throw dialect.error(
+                "1045 (28000)",
+                "Access denied for user '\(name)'@'\(peer)' (using password: \(password.isEmpty ? "NO" : "YES"))",
+                isTrusted
+                    ? "role \"\(name)\" does not exist"
+                    : "password authentication failed for user \"\(name)\"")
+        }
+        user = name
+        if !request.text("database").isEmpty { database = try usable(request.text("database")) }
+        return ["version": .string(version)]
+    }
+
+    static func hash(_ password: String) -> Value { .string(Digest.sha256.hex(password.bytes)) }
+
+    var version: String { process.setting("MYSQL_VERSION", "PG_VERSION") ?? "" }
+
+    func mayUse(_ database: String) -> Bool {
+        users.value[user ?? ""]?.texts("grants").contains { $0 == "*" || $0 == database } == true
+    }
+
+    func require(_ database: String) throws {
+        guard mayUse(database) else {
+            throw dialect.error(
+                "1044 (42000)",
+                "Access denied for user '\(user ?? "")'@'%' to database '\(database)'",
+                "permission denied for database \"\(database)\"")
+        }
+    }
+
+    func usable(_ name: String) throws -> String {
+        if name.isEmpty { throw dialect.error("1046 (3D000)", "No database selected") }
+        try require(name)
+        guard databases.contains(name) else { throw dialect.unknown(database: name) }
+        return name
+    }
+
+    /// Runs each statement of `script`; the result is that of the last.
+    @discardableResult
+    mutating func run(_ script: String) throws -> SQLResult {
+        var result = SQLResult()
+        for var statement in SQLStatement.split(script + "\n;", dialect).statements {
+            let named = statement.removeQualifiers(dialect == .mySQL ? databases : ["public"])
+            guard named.count <= 1 else {
+                throw dialect.unsupported("a statement over several databases")
+            }
+            result = try run(statement, in: dialect == .mySQL ? named.first ?? database : database)
+        }
+        return result
+    }
+
+    private mutating func run(_ statement: SQLStatement, in target: String) throws -> SQLResult {
+        let words = statement.keywords.prefix(2) + [""]
+        switch (words[0], words[1]) {
+        case ("SELECT", _), ("INSERT", _), ("UPDATE", _), ("DELETE", _), ("REPLACE", _),
+            ("WITH", _), ("TRUNCATE", _), ("CREATE", "TABLE"), ("CREATE", "INDEX"),
+            ("CREATE", "UNIQUE"), ("CREATE", "VIEW"), ("ALTER", "TABLE"), ("DROP", "TABLE"),
+            ("DROP", "INDEX"), ("DROP", "VIEW"):
+            return try query(
+                statement.translated,
+                in: words[0] == "SELECT" && !statement.keywords.contains("FROM") ? nil : target)
+        case ("SHOW", "DATABASES"): return SQLResult("Database", databases.filter(mayUse))
+        case ("SHOW", "TABLES"):
+            let name = statement.name(after: "FROM") ?? target
+            return try query(
+                "SELECT name AS `Tables_in_\(name)` FROM sqlite_master WHERE type = 'table' ORDER BY 1",
+                in: name)
+        case ("DESCRIBE", _), ("DESC", _), ("SHOW", "COLUMNS"):
+            let table = SQLStatement.Token(text: statement.tokens.last?.text ?? "", quote: "'").sql
+            _ = try query("SELECT 1 FROM \(table) LIMIT 0", in: target)
+            return try query(
+                "SELECT name Field, lower(type) Type, iif(`notnull` OR pk, 'NO', 'YES') `Null`, iif(pk, 'PRI', '') `Key`, dflt_value `Default` FROM pragma_table_info(\(table))",
+                in: target)
+        case ("USE", _): database = try usable(statement.tokens.dropFirst().map(\.text).joined())
+        case ("BEGIN", _), ("START", "TRANSACTION"): transaction = transaction ?? [:]
+        case ("ROLLBACK", ""): transaction = nil
+        case ("COMMIT", _): try commit()
+        // Text is always UTF-8, and grants hold at once.
+        case ("SET", "NAMES"), ("FLUSH", "PRIVILEGES"): break
+        default: try administer(statement)
+        }
+        return SQLResult()
+    }
+
+    private mutating func commit() throws {
+        defer { transaction = nil }
+        let written = (transaction ?? [:]).sorted { $0.key < $1.key }
+        guard try written.allSatisfy({ try process.files.read(path($0)) == $1.old }) else {
+            throw dialect.error(
+                "1213 (40001)", "could not serialize access due to concurrent update")
+        }
+        for (name, images) in written { try process.files.write(path(name), images.new) }
+    }
+
+    private mutating func query(_ sql: String, in name: String?) throws -> SQLResult {
+        let old =
+            try name.map { try transaction?[$0]?.new ?? process.files.read(path(usable($0))) } ?? []
+        do {
+            let sqlite = try SQLite(old, functions: functions)
+            var result = try sqlite.run(sql)
+            result.columns = result.columns.map(title)
+            guard let name, case let new = sqlite.image, new != old else { return result }
+            if transaction == nil {
+                try process.files.write(path(name), new)
+            } else {
+                transaction?[name, default: (old, new)].new = new
+            }
+            return result
+        } catch let failure as SQLite.Failure { throw dialect.error(failure, in: name ?? "") }
+    }
+
+    /// SQLite names a computed column by its translated text.
+    private func title(_ column: String) -> String {
+        if column.hasPrefix("variable('") { return "@@" + column.dropFirst(10).dropLast(2) }
+        return dialect == .mySQL
+            ? column
+            : column.first?.isLetter == true ? String(column.prefix { $0 != "(" }) : "?column?"
+    }
+
+    private var functions: [String: SQLite.Function] {
+        let now = CivilTime(process.simulation.now).rfc3339.dropLast().replacing("T", with: " ")
+        let constants = [
+            "now current_timestamp": String(now), "curdate current_date": String(now.prefix(10)),
+            "current_time": String(now.suffix(8)), "database current_database": database,
+            "user": (user ?? "") + (dialect == .mySQL ? "@" + peer : ""),
+            "version": (dialect == .mySQL ? "" : "PostgreSQL ") + version,
+        ]
+        var all: [String: SQLite.Function] = [:]
+        for (names, text) in constants {
+            for name in names.split(separator: " ") {
+                all[String(name)] = { _ in text.isEmpty ? .null : .string(text) }
+            }
+        }
+        let random = process.simulation.random("sql")
+        for name in ["rand", "random"] { all[name] = { _ in .double(random.double(in: 0..<1)) } }
+        for name in ["uuid", "gen_random_uuid"] { all[name] = { _ in .string(random.uuid()) } }
+        all["concat"] = { .string($0.compactMap(\.self).joined()) }
+        let variables: [String?: String] = [
+            "hostname": process.machine.hostname, "version": version, "datadir": directory + "/",
+            "server_id": process.flag("server-id").last ?? "1",
+        ]
+        all["variable"] = { $0.first.flatMap { variables[$0] }.map(Value.string) }
+        return all
+    }
+}

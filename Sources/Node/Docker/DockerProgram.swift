@@ -1,0 +1,163 @@
+import API
+import ContainerRuntime
+import Encoding
+import Machine
+import Template
+package import Userland
+
+/// `docker`, `podman` and `nerdctl`.
+package struct DockerProgram: Applet {
+    package static let usage = """
+        COMMAND
+          build -t NAME [-f FILE] [--build-arg K=V] [--target STAGE] DIRECTORY
+          images | pull NAME | push NAME | tag NAME NEW | rmi NAME | inspect NAME
+          save [-o FILE] NAME | load [-i FILE] | login
+          run [-dit] [--rm] [--name NAME] [-p PORT:PORT] [-e K=V] [-v DIR:DIR] IMAGE [COMMAND]
+          ps [-aq] | logs [-f] NAME | exec [-it] NAME COMMAND | stop NAME | rm [-f] NAME
+        """
+
+    let engine: DockerEngine
+
+    /// The client of `engine`.
+    package init(_ engine: DockerEngine) { self.engine = engine }
+
+    package func main(_ call: Call) async throws -> Int32 {
+        let global = try LongOptions(call.arguments, "n,namespace= h,help", stopsAtOperand: true)
+        var words = global.operands[...]
+        guard var command = words.popFirst() else {
+            return try await call.succeed("Usage: \(call.name) \(help)")
+        }
+        if ["image", "container", "buildx"].contains(command), let next = words.popFirst() {
+            command =
+                ["image ls": "images", "image rm": "rmi", "container ls": "ps"][
+                    "\(command) \(next)"] ?? next
+        }
+        do {
+            if let code = try await onContainers(command, words, call) { return code }
+            try await onImages(
+                command, words,
+                global["namespace"] == "k8s.io" ? engine.kubernetes : engine.runtime, call)
+            return 0
+        } catch let failure as CRI.Failure {
+            throw AppletFailure("Error response from daemon: " + failure.message, status: 125)
+        } catch let error as FileError { throw AppletFailure(error.text) } catch let error
+            as TemplateError
+        { throw AppletFailure(error.description) }
+    }
+
+    private func onImages(
+        _ command: String, _ words: ArraySlice<String>, _ store: NodeRuntime, _ call: Call
+    ) async throws {
+        let syntax = [
+            "build": "t,tag= f,file= build-arg= target= no-cache platform=",
+            "images": "q,quiet a,all format=", "pull": "", "push": "tls-verify", "tag": "",
+            "rmi": "f,force", "inspect": "f,format=", "save": "o,output=", "load": "i,input=",
+            "login": "u,username= p,password= password-stdin",
+        ]
+        guard let options = try syntax[command].map({ try LongOptions(words, $0) }) else {
+            throw AppletFailure.unsupported("the command \(command)")
+        }
+        func name() throws -> String { try options.operand(0, "the image's name") }
+        switch command {
+        case "build": try await build(options, store, call)
+        case "images": try await list(options, store, call)
+        case "pull":
+            try await call.print("Status: Downloaded image for " + store.pullImage(name()).image)
+        case "push":
+            let image = try store.local(name())
+            try store.configuration.registry.push(image)
+            try await call.print([
+                "The push refers to repository [\(image.reference.repository)]",
+                "\(image.reference.tag): digest: \(image.digest)",
+            ])
+        case "tag": try store.store(store.local(name()), as: options.operand(1, "the new name"))
+        case "rmi":
+            for image in try options.operands.map(store.local) {
+                store.removeImage(image.reference.description)
+                try await call.print(
+                    "Untagged: " + ImageReference.familiar(image.reference.description))
+            }
+        case "inspect":
+            let value =
+                try (try? engine.container(name())).map(describe)
+                ?? ImageArchive.describe(store.local(name()))
+            try await call.print(
+                options["format"].map { try format(value, $0) }
+                    ?? String(decoding: JSONWriter.pretty([value], indent: 4), as: UTF8.self))
+        case "save":
+            let bytes = try ImageArchive.pack(store.local(name()))
+            if let path = options["output"] {
+                try call.save(bytes, as: path)
+            } else if call.process.streams.isOutputTerminal {
+                throw AppletFailure("refusing to save to a terminal; use -o FILE")
+            } else {
+                try await call.write(bytes)
+            }
+        case "load":
+            let image = try ImageArchive.unpack(
+                await call.content(options["input"] ?? "-"), call.simulation)
+            store.store(image)
+            try await call.print(
+                "Loaded image: " + ImageReference.familiar(image.reference.description))
+        default:
+            try await call.print("Kubarium's registries need no login; nothing was sent or stored.")
+        }
+    }
+
+    private func build(_ options: LongOptions, _ store: NodeRuntime, _ call: Call) async throws {
+        let context = call.process.resolve(
+            try options.operand(0, "the directory, such as . for the current one,"))
+        let files = ["Dockerfile", "Containerfile"].map { Path.join(context, $0) }
+        var builder = ImageBuilder(
+            call, store, context: context,
+            given: Environment(options.all("build-arg").compactMap { $0.halves(at: "=") }))
+        let image = try await builder.build(
+            call.text(of: options["file"] ?? files.first(where: call.files.exists) ?? files[0]),
+            target: options["target"])
+        try await call.print("Successfully built " + image.shortID)
+        for tag in options.has("tag") ? options.all("tag") : ["untagged:" + image.shortID] {
+            try store.store(image, as: tag)
+            try await call.print("Successfully tagged " + tag)
+        }
+    }
+
+    private func list(_ options: LongOptions, _ store: NodeRuntime, _ call: Call) async throws {
+        let rows = try store.images().map { try store.local($0.image) }.filter { image in
+            options.operands.allSatisfy {
+                ImageReference($0)?.repository == image.reference.repository
+            }
+        }.map {
+            [
+                "Repository": ImageReference.familiar($0.reference.repository),
+                "Tag": $0.reference.tag, "ID": $0.shortID,
+                "Size": GoNumber.fixed(Double($0.sizeBytes) / 1e6, digits: 1) + "MB",
+            ]
+        }
+        try await print(
+            rows, columns: ["Repository", "Tag", "ID", "Size"], of: "IMAGE", options, call)
+    }
+
+    /// Prints a table, or what `--quiet` or `--format` choose of each row.
+    func print(
+        _ rows: [[String: String]], columns: [String], of kind: String, _ options: LongOptions,
+        _ call: Call
+    ) async throws {
+        if let template = options["format"] ?? (options.has("quiet") ? "{{.ID}}" : nil) {
+            return try await call.print(rows.map { try format(Value(stringMap: $0), template) })
+        }
+        let table =
+            [columns.map { $0 == "ID" ? kind + " ID" : $0.uppercased() }]
+            + rows.map { row in columns.map { row[$0] ?? "" } }
+        try await call.printTable(table.map { $0.joined(separator: "\t") }, padding: 3)
+    }
+
+    private func format(_ value: Value, _ template: String) throws -> String {
+        var set = TemplateSet(functions: ["json": .text(1) { JSONWriter.text($0[0]) }])
+        try set.add(template, as: "format")
+        return try set.render("format", value)
+    }
+}
+
+extension Image {
+    fileprivate var shortID: String { String(digest.dropFirst(7).prefix(12)) }
+}

@@ -1,0 +1,70 @@
+import API
+import Encoding
+import Machine
+import Userland
+
+/// One instruction of a Dockerfile.
+struct Instruction {
+    /// In capitals.
+    var name: String
+    /// `--from=builder` and its like.
+    var flags: [String: String] = [:]
+    var text: String
+    var line: Int
+
+    /// The instructions of a file, with continued lines joined and comments left out.
+    static func parse(_ file: String) -> [Instruction] {
+        var (found, pending) = ([Instruction](), "")
+        for (index, line) in SavedText.lines(file).map(\.trimmed).enumerated()
+        where !line.isEmpty && !line.hasPrefix("#") {
+            pending += line.hasSuffix("\\") ? line.dropLast() + " " : line[...]
+            if line.hasSuffix("\\") { continue }
+            let name = pending.prefix { !$0.isWhitespace }
+            var instruction = Instruction(
+                name: name.uppercased(), text: pending.dropFirst(name.count).trimmed,
+                line: index + 1)
+            while instruction.text.hasPrefix("--"),
+                let (flag, rest) = instruction.text.dropFirst(2).halves(at: " ")
+            {
+                let (key, value) = flag.halves(at: "=") ?? (flag, "")
+                (instruction.flags[key], instruction.text) = (value, rest.trimmed)
+            }
+            found.append(instruction)
+            pending = ""
+        }
+        return found
+    }
+
+    private var list: [String]? { (try? JSONParser.parse(text))?.array?.compactMap(\.string) }
+
+    /// The command of RUN, CMD or ENTRYPOINT: a JSON list, or a line for the shell.
+    var command: [String] { list ?? ["/bin/sh", "-c", text] }
+
+    /// The words, without quotes and with `$NAME` and `${NAME:-default}` replaced.
+    func words(_ variables: Environment) throws -> [String] {
+        if let list { return list }
+        let pattern = try LinearPattern(#"\$(?:(\w+)|\{(\w+)(?::-([^}]*))?\})"#)
+        var (cursor, words, budget) = (TextCursor(text), [String](), WorkBudget())
+        while !cursor.isAtEnd {
+            var word = ""
+            while !cursor.isAtEnd, !cursor.peek().isWhitespace {
+                let first = cursor.peek()
+                let piece =
+                    "\"'".contains(first)
+                    ? cursor.quoted() ?? ""
+                    : cursor.take { !$0.isWhitespace && !"\"'".contains($0) }
+                word +=
+                    first == "'"
+                    ? piece
+                    : try pattern.replacing(in: piece) {
+                        let value = variables[$0.expand("$1$2")] ?? $0.expand("$3")
+                        try budget.charge(bytes: value.utf8.count, times: 1000)
+                        return value
+                    }
+            }
+            words.append(word)
+            cursor.skipSpace()
+        }
+        return words
+    }
+}

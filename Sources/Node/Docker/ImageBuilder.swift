@@ -1,0 +1,209 @@
+import ContainerRuntime
+import Encoding
+import Machine
+import Simulation
+import Userland
+
+/// Carries out a Dockerfile, stage by stage.
+struct ImageBuilder {
+    private let call: Call
+    private let runtime: NodeRuntime
+    /// The directory that COPY reads.
+    private let context: String
+    /// The values of `--build-arg`, and of the ARGs so far.
+    private let given: Environment
+    private var arguments = Environment()
+    private var stages: [(name: String?, image: Image)] = []
+
+    init(_ call: Call, _ runtime: NodeRuntime, context: String, given: Environment) {
+        (self.call, self.runtime, self.context, self.given) = (call, runtime, context, given)
+    }
+
+    private var variables: Environment {
+        var all = arguments
+        all.merge(stages.last?.image.config.environment ?? Environment())
+        return all
+    }
+
+    /// The image of the stage `target`, or of the last.
+    mutating func build(_ dockerfile: String, target: String?) async throws -> Image {
+        let instructions = Instruction.parse(dockerfile)
+        for (index, instruction) in instructions.enumerated() {
+            if instruction.name == "FROM", target != nil, stages.last?.name == target { break }
+            try await call.print(
+                "Step \(index + 1)/\(instructions.count) : \(instruction.name) \(instruction.text)")
+            do { try await perform(instruction) } catch let error
+                where !(error is CancellationError)
+            {
+                throw AppletFailure(
+                    "Dockerfile:\(instruction.line): \((error as? AppletFailure)?.message ?? (error as? FileError)?.text ?? "\(error)")"
+                )
+            }
+        }
+        guard var image = stages.last?.image else {
+            throw AppletFailure("the Dockerfile has no FROM")
+        }
+        guard target == nil || stages.last?.name == target else {
+            throw AppletFailure("target stage \"\(target ?? "")\" could not be found")
+        }
+        image.digest = "sha256:" + Digest.sha256.hex(try ImageArchive.pack(image))
+        return image
+    }
+
+    private mutating func perform(_ instruction: Instruction) async throws {
+        let words = try instruction.words(variables)
+        guard !instruction.text.isEmpty else {
+            throw AppletFailure("\(instruction.name) needs an argument")
+        }
+        let first = words.first ?? ""
+        if instruction.name == "ARG" {
+            let (name, value) = first.halves(at: "=") ?? (first, arguments[first] ?? "")
+            return arguments[name] = given[name] ?? value
+        }
+        if instruction.name == "FROM" {
+            var image = try await source(first)
+            image.files = FileSystem(copying: image.files)
+            inheritsCommand = true
+            return stages.append((words.count == 3 ? words[2] : nil, image))
+        }
+        guard var image = stages.last?.image else {
+            throw AppletFailure("no build stage in current context; begin with FROM")
+        }
+        let pairs =
+            first.contains("=")
+            ? words.compactMap { $0.halves(at: "=") }
+            : [(first, words.dropFirst().joined(separator: " "))]
+        switch instruction.name {
+        case "RUN": try await run(instruction.command, in: image)
+        case "COPY", "ADD": try await copy(words, instruction.flags, into: image)
+        case "ENV": image.config.environment.merge(Environment(pairs))
+        case "LABEL": image.config.labels.merge(pairs) { $1 }
+        case "CMD": (image.config.command, inheritsCommand) = (instruction.command, false)
+        case "ENTRYPOINT":
+            image.config.entrypoint = instruction.command
+            if inheritsCommand { image.config.command = [] }
+        case "EXPOSE": image.config.ports += words.compactMap { Int($0.prefix(while: \.isNumber)) }
+        case "USER": image.config.user = first
+        case "WORKDIR", "VOLUME":
+            for word in words {
+                try image.files.makeDirectory(image.resolve(word), withParents: true)
+            }
+            if instruction.name == "WORKDIR" {
+                image.config.workingDirectory = image.resolve(first)
+            }
+        // Kubernetes reads neither.
+        case "MAINTAINER", "HEALTHCHECK": break
+        default:
+            throw AppletFailure(
+                "the instruction \(instruction.name) is unknown or not supported by Kubarium")
+        }
+        stages[stages.count - 1].image = image
+    }
+
+    /// Whether the stage's CMD is still that of its base, which an ENTRYPOINT clears.
+    private var inheritsCommand = true
+
+    /// An earlier stage, or an image.
+    private func source(_ name: String) async throws -> Image {
+        if let index = stages.indices.first(where: { stages[$0].name == name || String($0) == name }
+        ) {
+            return stages[index].image
+        }
+        if name == "scratch", let reference = ImageReference(name) {
+            return Image(reference, sizeBytes: 0, files: FileSystem(call.simulation))
+        }
+        return try await runtime.obtain(name)
+    }
+
+    private func run(_ command: [String], in image: Image) async throws {
+        guard let user = UserDatabase(image.files).user(image.config.user) else {
+            throw AppletFailure("unable to find user \(image.config.user)")
+        }
+        let shared = ["/etc/resolv.conf", "/etc/hosts", "/dev"]
+        for path in shared {
+            try image.files.mount(
+                call.files, from: path, at: path, device: "tmpfs", type: "tmpfs",
+                isReadOnly: path != "/dev")
+        }
+        let machine = SimulatedMachine(
+            simulation: call.simulation, files: image.files, network: call.process.network,
+            hostname: "buildkitsandbox", programs: runtime.configuration.programs, user: user)
+        defer {
+            machine.processes.killAll()
+            for path in shared { image.files.unmount(path) }
+        }
+        let program: Executable
+        do {
+            program = try machine.executable(
+                for: command, path: variables["PATH"] ?? "", workingDirectory: image.resolve(""))
+        } catch { throw AppletFailure(error.runtimeText) }
+        try await call.flush()
+        let code = try await machine.processes.start(
+            program.program, arguments: program.arguments, environment: variables,
+            workingDirectory: image.resolve(""),
+            streams: .init(
+                input: FixedSource(call.simulation), output: call.process.output,
+                error: call.process.error), on: machine
+        ).wait()
+        guard code == 0 else {
+            throw AppletFailure(
+                "The command '\(command.joined(separator: " "))' returned a non-zero code: \(code)")
+        }
+    }
+
+    private func copy(_ words: [String], _ flags: [String: String], into image: Image) async throws
+    {
+        guard words.count > 1, let target = words.last else {
+            throw AppletFailure("COPY requires at least two arguments")
+        }
+        let (files, root) =
+            if let stage = flags["from"] { (try await source(stage).files, "") } else {
+                (call.files, context)
+            }
+        let ignored = SavedText.lines(files.text(root + "/.dockerignore") ?? "").filter {
+            !$0.isEmpty
+        }.flatMap { call.process.paths(matching: "\(root)/\($0)") }.map {
+            call.process.resolve($0) + "/"
+        }
+        let (place, owner) = (
+            image.resolve(target), flags["chown"].flatMap(UserDatabase(image.files).user)
+        )
+        for word in words.dropLast() {
+            // Resolving from the root keeps `..` inside the context.
+            let named = call.process.resolve(root + call.process.resolve("/" + word))
+            let found =
+                files.exists(named)
+                ? [named] : root.isEmpty ? [] : call.process.paths(matching: named)
+            if found.isEmpty { throw AppletFailure("\"/\(word)\": not found in the build context") }
+            for path in found {
+                let isInto = target.hasSuffix("/") || image.files.isDirectory(place)
+                let copies =
+                    files.isDirectory(path)
+                    ? files.descendants(of: path).map {
+                        (Path.join(path, $0), Path.join(place, $0))
+                    } : [(path, isInto ? Path.join(place, Path.name(path)) : place)]
+                for (from, to) in copies where !ignored.contains(where: (from + "/").hasPrefix) {
+                    try image.files.makeDirectory(
+                        files.isDirectory(from) ? to : Path.parent(to), withParents: true)
+                    if !files.isDirectory(from) { try image.files.write(to, files.read(from)) }
+                    try image.files.setMode(
+                        to, flags["chmod"].flatMap { UInt16($0, radix: 8) } ?? files.stat(from).mode
+                    )
+                    if let owner {
+                        try image.files.setOwner(to, user: owner.id, group: owner.groupID)
+                    }
+                }
+            }
+        }
+    }
+}
+
+extension Image {
+    /// `path` from the image's working directory.
+    fileprivate func resolve(_ path: String) -> String {
+        "/"
+            + (path.hasPrefix("/") ? path : config.workingDirectory + "/" + path).split(
+                separator: "/"
+            ).filter { $0 != "." }.joined(separator: "/")
+    }
+}

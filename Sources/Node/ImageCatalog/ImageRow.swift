@@ -1,0 +1,130 @@
+import API
+import ContainerRuntime
+import Encoding
+import Machine
+import PKI
+import Userland
+
+/// What one repository's image is. Lists of words are written as one string.
+///
+/// | field | meaning |
+/// | --- | --- |
+/// | `from` | the row whose fields it inherits; a row named `.x` exists only for that |
+/// | `base` | `busybox`, `alpine`, `debian` or `scratch`; a tag with `alpine` turns Debian into Alpine |
+/// | `is` | a few words for `docs/images.md` |
+/// | `mb` | the size to pull |
+/// | `tags`, `variants` | see `TagSet`; the variant `N` is any number |
+/// | `when` | other fields for single tags |
+/// | `bin`, `tools` | built-in programs, as `NAME` in `/usr/bin` or as `PATH=PROGRAM` |
+/// | `files`, `dirs`, `links`, `setuid`, `passwd`, `group`, `certificate` | the file system |
+/// | `entrypoint`, `cmd`, `env`, `workdir`, `user`, `ports` | as in a Dockerfile |
+/// | `wants` | variables without which it does not start |
+/// | `start` | a script that runs first |
+/// | `serves` | for each pattern of paths, the script that answers it on `ports`; see `CGIServer` |
+///
+/// In all texts `%VERSION%`, `%TAG%` and `%NAME%` stand for those of the pulled image.
+struct ImageRow {
+    var fields: Value
+
+    var tags: TagSet {
+        TagSet(
+            versions: fields["tags"] == nil ? ["latest"] : words("tags"),
+            variants: words("variants"))
+    }
+
+    func words(_ name: String) -> [String] {
+        fields[name].array?.map(GoText.plain)
+            ?? fields.text(name).split(whereSeparator: \.isWhitespace).map(String.init)
+    }
+
+    private func pairs(_ name: String) -> [(String, String)] {
+        fields[name].object?.map { ($0, GoText.plain($1)) } ?? []
+    }
+
+    private var hasScripts: Bool { fields["start"] ?? fields["serves"] != nil }
+
+    /// Nil if the tag does not exist.
+    func image(_ reference: ImageReference, on bases: BaseImages) throws -> Image? {
+        // With a digest the tag is only a comment.
+        guard
+            let version = tags.version(of: reference.tag)
+                ?? reference.digest.flatMap({ _ in tags.version(of: "") })
+        else { return nil }
+        let text = JSONWriter.text(fields.overlaid(with: fields["when"][reference.tag] ?? [:]))
+            .replacing("%VERSION%", with: version).replacing("%TAG%", with: reference.tag)
+            .replacing("%NAME%", with: Path.name(reference.repository))
+        let row = ImageRow(fields: try JSONParser.parse(text))
+        let files =
+            switch fields.text("base") {
+            case "busybox": bases.busybox
+            case "scratch": try bases.bare(programs: [])
+            case "debian" where !reference.tag.contains("alpine"): bases.debian
+            default: bases.alpine
+            }
+        try row.layOut(files)
+        return Image(
+            reference, sizeBytes: Int(((fields["mb"]?.real ?? 20) * 1e6).rounded()),
+            config: row.config, files: files)
+    }
+
+    private var config: Image.Config {
+        var config = Image.Config(
+            entrypoint: hasScripts && fields["cmd"] == nil
+                ? ["/usr/local/bin/start"] : words("entrypoint"), command: words("cmd"),
+            workingDirectory: fields.text("workdir"), user: fields.text("user"))
+        config.environment.merge(Environment(pairs("env")))
+        config.ports = words("ports").compactMap { Int($0) }
+        return config
+    }
+
+    private func layOut(_ files: FileSystem) throws {
+        for path in words("dirs") {
+            try files.makeDirectory(path, withParents: true)
+            try files.setMode(path, 0o777)
+        }
+        for word in words("bin") + words("tools") {
+            let (path, program) = word.halves(at: "=") ?? (word, Path.name(word))
+            try files.put(
+                path.hasPrefix("/") ? path : "/usr/bin/" + path, "#!program \(program)\n",
+                mode: 0o755)
+        }
+        for (path, text) in pairs("files") + scripts {
+            try files.put(path, text, mode: text.hasPrefix("#!") ? 0o755 : 0o644)
+        }
+        for (path, target) in pairs("links") { try files.link(path, to: target) }
+        for path in words("setuid") { try files.setMode(path, 0o4755) }
+        for table in ["passwd", "group"] {
+            for line in fields.texts(table) {
+                try files.append("/etc/" + table, (line + "\n").bytes)
+            }
+        }
+        for path in words("certificate") {
+            let identity = try PublicAuthority.make().issue(
+                commonName: "localhost", names: ["localhost"], for: .server)
+            try files.put(path + ".crt", identity.certificatePEM)
+            try files.put(path + ".key", identity.privateKeyPEM)
+        }
+    }
+
+    private var scripts: [(String, String)] {
+        guard hasScripts else { return [] }
+        var start =
+            ["#!/bin/sh"] + words("wants").map { ": \"${\($0):?this variable must be set}\"" } + [
+                fields.text("start")
+            ]
+        if fields["serves"] != nil {
+            start.append("exec cgi-server /usr/local/bin/serve ${PORT:-\(fields.text("ports"))}")
+        }
+        let routes =
+            pairs("serves").filter { $0.0 != "*" } + [
+                ("*", fields["serves"]["*"].string ?? "echo 'Status: 404'; echo 'Not Found'")
+            ]
+        let serve =
+            ["#!/bin/sh", "case \"$PATH_INFO\" in"] + routes.map { "\($0))\n  \($1)\n  ;;" } + [
+                "esac"
+            ]
+        return [("start", start), ("serve", serve), ("cgi-server", ["#!program cgi-server"])].map {
+            ("/usr/local/bin/" + $0, $1.joined(separator: "\n") + "\n")
+        }
+    }
+}

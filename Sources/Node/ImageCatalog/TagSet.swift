@@ -1,0 +1,54 @@
+/// The tags of a repository.
+///
+/// ```
+///   versions  1.[24-25].[0-5] stable     1  1.25  1.25.3  stable  latest
+///   variants  alpine slim                alpine  1.25-alpine  stable-alpine3.19-slim
+/// ```
+///
+/// Differs: a repository has every tag in its ranges of versions with each of its variants, which is more
+/// than were ever published, and any well-formed digest.
+struct TagSet {
+    /// **Order**: oldest first.
+    let versions: [String]
+    let variants: [String]
+
+    /// The newest version that `tag` stands for; nil if the tag does not exist.
+    func version(of tag: String) -> String? {
+        var parts = tag.split(separator: "-", omittingEmptySubsequences: false)
+        while true {
+            let name = parts.joined(separator: "-")
+            if let found = versions.reversed().lazy.compactMap({
+                Self.complete(["latest", ""].contains(name) ? "" : name, by: $0)
+            }).first {
+                return found.contains(where: \.isNumber)
+                    ? found : versions.last.flatMap { Self.complete("", by: $0) }
+            }
+            guard let last = parts.popLast() else { return nil }
+            let word = last.prefix { !$0.isNumber }
+            guard last.dropFirst(word.count).allSatisfy({ $0.isNumber || $0 == "." }),
+                variants.contains(word.isEmpty && !parts.isEmpty ? "N" : String(word))
+            else { return nil }
+        }
+    }
+
+    /// `name` with the highest numbers of `pattern` after it; nil unless it is a start of the pattern.
+    private static func complete(_ name: String, by pattern: String) -> String? {
+        let (given, wanted) = (
+            name.isEmpty ? [] : name.split(separator: ".", omittingEmptySubsequences: false),
+            pattern.split(separator: ".")
+        )
+        guard given.count <= wanted.count,
+            zip(given, wanted).allSatisfy({ choices($1).contains(String($0)) })
+        else { return nil }
+        return
+            (given.map(String.init) + wanted.dropFirst(given.count).compactMap { choices($0).last })
+            .joined(separator: ".")
+    }
+
+    /// `v[1-3]` is v1, v2 and v3.
+    private static func choices(_ part: Substring) -> [String] {
+        let start = part.prefix { $0 != "[" }
+        let ends = part.dropFirst(start.count).split { !$0.isNumber }.compactMap { Int($0) }
+        return ends.count == 2 ? (ends[0]...ends[1]).map { start + String($0) } : [String(part)]
+    }
+}

@@ -1,0 +1,73 @@
+import Machine
+import PKI
+import PodNetwork
+import Simulation
+import Userland
+
+/// Signing a request with an authority's key, and looking at a server's certificate.
+///
+/// Differs: `openssl s_client` closes the connection after the handshake.
+extension OpenSSLProgram {
+    func readRequest(_ arguments: Arguments, _ call: Call) async throws -> CertificateRequest {
+        guard let request = CertificateRequest(pem: try await call.text(of: arguments["in"] ?? "-"))
+        else { throw AppletFailure("Unable to load X509 request") }
+        return request
+    }
+
+    func sign(_ arguments: Arguments, _ call: Call) async throws {
+        let (request, lifetime) = try await (readRequest(arguments, call), lifetime(arguments))
+        guard let path = arguments["CA"],
+            let certificate = PEM.decode(try await call.text(of: path), type: "CERTIFICATE").first,
+            let key = PEM.ed25519PrivateKey(try await call.text(of: arguments["CAkey"] ?? path))
+        else { throw AppletFailure("name a certificate with -CA and its Ed25519 key with -CAkey") }
+        let signed: [UInt8]
+        do {
+            signed = try CertificateAuthority(
+                certificate: certificate, key: key, simulation: call.simulation
+            ).sign(request, usages: ["client auth", "server auth"], lifetime: lifetime)
+        } catch { throw AppletFailure("\(error)") }
+        _ = try await call.fail(
+            "Certificate request self-signature ok\nsubject="
+                + name(request.commonName, request.organizations))
+        try await write(PEM.encode(signed, as: "CERTIFICATE"), to: arguments["out"], call)
+    }
+
+    func connect(_ arguments: Arguments, _ call: Call) async throws {
+        guard let (host, text) = (arguments["connect"] ?? arguments[""])?.halves(at: ":"),
+            let port = UInt16(text)
+        else { throw AppletFailure("name the server with -connect HOST:PORT") }
+        let connection: Connection
+        do {
+            connection = try await WebClient(process: call.process).connect(host, Int(port))
+        } catch let failure as WebClient.Failure { throw AppletFailure(failure.text) }
+        defer { connection.close() }
+        let server = arguments["servername"] ?? host
+        guard
+            let chain = try? await connection.startTLS(TLSClientOptions(serverName: server))
+                .peerCertificateChain,
+            let subject = chain.first.flatMap(CertificateVerifier.subject)
+        else {
+            throw AppletFailure("no peer certificate available: the server does not speak TLS")
+        }
+        let bundles =
+            arguments["CAfile"].map { [call.process.resolve($0)] } ?? [
+                PublicAuthority.hostBundle, "/etc/ssl/certs/ca-certificates.crt",
+            ]
+        var verdict = "Verification: OK"
+        do {
+            try CertificateVerifier(
+                roots: PEM.decode(bundles.compactMap(call.files.text).joined(), type: "CERTIFICATE")
+            )
+            .verifyServer(
+                chain: chain, hostname: subject.dnsNames.first ?? server, now: call.simulation.now)
+        } catch { verdict = "Verification error: " + error.opensslText }
+        let shown = chain.prefix(arguments["showcerts"] == nil ? 1 : .max).map {
+            PEM.encode($0, as: "CERTIFICATE")
+        }.joined()
+        try await call.print([
+            "CONNECTED(00000003)", "---", "Server certificate",
+            shown + "subject=" + name(subject.commonName, subject.organizations),
+            "issuer=CN = " + subject.issuerCommonName, "---", verdict, "DONE",
+        ])
+    }
+}

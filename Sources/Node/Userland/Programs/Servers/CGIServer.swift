@@ -1,0 +1,78 @@
+import PKI
+import Encoding
+import Machine
+import PodNetwork
+import Simulation
+
+/// `cgi-server SCRIPT PORT...`: runs a shell script for each request and answers with its output.
+///
+/// The script gets CGI's variables, `FORM_name` for each field, `REQUEST_COUNT` and `UPTIME`. A first line
+/// `Status: 503` sets the status; a script that fails gives 500. Ports that end in 443 speak TLS.
+struct CGIServer: Applet {
+    static let usage = "SCRIPT PORT..."
+
+    func main(_ call: Call) async throws -> Int32 {
+        let (process, ports) = (call.process, call.arguments.dropFirst().compactMap { Int($0) })
+        guard !ports.isEmpty else { throw AppletFailure("", showsUsage: true) }
+        process.endOnRequest()
+        let (server, started, count) = (
+            AgnhostServer(process), call.simulation.now, Confined(call.simulation, 0)
+        )
+        let answer: HTTPServer.Handler = { request, connection in
+            let isProbe = request.headers["User-Agent"]?.hasPrefix("kube-probe") == true
+            if !isProbe { count.value += 1 }
+            var environment = Self.environment(request, connection, over: process.environment)
+            environment.merge([
+                "REQUEST_COUNT": "\(count.value)",
+                "UPTIME": "\(started.duration(to: call.simulation.now).components.seconds)",
+            ])
+            guard
+                let result = try? await process.capture(
+                    ["sh", call.arguments[0]], input: request.body, environment: environment)
+            else { return .text("", status: 503) }
+            var response = HTTPResponse.text(
+                text(result.output) + result.error, status: result.code == 0 ? 200 : 500)
+            if let (first, rest) = text(response.body).halves(at: "\n"), first.hasPrefix("Status: ")
+            {
+                response = .text(rest, status: Int(first.dropFirst(8)) ?? 500)
+            }
+            await server.log(
+                "\(connection.remote.address) \(request.method) \(request.target) \(response.status)"
+            )
+            return response
+        }
+        return await withTaskGroup(of: Int32.self) { group in
+            for port in ports {
+                let identity =
+                    port % 1000 == 443
+                    ? try? Identity.selfMade(for: "localhost", addresses: [], call.simulation) : nil
+                await server.log("Listening on port \(port)")
+                group.addTask {
+                    await server.serve(
+                        on: port,
+                        tls: identity.map { TLSServerOptions(certificateChain: $0.chain) }, answer)
+                }
+            }
+            defer { group.cancelAll() }
+            return await group.next() == AgnhostServer.ended ? 0 : 1
+        }
+    }
+
+    private static func environment(
+        _ request: HTTPRequest, _ connection: Connection, over base: Environment
+    ) -> Environment {
+        var environment = base
+        environment.merge([
+            "REQUEST_METHOD": request.method, "REQUEST_URI": request.target,
+            "PATH_INFO": request.path, "REMOTE_ADDR": "\(connection.remote.address)",
+            "SERVER_ADDR": "\(connection.local.address)", "SERVER_PORT": "\(connection.local.port)",
+        ])
+        for field in request.headers.fields {
+            environment["HTTP_" + field.name.uppercased().replacing("-", with: "_")] = field.value
+        }
+        for (name, value) in FormFields(request).values.sorted(by: <) {
+            environment["FORM_" + name] = value
+        }
+        return environment
+    }
+}

@@ -1,0 +1,97 @@
+import Machine
+
+/// `apt-get`, `apt`, `yum`, `dnf` and `apk`: install the programs that Kubarium has.
+///
+/// Differs: package managers download nothing, have one version of each package, and say so.
+struct PackageManager: Applet {
+    static let usage = "update | list | install PACKAGE... | remove PACKAGE..."
+    static let names = ["apt-get", "apt", "yum", "dnf", "apk"]
+
+    /// `NAMES=PROGRAMS` for packages that are not called like their one program.
+    private static let contents = """
+        dnsutils,bind-utils,bind-tools,bind9-dnsutils=dig,nslookup iputils,iputils-ping=ping
+        iproute,iproute2=ip,ss net-tools=ifconfig,netstat,route procps,procps-ng=ps,top,free,watch
+        netcat,netcat-openbsd,netcat-traditional,nmap-ncat=nc vim=vi gettext,gettext-base=envsubst
+        mysql,mysql-client,default-mysql-client,mariadb-client,mariadb=mysql,mysqladmin,mysqldump
+        postgresql-client,postgresql=psql,pg_isready redis,redis-tools=redis-cli
+        mongodb-mongosh=mongosh amqp-tools=amqp-declare-queue,amqp-publish,amqp-get,amqp-consume
+        docker.io,docker-ce=docker containerd.io=containerd etcd-client=etcdctl cri-tools=crictl
+        ca-certificates,apt-transport-https,bash-completion,coreutils,tzdata,epel-release=
+        """
+
+    /// The programs of each package.
+    private static let packages: [String: [String]] = contents.split(whereSeparator: \.isWhitespace)
+        .reduce(into: [:]) { table, entry in
+            guard let (names, programs) = entry.halves(at: "=") else { return }
+            for name in names.split(separator: ",") {
+                table[String(name)] = programs.split(separator: ",").map(String.init)
+            }
+        }
+
+    private static let single = [
+        "bash", "curl", "git", "helm", "jq", "kubectl", "nginx", "openssl", "stress", "sudo",
+        "tree", "wget",
+    ]
+
+    func main(_ call: Call) async throws -> Int32 {
+        let words = call.arguments.filter { !$0.hasPrefix("-") }
+        guard let command = words.first else { throw AppletFailure("", showsUsage: true) }
+        if ["list", "search"].contains(command) {
+            try await call.print(
+                (Self.packages.keys + Self.single).sorted().filter {
+                    words.dropFirst().allSatisfy($0.contains)
+                })
+            return 0
+        }
+        guard call.process.machine.user.id == 0 else {
+            throw AppletFailure("Permission denied: are you root?", status: 100)
+        }
+        switch command {
+        case "update", "upgrade", "makecache", "clean", "autoremove":
+            try await call.print(
+                "Nothing to do: Kubarium's packages are built in. See: \(call.name) list")
+        case "install", "add": for word in words.dropFirst() { try await install(word, call) }
+        case "remove", "purge", "del":
+            for program in try words.dropFirst().flatMap({ try programs(of: $0, call) }) {
+                for path in ["/bin/", "/usr/bin/"].map({ $0 + program })
+                where call.files.exists(path) {
+                    try call.attempt(path) { () throws(FileError) in try call.files.remove(path) }
+                    try await call.print("Removed \(path)")
+                }
+            }
+        default: throw AppletFailure.unsupported("the command \(command)")
+        }
+        return 0
+    }
+
+    private func programs(of package: String, _ call: Call) throws -> [String] {
+        if package.contains("=") {
+            throw AppletFailure(
+                "choosing a version (\(package)) is not supported by Kubarium; leave it out",
+                status: 100)
+        }
+        let programs = Self.packages[package] ?? [package]
+        guard programs.allSatisfy({ call.process.machine.programs[$0] != nil }),
+            MissingPrograms.advice[package] == nil
+        else {
+            throw AppletFailure(
+                "Unable to locate package \(package); Kubarium has only those of: \(call.name) list",
+                status: 100)
+        }
+        return programs
+    }
+
+    private func install(_ package: String, _ call: Call) async throws {
+        let missing = try programs(of: package, call).filter {
+            (try? call.process.executable(for: [$0])) == nil
+        }
+        guard !missing.isEmpty else {
+            return try await call.print("\(package) is already installed.")
+        }
+        try call.attempt("/usr/bin") { () throws(FileError) in
+            try call.files.install(missing, in: "/usr/bin")
+        }
+        try await call.print(
+            "Installed \(package): Kubarium's built-in \(missing.joined(separator: ", ")).")
+    }
+}

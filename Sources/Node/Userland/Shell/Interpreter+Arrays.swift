@@ -1,0 +1,131 @@
+/// An array of bash. The keys of an indexed one are decimal numbers.
+///
+/// Differs: an associative array lists its keys in sorted order; bash's order is that of a hash.
+struct ShellArray: Sendable {
+    let isAssociative: Bool
+    private(set) var elements: [String: String] = [:]
+    /// One more than the highest index.
+    private(set) var end = 0
+
+    init(_ items: [String] = [], isAssociative: Bool = false) {
+        self.isAssociative = isAssociative
+        for item in items { self[String(end)] = item }
+    }
+
+    var keys: [String] {
+        isAssociative
+            ? elements.keys.sorted()
+            : elements.keys.compactMap { Int($0) }.sorted().map(String.init)
+    }
+    var values: [String] { keys.compactMap { elements[$0] } }
+
+    subscript(key: String) -> String? {
+        get { elements[key] }
+        set {
+            elements[key] = newValue
+            guard let index = Int32(key).map(Int.init), index + 1 >= end else { return }
+            end =
+                1
+                + (newValue != nil
+                    ? index : elements.keys.compactMap { Int32($0) }.max().map(Int.init) ?? -1)
+        }
+    }
+}
+
+/// Reading and assigning arrays.
+extension Interpreter {
+    /// A plain variable counts as an array of one element.
+    func array(_ name: String) -> ShellArray {
+        if name == "PIPESTATUS" { return ShellArray(state.stageStatuses.map(String.init)) }
+        return state.variables[name]?.array ?? ShellArray(state.value(name).map { [$0] } ?? [])
+    }
+
+    /// The array and the key that `name[index]` means; nil for a plain name.
+    func element(_ reference: String) throws -> (name: String, key: String)? {
+        guard reference.hasSuffix("]"), let bracket = reference.firstIndex(of: "[") else {
+            return nil
+        }
+        let (name, index) = (
+            String(reference[..<bracket]), String(reference[bracket...].dropFirst().dropLast())
+        )
+        if array(name).isAssociative { return (name, index) }
+        // Arithmetic reads elements, whose indices are arithmetic again.
+        state.callDepth += 20
+        defer { state.callDepth -= 20 }
+        let bad = ShellFailure("\(reference): bad array subscript", status: 1)
+        guard state.callDepth < 2 * ShellLimits.callDepth else { throw bad }
+        let number = try arithmetic(index)
+        guard (-array(name).end..<Int(Int32.max)).contains(number) else { throw bad }
+        return (name, String(number < 0 ? array(name).end + number : number))
+    }
+
+    /// `name`, or `name[index]` with the index expanded.
+    func reference(_ name: String, _ index: Word?, _ io: Descriptors) async throws -> String {
+        guard let index else { return name }
+        return "\(name)[\(try await singleText(index, io))]"
+    }
+
+    /// The value of a parameter or of an element.
+    func value(at reference: String) throws -> String? {
+        guard let (name, key) = try element(reference) else { return value(reference) }
+        return array(name)[key]
+    }
+
+    func assign(_ name: String, array: ShellArray) throws {
+        try checkWritable(name)
+        state.variables[name, default: ShellState.Variable()].array = array
+        state.variables[name]?.value = nil
+    }
+
+    func assign(_ name: String, key: String, _ value: String?) throws {
+        try assign(name, array: array(name))
+        guard value == nil || array(name).elements.count <= ShellLimits.braceWords else {
+            throw ShellFailure(
+                "\(name): an array has at most \(ShellLimits.braceWords) elements", status: 1)
+        }
+        state.variables[name]?.array?[key] = value
+    }
+
+    /// `name=(a b [5]=c)` and `name+=(d)`; false for another assignment.
+    @discardableResult
+    func assignList(_ assignment: Assignment, _ io: Descriptors) async throws -> Bool {
+        guard let words = assignment.list else { return false }
+        let name = assignment.name
+        var entries: [(reference: String?, value: String)] = []
+        for word in words {
+            if let (index, rest) = word.after("[")?.cut(at: "]"), let value = rest.after("=") {
+                entries.append(try await (reference(name, index, io), singleText(value, io)))
+            } else {
+                entries += try await fields([word], io).map { (nil, $0) }
+            }
+        }
+        if !assignment.isAppending {
+            try assign(name, array: ShellArray(isAssociative: array(name).isAssociative))
+        }
+        for entry in entries {
+            try assign(entry.reference ?? "\(name)[\(array(name).end)]", entry.value)
+        }
+        return true
+    }
+
+    /// The items of `$@` or `${name[@]}` after the parameter's modifier; nil if it is expanded as one value.
+    func items(of parameter: Parameter, _ io: Descriptors) async throws -> [String]? {
+        guard parameter.allSign != nil else { return nil }
+        let isArray = parameter.index != nil
+        var items: [String] { isArray ? array(parameter.name).values : state.positional }
+        switch parameter.modifier {
+        case .length: return [String(isArray ? array(parameter.name).elements.count : items.count)]
+        case .indirect: return array(parameter.name).keys
+        case .fallback(let sign, _, _) where items.isEmpty || sign == "+": return nil
+        case .substring(let offset, let length):
+            let (all, start) = (
+                isArray ? items : [state.name] + items, try arithmetic(await singleText(offset, io))
+            )
+            let count =
+                if let length { try arithmetic(await singleText(length, io)) } else { Int.max }
+            return Array(
+                all.dropFirst(max(0, start < 0 ? all.count + start : start)).prefix(max(0, count)))
+        default: return try await modified(items, parameter.modifier, io)
+        }
+    }
+}

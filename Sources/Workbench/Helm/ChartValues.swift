@@ -1,0 +1,84 @@
+import API
+import Encoding
+import Userland
+
+/// The values that `-f`, `--set` and `--set-string` give.
+enum ChartValues {
+    static func parse(_ bytes: [UInt8], name: String) throws -> Value {
+        let value: Value
+        do { value = try Manifest.documents(bytes).first ?? [:] } catch {
+            throw HelmError("cannot load \(name): \(error)")
+        }
+        guard value.object != nil else {
+            throw HelmError("cannot load \(name): it must hold lines of the form key: value")
+        }
+        return value
+    }
+
+    static func given(_ options: LongOptions, _ call: Call) async throws -> Value {
+        var values: Value = [:]
+        for path in options.all("values") {
+            values = values.overlaid(with: try parse(await call.content(path), name: path))
+        }
+        for flag in ["set", "set-string"] {
+            for text in options.all(flag) {
+                var cursor = TextCursor(text)
+                repeat {
+                    values = try assign(&cursor, in: values, isTyped: flag == "set", depth: 0)
+                } while cursor.take(",")
+            }
+        }
+        return values
+    }
+
+    /// Reads `a.b[0]=value` or `a={x,y}`, and returns `old` with that change.
+    private static func assign(
+        _ cursor: inout TextCursor, in old: Value?, isTyped: Bool, depth: Int
+    ) throws -> Value {
+        guard depth < 30 else {
+            throw HelmError("failed parsing --set data: the key is nested too deeply")
+        }
+        if depth > 0, cursor.take("=") {
+            guard cursor.take("{") else {
+                return scalar(word(&cursor, upTo: ","), isTyped: isTyped)
+            }
+            defer { cursor.advance() }
+            return .array(
+                word(&cursor, upTo: "}").split(separator: ",").map {
+                    scalar(String($0), isTyped: isTyped)
+                })
+        }
+        if depth > 0, cursor.take("[") {
+            guard let index = UInt16(cursor.name()).map(Int.init), cursor.take("]") else {
+                throw HelmError("failed parsing --set data: error parsing index")
+            }
+            var items = old.array ?? []
+            items += repeatElement(.null, count: max(0, index + 1 - items.count))
+            items[index] = try assign(&cursor, in: items[index], isTyped: isTyped, depth: depth + 1)
+            return .array(items)
+        }
+        _ = cursor.take(".")
+        var (result, key) = (old ?? [:], word(&cursor, upTo: ".[=,"))
+        guard !cursor.isAtEnd, !cursor.sees(",") else {
+            throw HelmError("failed parsing --set data: key \"\(key)\" has no value")
+        }
+        result[key] = try assign(&cursor, in: old[key], isTyped: isTyped, depth: depth + 1)
+        return result
+    }
+
+    private static func word(_ cursor: inout TextCursor, upTo ends: String) -> String {
+        var text = ""
+        while !cursor.isAtEnd, !ends.contains(cursor.peek()) {
+            text +=
+                cursor.sees("\\") ? cursor.escape() : cursor.take { !(ends + "\\").contains($0) }
+        }
+        return text
+    }
+
+    private static func scalar(_ text: String, isTyped: Bool) -> Value {
+        guard isTyped else { return .string(text) }
+        if let number = Int64(text), String(number) == text { return .int(number) }
+        return (["true": true, "false": false, "null": .null] as [String: Value])[text]
+            ?? .string(text)
+    }
+}

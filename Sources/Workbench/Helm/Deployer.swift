@@ -1,0 +1,134 @@
+import API
+import Simulation
+import Userland
+
+/// Brings the cluster from one revision of a release to the next.
+///
+/// ```
+///   pending-ACTION ─▶ pre hooks ─▶ apply ─▶ delete what is left over ─▶ wait ─▶ post hooks ─▶ deployed
+/// ```
+///
+/// Differs: `helm` takes over fields that others have changed, as with `--force-conflicts`, and keeps
+/// every revision.
+struct Deployer {
+    let store: ReleaseStore
+    let options: LongOptions
+    let call: Call
+
+    var undoesFailure: Bool { options.has("atomic") || options.has("rollback-on-failure") }
+    private var timeout: String { options["timeout"] ?? "5m" }
+
+    /// `action` is `install`, `upgrade` or `rollback`. A failure is recorded in the revision, and thrown.
+    func deploy(
+        _ release: Release, as action: String, after history: [Release], description: String
+    ) async throws -> Release {
+        let objects = try release.objects()
+        for live in try await store.get([], objects)
+        where !release.ownership.allSatisfy({ live["metadata"]["annotations"][$0].string == $1 }) {
+            throw HelmError(
+                "\(live.text("kind")) \"\(live["metadata"]["name"].string ?? "")\" exists and cannot be imported into the current release: invalid ownership metadata"
+            )
+        }
+        try await store.save(release.marked("pending-" + action))
+        do {
+            try await runHooks("pre-" + action, of: release)
+            try await store.apply(objects)
+            try await prune(
+                history.filter { $0.status == "deployed" || $0.revision == release.revision - 1 },
+                keeping: objects)
+            if options.has("wait") || undoesFailure {
+                for workload in objects
+                where ["Deployment", "StatefulSet", "DaemonSet"].contains(workload.text("kind")) {
+                    try await store.kubectl(
+                        ["rollout", "status", "--timeout=" + timeout], on: [workload])
+                }
+            }
+            try await runHooks("post-" + action, of: release)
+        } catch let error as HelmError {
+            try await store.save(
+                release.marked("failed", "Release \"\(release.name)\" failed: \(error)"))
+            throw error
+        }
+        for old in history where old.status == "deployed" {
+            try await store.save(old.marked("superseded"))
+        }
+        let deployed = release.marked("deployed", description)
+        try await store.save(deployed)
+        return deployed
+    }
+
+    /// Deploys the content of an earlier revision as a new one.
+    func rollBack(to revision: Int, in history: [Release]) async throws {
+        guard var release = history.first(where: { $0.revision == revision }),
+            let last = history.last
+        else { throw HelmError("release has no \(revision) version") }
+        release.value["version"] = Value(count: last.revision + 1)
+        release.value["info"]["last_deployed"] = .string(CivilTime(call.simulation.now).rfc3339)
+        _ = try await deploy(
+            release, as: "rollback", after: history, description: "Rollback to \(revision)")
+    }
+
+    func uninstall(_ history: [Release]) async throws {
+        guard let release = history.last else { return }
+        try await runHooks("pre-delete", of: release)
+        try await prune(
+            history.dropLast().filter { $0.status == "deployed" } + [release], keeping: [])
+        try await runHooks("post-delete", of: release)
+        if options.has("keep-history") {
+            try await store.save(release.marked("uninstalled", "Uninstallation complete"))
+        } else {
+            try await store.delete(history.map(\.secret))
+        }
+    }
+
+    private func prune(_ releases: [Release], keeping objects: [Value]) async throws {
+        func identity(_ object: Value) -> [Value?] {
+            [object["kind"], object["metadata"]["namespace"], object["metadata"]["name"]]
+        }
+        var seen = Set(objects.map(identity))
+        try await store.delete(
+            releases.flatMap { try $0.objects() }.reversed().filter {
+                seen.insert(identity($0)).inserted
+                    && $0["metadata"]["annotations"]["helm.sh/resource-policy"] != "keep"
+            })
+    }
+
+    /// Runs the hooks of `event` by weight, each Job or Pod to its end; returns their names.
+    @discardableResult
+    func runHooks(_ event: String, of release: Release) async throws -> [String] {
+        let hooks = release.value.list("hooks").filter {
+            $0.texts("events").contains(event) && !options.has("no-hooks")
+        }.sorted { $0["weight"].int ?? 0 < $1["weight"].int ?? 0 }
+        for hook in hooks {
+            let objects = try release.objects(of: hook)
+            try await store.delete(objects, waits: true)
+            try await store.apply(objects)
+            let hasSucceeded =
+                ["Job", "Pod"].contains(hook.text("kind")) ? try await succeeds(objects) : true
+            if hook.texts("delete_policies").contains(
+                hasSucceeded ? "hook-succeeded" : "hook-failed")
+            {
+                try await store.delete(objects)
+            }
+            guard hasSucceeded else {
+                throw HelmError(
+                    "\(event) hook \(hook.text("kind")) \(hook.text("name")) failed or timed out")
+            }
+        }
+        return hooks.map { $0.text("name") }
+    }
+
+    private func succeeds(_ objects: [Value]) async throws -> Bool {
+        let end = call.simulation.now.advanced(by: GoDuration.parse(timeout) ?? .zero)
+        while call.simulation.now < end,
+            let status = try await store.get([], objects).first["status"]
+        {
+            let states = [status.text("phase")] + status.list("conditions").map { $0.text("type") }
+            if states.contains(where: ["Succeeded", "Complete", "Failed"].contains) {
+                return !states.contains("Failed")
+            }
+            try await call.sleep(.seconds(2))
+        }
+        return false
+    }
+}

@@ -1,0 +1,84 @@
+import API
+import Encoding
+import Machine
+import PodNetwork
+import Template
+import Userland
+
+/// The chart repositories that the user has added, and their cached indexes.
+struct Repositories {
+    let call: Call
+
+    private var home: String { call.process.environment["HOME"] ?? "/root" }
+    private var file: String { home + "/.config/helm/repositories.yaml" }
+    private func cache(_ name: String) -> String {
+        "\(home)/.cache/helm/repository/\(name)-index.yaml"
+    }
+
+    /// Each has a `name` and a `url`.
+    var all: [Value] { (try? call.process.yaml(at: file))?.list("repositories") ?? [] }
+
+    /// Adds a repository and fetches its index, or with nil removes it.
+    func set(_ name: String, url: String?) async throws {
+        var entries = all.filter { $0.text("name") != name }
+        if let url {
+            guard !name.contains("/") else {
+                throw HelmError("repository name (\(name)) contains '/'")
+            }
+            try call.save(YAMLWriter.write(await index(at: url)).bytes, as: cache(name))
+            entries.append(Value(stringMap: ["name": name, "url": url]))
+        } else if entries == all {
+            throw HelmError("no repo named \"\(name)\" found")
+        }
+        try call.save(YAMLWriter.write(["repositories": .array(entries)]).bytes, as: file)
+    }
+
+    /// The versions of each chart in the cached index of a repository, newest first.
+    func entries(_ name: String) -> Object {
+        (try? call.process.yaml(at: cache(name)))?["entries"].object ?? Object()
+    }
+
+    /// The chart at a path or URL, `REPOSITORY/NAME`, or `NAME` in the repository at `url`.
+    func chart(_ name: String, version: String?, in url: String?) async throws -> Chart {
+        if url == nil, call.files.exists(call.process.resolve(name)) {
+            return try Chart(at: call.process.resolve(name), call.files)
+        }
+        if name.contains("://") {
+            return try Chart(FileBundle(packed: await download(name)) ?? FileBundle())
+        }
+        guard let url else {
+            guard let (repository, inner) = name.halves(at: "/"),
+                !["", ".", ".."].contains(repository)
+            else { throw HelmError("path \"\(name)\" not found") }
+            guard let entry = all.first(where: { $0.text("name") == repository }) else {
+                throw HelmError("repo \(repository) not found; add it with helm repo add")
+            }
+            return try await chart(inner, version: version, in: entry.text("url"))
+        }
+        let entry = try await index(at: url)["entries"][name].array?.first {
+            SemanticVersion($0.text("version")).satisfies(version ?? "*")
+        }
+        guard let place = entry?.texts("urls").first else {
+            throw HelmError(
+                "chart \"\(name)\" matching \(version ?? "any version") not found in \(url); see helm search repo --versions"
+            )
+        }
+        return try await chart(
+            place.contains("://") ? place : Path.join(url, place), version: nil, in: nil)
+    }
+
+    private func index(at url: String) async throws -> Value {
+        try ChartValues.parse(await download(Path.join(url, "index.yaml")), name: "index.yaml")
+    }
+
+    private func download(_ url: String) async throws -> [UInt8] {
+        let advice = "try: helm repo add bitnami https://charts.bitnami.com/bitnami"
+        if url.hasPrefix("oci://") {
+            throw HelmError("OCI registries are not supported by Kubarium; \(advice)")
+        }
+        guard let response = try? await WebClient(process: call.process).get(url),
+            response.status == 200
+        else { throw HelmError("the simulated Internet does not have \(url); \(advice)") }
+        return response.body
+    }
+}

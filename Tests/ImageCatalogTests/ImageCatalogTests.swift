@@ -1,0 +1,87 @@
+import API
+import ContainerRuntime
+import Foundation
+import Machine
+import Simulation
+import Testing
+
+@testable import ImageCatalog
+@testable import Userland
+
+@Suite("The catalog of images")
+struct ImageCatalogTests {
+    private func bases() throws -> (Simulation, BaseImages) {
+        let simulation = Simulation(seed: 1)
+        return (simulation, try BaseImages(simulation, applets: BusyboxApplets.names))
+    }
+
+    @Test("every row gives an image that has its command, and scripts that parse")
+    func rows() throws {
+        let (_, bases) = try bases()
+        #expect(ImageCatalog.names.count >= 200)
+        for name in ImageCatalog.names {
+            #expect(throws: Never.self, "\(name)") {
+                let image = try #require(
+                    try ImageReference(name).flatMap {
+                        try ImageCatalog.row(name).image($0, on: bases)
+                    })
+                let command = try #require((image.config.entrypoint + image.config.command).first)
+                #expect(
+                    ["", "/bin/", "/usr/bin/", "/usr/local/bin/"].contains {
+                        image.files.exists($0 + command)
+                    }, "\(name)")
+                for script in ["start", "serve"].compactMap({
+                    try? image.files.read("/usr/local/bin/" + $0)
+                }) {
+                    var parser = Parser(script, dialect: .ash, aliases: [:])
+                    while try parser.nextCommand() != nil {}
+                }
+            }
+        }
+    }
+
+    @Test("tags and names that courses use exist, and typos do not")
+    func names() throws {
+        let (simulation, bases) = try bases()
+        let catalog = ImageCatalog(simulation, on: bases)
+        func found(_ names: String) -> [Bool] {
+            names.split(separator: " ").map {
+                ImageReference(String($0)).flatMap(catalog.image) != nil
+            }
+        }
+        #expect(
+            !found(
+                "nginx:1.7 nginx:1.8 nginx:1.10.2 nginx:1.15.12 nginx:1.25.5-alpine nginx:stable-alpine3.19-slim nginx:alpine alpine:3.17.3 redis:6.0.5"
+            ).contains(false))
+        #expect(
+            !found(
+                "docker.io/httpd public.ecr.aws/docker/library/redis:7 k8s.gcr.io/pause:3.10 bitnami/redis:7.2.4-debian-12-r9 ubuntu:20.04"
+            ).contains(false))
+        #expect(
+            !found(
+                "nginx:2.0 nginx:1.27.x-typo nginx:1.91 nginx:1.14.9 nginx:alpin nginx:1.27- ngnix redis123 busybox@sha256:12 nowhere.io/nginx"
+            ).contains(true))
+    }
+
+    @Test("docs/images.md lists the rows")
+    func page() throws {
+        let file = URL(fileURLWithPath: #filePath).appendingPathComponent("../../../docs/images.md")
+            .standardized
+        let text = try String(contentsOf: file, encoding: .utf8)
+        let rows = try ImageCatalog.names.map { name in
+            let row = try ImageCatalog.row(name)
+            let tags = (row.tags.versions + row.tags.variants.map { "-" + $0 }).joined(
+                separator: " ")
+            return
+                "| `\(name)` | \(row.fields.text("is")) | \(row.fields.text("ports")) | \(row.fields.text("wants")) | `\(tags)` |\n"
+        }
+        let head =
+            "| image | what it is here | ports | wants | tags and variants |\n| --- | --- | --- | --- | --- |\n"
+        let expected = text.components(separatedBy: head)[0] + head + rows.joined()
+        if ProcessInfo.processInfo.environment["REWRITE"] != nil {
+            try expected.write(to: file, atomically: true, encoding: .utf8)
+        }
+        let isCurrent = text == expected
+        #expect(isCurrent, "run this test with REWRITE=1")
+    }
+}

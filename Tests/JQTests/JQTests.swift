@@ -1,0 +1,37 @@
+import API
+import Foundation
+import Simulation
+import JQ
+import Testing
+
+@Suite("jq")
+struct JQTests {
+    private func run(_ source: String, _ input: Value) throws -> Value {
+        var outputs: [Value] = []
+        try JQFilter(source).run(input) { outputs.append($0) }
+        return .array(outputs)
+    }
+
+    @Test("outputs and failures are those of the real jq")
+    func recorded() throws {
+        let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+            .appendingPathComponent("testdata/filters.txt")
+        let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map(
+            String.init)
+        for index in stride(from: 2, to: lines.count, by: 2) {
+            let output = (try? run(lines[index], JSONParser.parse(lines[1]))) ?? "error"
+            #expect(
+                try output == JSONParser.parse(lines[index + 1]),
+                "\(lines[index]) gave \(JSONWriter.text(output))")
+        }
+    }
+
+    @Test(
+        "a program without bounds is stopped",
+        arguments: [
+            "def f: f; f", "reduce range(999) as $i (0; [.])", "reduce range(99) as $i (0; [., .])",
+            ".[999999999] = 1", String(repeating: "(", count: 9999),
+            String(repeating: "1+", count: 9999) + "1",
+        ])
+    func bounded(source: String) { #expect(throws: (any Error).self) { try run(source, .null) } }
+}
