@@ -253,7 +253,7 @@ let workbench: [Target] =
             "API", "Client", "Cluster", "Encoding", "Etcd", "EtcdGRPC", "Gateway", "PKI",
             "RealEtcd",
             "Simulation",
-        ] + nio, tests: nil)
+        ] + nio)
     + [
         .systemLibrary(
             name: "CReadline", path: "Sources/Workbench/CReadline",

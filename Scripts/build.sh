@@ -19,7 +19,8 @@ for flag in -disable-llvm-verify -sil-verify-none; do
     unchecked+=(-Xswiftc -Xfrontend -Xswiftc "$flag")
 done
 case $mode in
-release) ;;
+# Nothing loads the program as a library, so its symbols need not be exported.
+release) options+=(-Xlinker --no-export-dynamic -Xlinker --exclude-libs=ALL) ;;
 quick)
     scratch=.build/quick
     options+=(-Xswiftc -Onone "${unchecked[@]}")

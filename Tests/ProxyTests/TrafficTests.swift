@@ -38,7 +38,7 @@ struct TrafficTests {
         let file = Array("mode: \(mode)\nclusterCIDR: 10.244.0.0/16".utf8)
         let services = try #require(IPv4Block("10.96.0.0/12"))
         Proxier(try ProxyConfiguration(file, modes: [mode], serviceCIDR: services), host: node)
-            .sync([port])
+            .sync(numbers: [port.clusterIP.port, port.nodePort ?? 0]) { [port] }
     }
 
     private func answers(

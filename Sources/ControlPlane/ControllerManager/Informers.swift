@@ -19,6 +19,7 @@ struct Informers: Sendable {
     let livePods: InformerIndex<String, Pod>
     /// With those that have ended; orphans have an empty kind and name.
     let podsByController: InformerIndex<History.Subject, Pod>
+    let podsByNode: InformerIndex<String, Pod>
     let nodes: Informer<Node>
     let leases: Informer<Lease>
     let services: Informer<Service>
@@ -66,6 +67,7 @@ struct Informers: Sendable {
             return .init(
                 kind: owner?.kind ?? "", namespace: pod.metadata.namespace, name: owner?.name ?? "")
         }
+        podsByNode = InformerIndex(pods, client.simulation) { $0.spec.nodeName }
         nodes = all.make()
         leases = all.make(namespace: "kube-node-lease")
         services = all.make()

@@ -35,6 +35,7 @@ package final class SchedulerProcess: Sendable {
     private struct State {
         var cache = SchedulerCache()
         var queue = SchedulingQueue()
+        var search = NodeSearch()
         var metrics = SchedulerMetrics()
         var hasSynced = false
     }
@@ -236,12 +237,20 @@ package final class SchedulerProcess: Sendable {
 
     private func decide(_ pod: PodInfo, _ cycle: SchedulingCycle) -> SchedulingCycle.Decision {
         let cluster = state.value.cache.snapshot
-        let rejections = cycle.filter(pod, in: cluster)
-        let decision = cycle.decide(pod, in: cluster, rejections: rejections) { count in
+        let named = (pod.pod.status.nominatedNodeName.map { [$0] } ?? Array(pod.namedNodes ?? []))
+            .compactMap { state.value.cache.positions[$0] }
+        let tested = state.value.search.run(
+            count: cluster.nodes.count, named: named, test: cycle.test(for: pod, in: cluster))
+        let (examined, rejections) = (
+            tested.map { cluster.nodes[$0.index] }, tested.map(\.rejection)
+        )
+        simulation.examined += tested.count
+        let decision = cycle.decide(pod, in: cluster, examined: examined, rejections: rejections) {
+            count in
             count > 1 ? ties.int(in: 0..<count) : 0
         }
         let report = CycleReport(
-            nodes: cluster.nodes.map(\.node.metadata.name), rejections: rejections,
+            examined, rejections: rejections,
             decision: decision)
         simulation.history.attach(report.lines)
         return decision

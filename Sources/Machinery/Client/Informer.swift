@@ -76,10 +76,13 @@ package final class Informer<Kind: APIObject>: Sendable {
     package func get(_ name: NamespacedName) -> Kind? { state.value.objects[name] }
 
     /// All objects in the order of namespace and name.
-    package func list() -> [Kind] { ReconcileCost.counting(state.value.objects.objects) }
+    package func list() -> [Kind] {
+        ReconcileCost.counting(state.value.objects.objects, in: reflector.client.simulation)
+    }
 
     package func list(namespace: String) -> [Kind] {
-        ReconcileCost.counting(state.value.objects.objects(in: namespace))
+        ReconcileCost.counting(
+            state.value.objects.objects(in: namespace), in: reflector.client.simulation)
     }
 
     package var count: Int { state.value.objects.count }

@@ -5,6 +5,7 @@ package import Simulation
 ///
 /// Upstream: client-go tools/cache/index.go.
 package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Sendable {
+    private let simulation: Simulation
     private let groups: Confined<[Key: OrderedObjects<Kind>]>
 
     /// Objects for which `key` is nil are left out. **Order**: before handlers that read the index.
@@ -12,6 +13,7 @@ package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Se
         _ informer: Informer<Kind>, _ simulation: Simulation,
         key: @escaping @Sendable (Kind) -> Key?
     ) {
+        self.simulation = simulation
         groups = Confined(simulation, [:])
         let keys = Confined<[NamespacedName: Key]>(simulation, [:])
         informer.onChange { [groups] change in
@@ -28,7 +30,7 @@ package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Se
 
     /// The objects with `key`, in the order of their names.
     package subscript(key: Key) -> [Kind] {
-        ReconcileCost.counting(groups.value[key]?.objects ?? [])
+        ReconcileCost.counting(groups.value[key]?.objects ?? [], in: simulation)
     }
 
     /// How many objects have `key`.

@@ -16,7 +16,8 @@ package final class ReconcileCost: Sendable {
     /// Adds to the cost of the reconcile that is running, if any. Informers call it for their lists.
     package static func add(objects count: Int) { current?.objects.value += count }
 
-    static func counting<Kind>(_ objects: [Kind]) -> [Kind] {
+    static func counting<Kind>(_ objects: [Kind], in simulation: Simulation) -> [Kind] {
+        simulation.examined += objects.count
         add(objects: objects.count)
         return objects
     }

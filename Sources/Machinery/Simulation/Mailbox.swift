@@ -53,7 +53,7 @@ package final class Mailbox<Element: Sendable>: Sendable {
         if state.value.head == state.value.items.count {
             state.value.items.removeAll(keepingCapacity: true)
             state.value.head = 0
-        } else if state.value.head > 1024 {
+        } else if state.value.head > max(1024, count) {
             state.value.items.removeFirst(state.value.head)
             state.value.head = 0
         }

@@ -39,6 +39,7 @@ package final class Simulation: Sendable {
         var idleSince = SimulatedInstant.distantFuture
         var skipsIdleTurns = true
         var skippedTurns = 0
+        var examined = 0
         /// When the routines will have overwritten all that their skipped turns left stale.
         var freshFrom = SimulatedInstant(nanosecondsSinceEpoch: .min)
     }
@@ -256,6 +257,12 @@ package final class Simulation: Sendable {
 
     /// How many turns have been skipped since the start.
     package var skippedTurns: Int { state.value.skippedTurns }
+
+    /// How many objects, watchers and nodes the components have looked at; tests of growth read it.
+    package var examined: Int {
+        get { state.value.examined }
+        set { state.value.examined = newValue }
+    }
 
     /// The instant of the next timer, if there is one; of the next step in endless work.
     package var nextTimer: SimulatedInstant? {

@@ -25,7 +25,7 @@ package final class KubeProxyProcess: Sendable {
     private let configuration: ProxyConfiguration
     private let proxier: Proxier
     /// As of the last change; nil before the first sync.
-    private let ports: Confined<[ProxiedPort]?>
+    private let plan: Confined<ProxyPlan?>
 
     /// `host` is the node's own network namespace.
     package init(
@@ -44,7 +44,7 @@ package final class KubeProxyProcess: Sendable {
         runner = ChangeRunner(simulation)
         self.configuration = configuration
         proxier = Proxier(configuration, host: host)
-        ports = Confined(simulation, nil)
+        plan = Confined(simulation, nil)
     }
 
     /// Runs until the task is cancelled.
@@ -57,7 +57,7 @@ package final class KubeProxyProcess: Sendable {
             group.addTask { [self] in await serveMode() }
             group.addTask { [self] in
                 await Routine(simulation, every: self.configuration.syncPeriod).run {
-                    if let ports = ports.value { proxier.sync(ports) }
+                    writeRules()
                 }
             }
             group.addTask { [self] in
@@ -84,13 +84,17 @@ package final class KubeProxyProcess: Sendable {
         }.serve(listener)
     }
 
+    private func writeRules() {
+        if let plan = plan.value { proxier.sync(numbers: plan.portNumbers) { plan.ports } }
+    }
+
     private func sync() {
         let plan = ProxyPlan(services: services.list(), slices: slices.list(), node: nodeName)
-        ports.value = plan.ports
-        proxier.sync(plan.ports)
+        self.plan.value = plan
+        writeRules()
         health.replaceAll(plan.healthChecks)
         simulation.note(
             name,
-            "\(nodeName): \(plan.ports.count) service ports")
+            "\(nodeName): \(plan.services.count) services")
     }
 }

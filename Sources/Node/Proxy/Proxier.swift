@@ -18,25 +18,26 @@ struct Proxier: Sendable {
         }
     }
 
-    func sync(_ ports: [ProxiedPort]) {
+    /// In the modes iptables and nftables, `ports` is called only when a packet or a reader needs the rules.
+    func sync(numbers: Set<Int>, ports: @escaping @Sendable () -> [ProxiedPort]) {
         let (pods, nodeIP) = (configuration.clusterCIDR, host.addresses[0])
-        let numbers = Set(ports.map(\.clusterIP.port) + ports.compactMap(\.nodePort))
+
         switch configuration.mode {
         case .iptables:
-            replaceRules(for: numbers) { IPTablesRules(clusterCIDR: pods).write(ports, to: &$0) }
+            replaceRules(for: numbers) { IPTablesRules(clusterCIDR: pods).write(ports(), to: &$0) }
         case .nftables:
             // These rules also reject the other ports of a cluster IP.
             replaceRules(for: nil) { [services = configuration.serviceCIDR] in
                 $0.nftables[NFTablesRules.tableName] =
-                    NFTablesRules(ports, nodeIP: nodeIP, clusterCIDR: pods, serviceCIDR: services)
+                    NFTablesRules(ports(), nodeIP: nodeIP, clusterCIDR: pods, serviceCIDR: services)
                     .table
             }
         case .ipvs:
-            let rules = IPVSRules(ports: ports, clusterCIDR: pods)
+            let rules = IPVSRules(ports: ports(), clusterCIDR: pods)
             rules.writeServices(on: host)
             replaceRules(for: numbers) { rules.writeMasquerading(to: &$0.nat) }
         case .userspace:
-            let served = userspace.serve(ports)
+            let served = userspace.serve(ports())
             replaceRules(for: numbers) { UserspaceProxy.write(served, nodeIP: nodeIP, to: &$0.nat) }
         }
     }

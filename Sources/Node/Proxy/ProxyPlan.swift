@@ -10,39 +10,50 @@ import PodNetwork
 /// Upstream: kubernetes pkg/proxy/iptables/proxier.go syncProxyRules, pkg/proxy/topology.go.
 /// Differs: kube-proxy ignores topology hints and `loadBalancerSourceRanges`.
 struct ProxyPlan: Sendable {
-    private(set) var ports: [ProxiedPort] = []
-    private(set) var healthChecks: [HealthCheckPorts.Check] = []
+    let services: [Service]
+    let slices: [EndpointSlice]
+    /// The node that the rules are for.
+    let node: String
 
-    /// `node` is the node that the rules are for.
-    init(services: [Service], slices: [EndpointSlice], node: String) {
-        var byService: [NamespacedName: [EndpointSlice]] = [:]
-        for slice in slices where slice.addressType == "IPv4" {
-            guard let name = slice.metadata.labels["kubernetes.io/service-name"] else { continue }
-            let service = NamespacedName(namespace: slice.metadata.namespace, name: name)
-            byService[service, default: []].append(slice)
+    private var slicesByService: [NamespacedName: [EndpointSlice]] {
+        Dictionary(grouping: slices.filter { $0.addressType == "IPv4" }) {
+            NamespacedName(
+                namespace: $0.metadata.namespace,
+                name: $0.metadata.labels["kubernetes.io/service-name"] ?? "")
         }
-        for service in services {
-            guard service.spec.type != "ExternalName", !service.spec.isHeadless,
+    }
+
+    /// O(endpoints): read it only when rules are needed.
+    var ports: [ProxiedPort] {
+        let byService = slicesByService
+        return services.flatMap { service -> [ProxiedPort] in
+            guard service.spec.type != "ExternalName",
                 let address = IPv4Address(service.spec.clusterIP)
-            else { continue }
-            let slices = byService[service.namespacedName] ?? []
-            if let port = service.spec.healthCheckNodePort, port > 0 {
-                healthChecks.append(
-                    HealthCheckPorts.Check(
-                        port: port, namespace: service.metadata.namespace,
-                        name: service.metadata.name,
-                        localEndpoints: Self.readyAddresses(in: slices, on: node)))
-            }
-            for port in service.spec.ports {
-                guard let transport = PacketRules.Transport(rawValue: port.protocol) else {
-                    continue
-                }
-                ports.append(
+            else { return [] }
+            return service.spec.ports.compactMap { port in
+                PacketRules.Transport(rawValue: port.protocol).map {
                     ServicePortView(
-                        service: service, port: port, transport: transport, address: address,
-                        slices: slices, node: node
-                    ).proxied)
+                        service: service, port: port, transport: $0, address: address,
+                        slices: byService[service.namespacedName] ?? [], node: node
+                    ).proxied
+                }
             }
+        }
+    }
+
+    /// The ports and node ports of all services.
+    var portNumbers: Set<Int> {
+        Set(services.flatMap(\.spec.ports).flatMap { [$0.port, $0.nodePort ?? $0.port] })
+    }
+
+    var healthChecks: [HealthCheckPorts.Check] {
+        lazy var byService = slicesByService
+        return services.compactMap { service in
+            guard let port = service.spec.healthCheckNodePort, port > 0 else { return nil }
+            return HealthCheckPorts.Check(
+                port: port, namespace: service.metadata.namespace, name: service.metadata.name,
+                localEndpoints: Self.readyAddresses(
+                    in: byService[service.namespacedName] ?? [], on: node))
         }
     }
 

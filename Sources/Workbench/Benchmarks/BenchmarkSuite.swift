@@ -6,8 +6,11 @@ package enum BenchmarkSuite {
         [
             ClusterBenchmarks.start, ClusterBenchmarks.thousandPods, ClusterBenchmarks.history,
             ClusterBenchmarks.day,
-            ClusterBenchmarks.get, ClusterBenchmarks.event,
-        ] + HTTPSBenchmarks.all + MicroBenchmarks.all + EtcdBenchmarks.all
+            ClusterBenchmarks.get, ClusterBenchmarks.post, ClusterBenchmarks.deployment,
+            ClusterBenchmarks.event,
+        ] + HTTPSBenchmarks.all + MicroBenchmarks.all + EtcdBenchmarks.all + [
+            ClusterBenchmarks.thousandNodes
+        ]
 
     /// Measures those of `benchmarks` whose name contains `part`, and gives each line of a Markdown
     /// table to `show` as soon as it is known.

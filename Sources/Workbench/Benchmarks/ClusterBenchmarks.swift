@@ -6,7 +6,7 @@ import Simulation
 /// Rows about one cluster, in process.
 enum ClusterBenchmarks {
     /// From nothing to a prompt with three Ready nodes and kube-system Running.
-    static let start = Benchmark("start to prompt", aim: "50 ms, 60 MB") {
+    static let start = Benchmark("start to prompt", aim: "80 ms") {
         func boot() throws -> Cluster {
             let cluster = try Cluster(simulation: Simulation(seed: 1))
             try cluster.boot()
@@ -29,6 +29,62 @@ enum ClusterBenchmarks {
             median: time, note: "one run, \(workers) workers, memory \(ProcessMemory.readable)")
     }
 
+    /// Linear growth is a ratio of 8.
+    static let deployment = Benchmark("a Deployment of 1,600 pods with a Service") {
+        let (small, large) = try (
+            deploy(200, on: boot(nodes: 1 + workers)), deploy(1600, on: boot(nodes: 1 + workers))
+        )
+        return Measurement(
+            median: large,
+            note: "one run; \((large / small * 10).rounded() / 10) times as long as 200 pods")
+    }
+
+    static let thousandNodes = Benchmark("start of 1,000 nodes", aim: "3 s; 10 s; 3 s") {
+        let began = ContinuousClock.now
+        let cluster = try boot(nodes: 1000)
+        let (start, pods) = (began.duration(to: .now), try deploy(5000, on: cluster))
+        let deletion = try Stopwatch.time {
+            try cluster.simulation.run {
+                try await cluster.admin.delete(Namespace.self, name: "bench")
+                while (try? await cluster.admin.get(Namespace.self, name: "bench")) != nil {
+                    try await cluster.simulation.sleep(for: .seconds(1))
+                }
+            }
+        }
+        return Measurement(
+            median: start,
+            note:
+                "one run; 5,000 pods Running \(pods.readable); deleting their namespace \(deletion.readable)"
+        )
+    }
+
+    static let post = Benchmark("POST of a ConfigMap in process", aim: "60 µs") {
+        let (cluster, count) = (try boot(nodes: 3), 2000)
+        let client = cluster.admin
+        let times = try Stopwatch.times(5) { run in
+            try cluster.simulation.run {
+                for index in 0..<count {
+                    try await client.create(
+                        ConfigMap(namespace: "default", name: "m-\(run)-\(index)"))
+                }
+            }
+        }
+        return Measurement(median: times[2] / count)
+    }
+
+    private static func boot(nodes: Int) throws -> Cluster {
+        let cluster = try Cluster(
+            simulation: Simulation(seed: 1), topology: Topology(nodeCount: nodes))
+        try cluster.boot()
+        return cluster
+    }
+
+    private static func deploy(_ count: Int, on cluster: Cluster) throws -> Duration {
+        try Stopwatch.time {
+            try cluster.simulation.run { try await cluster.admin.rollOut(pods: count, in: "bench") }
+        }
+    }
+
     /// What it costs to record the history that `why` reads.
     static let history = Benchmark("200 pods with their causes recorded", aim: "1.05 times") {
         let pairs = try (0..<9).map { _ in
@@ -41,9 +97,7 @@ enum ClusterBenchmarks {
     }
 
     private static func start(pods count: Int, recording: Bool = true) throws -> Duration {
-        let cluster = try Cluster(
-            simulation: Simulation(seed: 1), topology: Topology(nodeCount: 1 + workers))
-        try cluster.boot()
+        let cluster = try boot(nodes: 1 + workers)
         cluster.simulation.history.isRecording = recording
         let client = cluster.admin
         return try Stopwatch.time {

@@ -4,7 +4,9 @@ import PodNetwork
 /// Address ranges and rules that differ from the default cluster's, for clients' test setups.
 extension Topology {
     /// The addresses of the machines, which no range may have.
-    private static let machines = IPv4Block(IPv4Address(192, 168, 2, 0), prefixLength: 24)
+    private var machineNetwork: IPv4Block {
+        IPv4Block(nameServer, prefixLength: nodes.count > 50 ? 21 : 24)
+    }
 
     /// Puts the services into `block`: the API server at its first address, DNS at its tenth.
     ///
@@ -41,15 +43,15 @@ extension Topology {
         if overlap(podNetwork, serviceNetwork) {
             return "pods (\(podNetwork)) and services (\(serviceNetwork)) have addresses in common"
         }
-        for block in [podNetwork, serviceNetwork] where overlap(block, Self.machines) {
-            return "\(block) has addresses of the machines (\(Self.machines))"
+        for block in [podNetwork, serviceNetwork] where overlap(block, machineNetwork) {
+            return "\(block) has addresses of the machines (\(machineNetwork))"
         }
         return nil
     }
 
     /// What nodes get for their pods; `--node-cidr-mask-size` is 24.
     var nodePodRanges: [String] {
-        (0..<min(256, podNetwork.count / 256)).map { "\(podNetwork[$0 * 256])/24" }
+        (0..<min(1024, podNetwork.count / 256)).map { "\(podNetwork[$0 * 256])/24" }
     }
 
     /// Why the API server cannot decide as `authorizationModes` say; nil if it can.

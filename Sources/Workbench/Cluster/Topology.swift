@@ -1,3 +1,4 @@
+import API
 package import Encoding
 import PodNetwork
 
@@ -38,7 +39,7 @@ package struct Topology: Sendable {
     package var nameServer = IPv4Address(192, 168, 2, 1)
     package var clusterDomain = "cluster.local"
     package var apiPort = 6443
-    package var kubernetesVersion = "v1.36.2"
+    package var kubernetesVersion = Schema.kubernetesVersion
     /// Admission plugins of the API server that are on besides the usual ones.
     package var enableAdmissionPlugins = ["NodeRestriction"]
     /// Default admission plugins to disable.
@@ -79,21 +80,31 @@ package struct Topology: Sendable {
         self.init(nodes: nodes)
         self.etcdMembers = etcdMembers
         hasNodes = count > 0
+        if count > 50 { podNetwork = IPv4Block(podNetwork.base, prefixLength: 14) }
     }
 
     private static func worker(_ index: Int) -> Node {
         guard index >= document.nodes.count else { return document.nodes[index] }
+        // From the 51st on, machines stand in further networks behind the router, 200 in each.
+        let address =
+            index < 50
+            ? IPv4Address(192, 168, 2, UInt8(204 + index))
+            : IPv4Address(192, 168, UInt8(clamping: 3 + index / 200), UInt8(10 + index % 200))
+        // Blocks of the first 50 begin a /24 each; the others fill a second /16.
+        let block =
+            index < 50
+            ? IPv4Address(10, 244, UInt8(index), 0)
+            : IPv4Address(10, 245, UInt8(clamping: index / 4), UInt8(index % 4 * 64))
         return Node(
-            name: "server\(index + 4)-node\(index)",
-            address: IPv4Address(192, 168, 2, UInt8(204 + index % 50)), isControlPlane: false,
-            podBlock: IPv4Block(IPv4Address(10, 244, UInt8(index % 250), 0), prefixLength: 26),
-            podOffset: 1)
+            name: "server\(index + 4)-node\(index)", address: address, isControlPlane: false,
+            podBlock: IPv4Block(block, prefixLength: 26), podOffset: 1)
     }
 
     /// The nodes, and one more machine for `kubeadm join` if the cluster has room for it.
     package var machines: [Node] {
         let hasRoom =
-            hasNodes && Self.refusal(nodeCount: nodes.count + 1, etcdMembers: etcdMembers) == nil
+            hasNodes && nodes.count != 50
+            && Self.refusal(nodeCount: nodes.count + 1, etcdMembers: etcdMembers) == nil
         return nodes + (hasRoom ? [Self.worker(nodes.count)] : [])
     }
 
@@ -119,7 +130,7 @@ package struct Topology: Sendable {
     ///
     /// From the eighth on, nodes have the addresses of etcd's machines.
     package static func refusal(nodeCount: Int, etcdMembers: Int) -> String? {
-        guard (0...50).contains(nodeCount) else { return "nodes is a number from 0 to 50" }
+        guard (0...1000).contains(nodeCount) else { return "nodes is a number from 0 to 1000" }
         guard (1...7).contains(etcdMembers) else { return "etcd-members is a number from 1 to 7" }
         guard etcdMembers == 1 || nodeCount <= 7 else {
             return "with several etcd members there are at most 7 nodes"

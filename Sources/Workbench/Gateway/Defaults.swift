@@ -49,4 +49,6 @@ enum Defaults {
     static let farewellMillis = 300
     /// How much of the cluster's time is caught up at once before requests have their turn.
     static let catchUpStep: Duration = .seconds(30)
+    /// How long the events of a busy stream are gathered for one write.
+    static let burstWindow = TimeAmount.milliseconds(10)
 }

@@ -40,7 +40,9 @@ enum RequestTranslation {
 
     /// Value trees do not leave the process: a clause that asks for them names nothing here.
     private static func withoutValueTree(_ accept: String) -> String {
-        guard accept.lowercased().contains(MediaType.valueTree) else { return accept }
+        guard accept.utf8.count >= MediaType.valueTree.utf8.count,
+            accept.lowercased().contains(MediaType.valueTree)
+        else { return accept }
         let clauses = accept.split(separator: ",").filter {
             !$0.lowercased().contains(MediaType.valueTree)
         }

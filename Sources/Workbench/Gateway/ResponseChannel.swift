@@ -12,6 +12,8 @@ final class ResponseChannel: Sendable {
         var isGone = false
         /// **Unit**: bytes handed over that the connection's thread has not taken yet.
         var bytesInFlight = 0
+        var pending: [[UInt8]] = []
+        var lastFlush = NIODeadline.distantPast
         var waiter: CheckedContinuation<Bool, Never>?
         var whenGone: (@Sendable () -> Void)?
     }
@@ -66,29 +68,44 @@ final class ResponseChannel: Sendable {
         }
     }
 
-    /// Sends `chunks`, each as a chunk of its own, with one flush.
+    /// Sends `chunks`, each as a chunk of its own.
+    ///
+    /// What comes within `Defaults.burstWindow` of the last flush waits for the end of that window, and goes
+    /// out with one flush: a write to a socket costs many times as much as the event in it.
     func write(_ chunks: [[UInt8]]) {
-        let size = chunks.reduce(0) { $0 + $1.count }
-        let isGone = state.withLock { state -> Bool in
-            if !state.isGone { state.bytesInFlight += size }
-            return state.isGone
+        let delay = state.withLock { state -> TimeAmount? in
+            guard !state.isGone else { return nil }
+            defer { state.pending += chunks }
+            state.bytesInFlight += chunks.reduce(0) { $0 + $1.count }
+            if state.bytesInFlight >= Defaults.eventBatchBytesMax { return .zero }
+            return state.pending.isEmpty ? state.lastFlush + Defaults.burstWindow - .now() : nil
         }
-        if isGone { return }
-        let channel = channel
-        channel.eventLoop.execute {
-            for chunk in chunks {
-                let buffer = channel.allocator.buffer(bytes: chunk)
-                channel.write(HTTPServerResponsePart.body(.byteBuffer(buffer)), promise: nil)
-            }
-            channel.flush()
-            self.state.withLock { $0.bytesInFlight -= size }
-            self.resumeIfWritable()
+        guard let delay else { return }
+        if delay > .zero {
+            channel.eventLoop.scheduleTask(in: delay) { self.flush() }
+        } else {
+            channel.eventLoop.execute { self.flush() }
         }
+    }
+
+    private func flush() {
+        let chunks = state.withLock { state in
+            (state.bytesInFlight, state.lastFlush) = (0, .now())
+            return exchange(&state.pending, with: [])
+        }
+        for chunk in chunks {
+            channel.write(
+                HTTPServerResponsePart.body(.byteBuffer(channel.allocator.buffer(bytes: chunk))),
+                promise: nil)
+        }
+        channel.flush()
+        resumeIfWritable()
     }
 
     func end() {
         let channel = channel
         channel.eventLoop.execute {
+            self.flush()
             channel.writeAndFlush(HTTPServerResponsePart.end(nil), promise: nil)
         }
     }

@@ -17,6 +17,13 @@ package struct ListSelection: Sendable {
         readers = fields.requirements.map { FieldReader($0) }
     }
 
+    /// A field that selected objects have exactly this value in, such as a kubelet's `spec.nodeName`.
+    var exactField: (path: [String], value: String)? {
+        readers.lazy.filter(\.requirement.isEqual).compactMap { reader in
+            reader.path.map { ($0, reader.requirement.value) }
+        }.first
+    }
+
     package var selectsAll: Bool { labels.isEmpty && readers.isEmpty }
 
     /// Whether `object`, whose key begins with `keyPrefix`, is selected.

@@ -18,6 +18,7 @@ final class WatchCache: Sendable {
         var window: EventWindow
         /// In the order in which they came.
         var watchers: [Watcher] = []
+        var index = WatcherIndex()
         var nextWatcher = 0
     }
     private let state: Confined<State>
@@ -78,7 +79,7 @@ final class WatchCache: Sendable {
         let watchers = state.value.watchers
         state.value.objects = objects
         state.value.window = EventWindow(after: revision)
-        state.value.watchers = []
+        (state.value.watchers, state.value.index) = ([], WatcherIndex())
         for watcher in watchers { watcher.end() }
         for observe in observers.value { observe(nil) }
     }
@@ -110,7 +111,9 @@ final class WatchCache: Sendable {
 
     private func tell(_ change: CacheEvent) {
         var slow: [Watcher] = []
-        for watcher in state.value.watchers where !watcher.offer(change) { slow.append(watcher) }
+        let watchers = state.value.index.candidates(for: change)
+        simulation.examined += watchers.count
+        for watcher in watchers where !watcher.offer(change) { slow.append(watcher) }
         for watcher in slow {
             watcher.end()
             remove(watcher.id)
@@ -151,6 +154,7 @@ final class WatchCache: Sendable {
             if let initialEnd { watcher.send(initialEnd) }
         }
         state.value.watchers.append(watcher)
+        state.value.index.add(watcher)
         return stream
     }
 
@@ -184,7 +188,7 @@ final class WatchCache: Sendable {
     /// Ends every watch, as a server that goes down does.
     func endWatches() {
         let watchers = state.value.watchers
-        state.value.watchers = []
+        (state.value.watchers, state.value.index) = ([], WatcherIndex())
         for watcher in watchers { watcher.end() }
     }
 
@@ -194,6 +198,8 @@ final class WatchCache: Sendable {
         guard index < state.value.watchers.count, state.value.watchers[index].id == id else {
             return
         }
-        state.value.watchers.remove(at: index).end()
+        let watcher = state.value.watchers.remove(at: index)
+        state.value.index.remove(watcher)
+        watcher.end()
     }
 }

@@ -10,10 +10,11 @@ enum DaemonPlan {
 
     /// Whether a daemon belongs on this node, and whether one that is there may stay.
     static func suits(_ set: DaemonSet, _ node: Node) -> (shouldRun: Bool, mayStay: Bool) {
-        let spec = pod(of: set, on: node.metadata.name, hash: "").spec
+        var spec = set.template.spec
         guard spec.wants(node),
             set.template.spec.nodeName ?? node.metadata.name == node.metadata.name
         else { return (false, false) }
+        if !node.spec.taints.isEmpty { addTolerations(&spec) }
         let refusing = node.spec.taints.filter { taint in
             taint.effect != "PreferNoSchedule"
                 && !spec.tolerations.contains { $0.tolerates(taint) }

@@ -14,9 +14,10 @@ struct ServiceEndpoints: Sendable {
         self.service = service
         let selector = service.spec.selector
         self.pods = pods.filter { pod in
-            let labels = pod.metadata.labels
+            let labels = pod.value["metadata"]["labels"]
             return pod.metadata.namespace == service.metadata.namespace && !pod.isTerminal
-                && pod.status.podIP != nil && selector.allSatisfy { labels[$0.key] == $0.value }
+                && pod.status.podIP != nil
+                && selector.allSatisfy { labels[$0.key].string == $0.value }
         }
     }
 
@@ -97,12 +98,11 @@ struct ServiceEndpoints: Sendable {
 }
 
 /// Queues the services whose endpoints a change of a pod may touch.
-func servicesSelecting(_ pod: Pod, in services: [Service]) -> [NamespacedName] {
-    let labels = pod.metadata.labels
-    return services.filter { service in
-        let selector = service.spec.selector
-        return !selector.isEmpty && service.metadata.namespace == pod.metadata.namespace
-            && selector.allSatisfy { labels[$0.key] == $0.value }
+func servicesSelecting(_ pod: Pod, in services: Informer<Service>) -> [NamespacedName] {
+    let labels = pod.value["metadata"]["labels"]
+    return services.list(namespace: pod.metadata.namespace).filter { service in
+        let selector = service.value["spec"]["selector"].object ?? Object()
+        return !selector.isEmpty && selector.allSatisfy { labels[$0.name] == $0.value }
     }.map(\.namespacedName)
 }
 
@@ -113,14 +113,14 @@ func feedServices(
     let services = informers.services
     services.onChange { queue.add($0.object.namespacedName) }
     informers.pods.onChange { change in
-        var names = servicesSelecting(change.object, in: services.list())
+        var names = servicesSelecting(change.object, in: services)
         if case .updated(let old, let new) = change {
             if old.status == new.status, old.metadata.labels == new.metadata.labels,
                 old.metadata.isBeingDeleted == new.metadata.isBeingDeleted
             {
                 return
             }
-            names += servicesSelecting(old, in: services.list())
+            names += servicesSelecting(old, in: services)
         }
         for name in names { queue.add(name) }
     }

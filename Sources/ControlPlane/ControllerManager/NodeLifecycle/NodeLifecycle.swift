@@ -170,7 +170,7 @@ final class NodeLifecycle: Sendable {
 
     /// Marks all pods of a not-ready node as not ready.
     private func markPods(of node: String) async throws(Status) {
-        for pod in informers.pods.list() where pod.spec.nodeName == node {
+        for pod in informers.podsByNode[node] {
             guard var ready = pod.status[condition: "Ready"], ready.isTrue else { continue }
             var changed = pod
             ready.status = "False"

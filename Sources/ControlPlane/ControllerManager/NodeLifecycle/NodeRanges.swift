@@ -18,6 +18,8 @@ struct NodeRanges: Reconciler {
     let ranges: [String]
     /// What was given by now, by node: the copies of the nodes may not show it yet.
     let given: Confined<[String: String]>
+    /// The ranges that no node has, highest first; nil when they must be worked out again.
+    let free: Confined<[String]?>
 
     static func start(
         _ informers: Informers, client: KubeClient, ranges: [String],
@@ -25,7 +27,7 @@ struct NodeRanges: Reconciler {
     ) {
         let reconciler = Self(
             nodes: informers.nodes, client: client, ranges: ranges,
-            given: Confined(client.simulation, [:]))
+            given: Confined(client.simulation, [:]), free: Confined(client.simulation, nil))
         let controller = Controller(
             "node-ipam-controller", of: Node.kind, simulation: client.simulation,
             reconciler: reconciler)
@@ -33,7 +35,13 @@ struct NodeRanges: Reconciler {
         informers.nodes.onChange { change in
             if case .deleted(let node) = change {
                 reconciler.given.value[node.metadata.name] = nil
+                reconciler.free.value = nil
             } else {
+                if let range = change.object.spec.podCIDRs.first,
+                    range != reconciler.given.value[change.object.metadata.name]
+                {
+                    reconciler.free.value = nil
+                }
                 queue.add(change.object.namespacedName)
             }
         }
@@ -42,11 +50,11 @@ struct NodeRanges: Reconciler {
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let node = nodes.get(name), node.spec.podCIDRs.isEmpty else { return .done }
-        let taken = Set(nodes.list().flatMap(\.spec.podCIDRs)).union(given.value.values)
-        guard
-            let range = given.value[name.name]
-                ?? ranges.first(where: { !taken.contains($0) })
-        else { return .done }
+        if free.value == nil {
+            let taken = Set(nodes.list().flatMap(\.spec.podCIDRs)).union(given.value.values)
+            free.value = ranges.reversed().filter { !taken.contains($0) }
+        }
+        guard let range = given.value[name.name] ?? free.value?.popLast() else { return .done }
         given.value[name.name] = range
         try await client.patch(
             Node.self, name: name.name,

@@ -34,7 +34,7 @@ struct TaintEvictionReconciler: Reconciler {
                 return
             }
             let name = change.object.metadata.name
-            for pod in informers.pods.list() where pod.spec.nodeName == name {
+            for pod in informers.podsByNode[name] {
                 queue.add(pod.namespacedName)
             }
         }

@@ -6,22 +6,20 @@ package import API
 /// 1. A pod counts on at most one node.
 /// 2. An assumed pod counts until the API server shows it bound, or `removePod` takes it back.
 package struct SchedulerCache: Sendable {
-    private var nodes: [String: NodeInfo] = [:]
+    /// In the order in which they joined the cluster.
+    package private(set) var all: [NodeInfo] = []
     /// Pods seen on a node that has not been seen itself; they count once it comes.
     private var early: [String: [NamespacedName: PodInfo]] = [:]
     /// Where each pod counts.
     private var places: [NamespacedName: String] = [:]
-    /// The order in which nodes came, in which they are looked at.
-    private var order: [String] = []
+    /// The place of each node in `all`.
+    private(set) var positions: [String: Int] = [:]
     private var namespaces: [String: [String: String]] = [:]
     private var budgets: [NamespacedName: PodDisruptionBudget] = [:]
     /// The nominated pods and their nodes.
     private var nominated: [NamespacedName: Nomination] = [:]
 
     package init() {}
-
-    /// In the order in which they joined the cluster.
-    package var all: [NodeInfo] { order.compactMap { nodes[$0] } }
 
     package var snapshot: Snapshot {
         var snapshot = Snapshot(nodes: all)
@@ -31,24 +29,23 @@ package struct SchedulerCache: Sendable {
         return snapshot
     }
 
-    package var nodeCount: Int { order.count }
+    package var nodeCount: Int { all.count }
 
     package mutating func setNode(_ node: Node) {
         let name = node.metadata.name
-        if nodes[name] == nil {
-            var info = NodeInfo(node)
-            for pod in (early.removeValue(forKey: name) ?? [:]).values { info.add(pod) }
-            nodes[name] = info
-            order.append(name)
-        } else {
-            nodes[name]?.update(node)
-        }
+        if let index = positions[name] { return all[index].update(node) }
+        var info = NodeInfo(node)
+        for pod in (early.removeValue(forKey: name) ?? [:]).values { info.add(pod) }
+        positions[name] = all.count
+        all.append(info)
     }
 
     package mutating func removeNode(_ name: String) {
+        guard let index = positions.removeValue(forKey: name) else { return }
         // Its pods are still bound to it, and count again if it comes back.
-        if let pods = nodes.removeValue(forKey: name)?.pods, !pods.isEmpty { early[name] = pods }
-        order.removeAll { $0 == name }
+        let pods = all.remove(at: index).pods
+        if !pods.isEmpty { early[name] = pods }
+        positions = positions.mapValues { $0 > index ? $0 - 1 : $0 }
     }
 
     /// Nil if the namespace is gone.
@@ -92,17 +89,17 @@ package struct SchedulerCache: Sendable {
     private mutating func place(_ pod: PodInfo, on node: String) {
         let name = pod.pod.namespacedName
         places[name] = node
-        if nodes[node] == nil {
-            early[node, default: [:]][name] = pod
+        if let index = positions[node] {
+            all[index].add(pod)
         } else {
-            nodes[node]?.add(pod)
+            early[node, default: [:]][name] = pod
         }
     }
 
     package mutating func removePod(_ name: NamespacedName) {
         nominated[name] = nil
         guard let node = places.removeValue(forKey: name) else { return }
-        nodes[node]?.remove(name)
+        if let index = positions[node] { all[index].remove(name) }
         early[node]?[name] = nil
     }
 }

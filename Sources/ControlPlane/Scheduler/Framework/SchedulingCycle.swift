@@ -48,14 +48,19 @@ package struct SchedulingCycle: Sendable {
     // LAB: scheduler-cycle
     /// `draw(n)` gives a number below n; it decides between nodes with the same score.
     package func decide(_ pod: PodInfo, in cluster: Snapshot, draw: (Int) -> Int) -> Decision {
-        decide(pod, in: cluster, rejections: filter(pod, in: cluster), draw: draw)
+        decide(
+            pod, in: cluster, examined: cluster.nodes, rejections: filter(pod, in: cluster),
+            draw: draw)
     }
 
-    /// The same after `filter` has given `rejections`.
-    func decide(_ pod: PodInfo, in cluster: Snapshot, rejections: [Rejection?], draw: (Int) -> Int)
+    /// The same after the `examined` nodes were filtered; if all are rejected, they must be all nodes.
+    func decide(
+        _ pod: PodInfo, in cluster: Snapshot, examined: [NodeInfo], rejections: [Rejection?],
+        draw: (Int) -> Int
+    )
         -> Decision
     {
-        var feasible = zip(cluster.nodes, rejections).filter { $0.1 == nil }.map(\.0)
+        var feasible = zip(examined, rejections).filter { $0.1 == nil }.map(\.0)
         guard !feasible.isEmpty else {
             return makeRoom(for: pod, in: cluster, rejections.compactMap(\.self))
         }
@@ -76,15 +81,23 @@ package struct SchedulingCycle: Sendable {
     /// A node must pass both with and without its nominated pods: they may never arrive, and this
     /// pod's affinity may depend on them.
     func filter(_ pod: PodInfo, in cluster: Snapshot) -> [Rejection?] {
-        let now = filterAsIs(pod, in: cluster)
-        guard let promised = cluster.honouringNominations(before: pod) else { return now }
-        return zip(filterAsIs(pod, in: promised), now).map { $0 ?? $1 }
+        cluster.nodes.indices.map(test(for: pod, in: cluster))
     }
 
-    private func filterAsIs(_ pod: PodInfo, in cluster: Snapshot) -> [Rejection?] {
+    /// The same for one node, given its position.
+    func test(for pod: PodInfo, in cluster: Snapshot) -> (Int) -> Rejection? {
+        let (now, promised) = (
+            testAsIs(pod, in: cluster),
+            cluster.honouringNominations(before: pod).map { testAsIs(pod, in: $0) }
+        )
+        return { promised?($0) ?? now($0) }
+    }
+
+    private func testAsIs(_ pod: PodInfo, in cluster: Snapshot) -> (Int) -> Rejection? {
         let filters = (filters + preFilters.compactMap { $0.preFilter(pod, cluster) })
             .filter { profile.runs($0.name, at: .filter) }
-        return cluster.nodes.map { node in
+        return { index in
+            let node = cluster.nodes[index]
             for filter in filters {
                 if let rejection = filter.filter(pod, node) { return rejection }
             }

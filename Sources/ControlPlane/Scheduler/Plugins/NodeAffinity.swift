@@ -39,16 +39,25 @@ struct NamedNodesFilter: FilterPlugin {
     let name = "NodeAffinity"
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
-        let terms = pod.pod.spec.affinity?.nodeAffinity?.required?.nodeSelectorTerms ?? []
-        let names = terms.map { term in
-            term.matchFields.filter { $0.key == "metadata.name" && $0.operator == "In" }
-        }
-        guard !names.isEmpty, !names.contains(where: \.isEmpty) else { return nil }
-        let isNamed = names.contains { requirements in
-            requirements.allSatisfy { $0.values.contains(node.node.metadata.name) }
-        }
-        return isNamed
+        pod.namedNodes?.contains(node.node.metadata.name) != false
             ? nil
             : Rejection(["node(s) didn't satisfy plugin(s) [NodeAffinity]"], isResolvable: false)
+    }
+}
+
+extension PodInfo {
+    /// The only nodes that the pod's affinity allows by name, as a DaemonSet's does; nil if it allows any.
+    var namedNodes: Set<String>? {
+        guard let terms = pod.spec.affinity?.nodeAffinity?.required?.nodeSelectorTerms else {
+            return nil
+        }
+        let names = terms.map {
+            $0.matchFields.filter { $0.key == "metadata.name" && $0.operator == "In" }
+        }
+        guard !names.isEmpty, !names.contains(where: \.isEmpty) else { return nil }
+        return Set(
+            names.flatMap { all in
+                all[0].values.filter { name in all.allSatisfy { $0.values.contains(name) } }
+            })
     }
 }

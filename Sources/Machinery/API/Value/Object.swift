@@ -7,6 +7,8 @@ package struct Object: Sendable {
 
     /// Few enough in practice that a walk beats a hash: half of all objects have under six members.
     private var members: [Member]
+    /// Set for many members in the order of their names, as in a large ConfigMap; they are bisected.
+    private var isSorted = false
 
     package init() { members = [] }
 
@@ -14,11 +16,33 @@ package struct Object: Sendable {
     package init(_ members: [(String, Value)]) {
         self.members = []
         self.members.reserveCapacity(members.count)
-        for (name, value) in members { self[name] = value }
+        guard members.count > Self.few else {
+            for (name, value) in members { self[name] = value }
+            return
+        }
+        var places: [String: Int] = [:]
+        for (name, value) in members {
+            if let place = places[name] {
+                self.members[place].value = value
+            } else {
+                places[name] = self.members.count
+                self.members.append((name, value))
+            }
+        }
+        noteOrder()
     }
 
     /// Members whose names are known to differ, as a parser that has checked them has them.
-    package init(uniqueMembers: [Member]) { members = uniqueMembers }
+    package init(uniqueMembers: [Member]) {
+        members = uniqueMembers
+        noteOrder()
+    }
+
+    private mutating func noteOrder() {
+        isSorted =
+            members.count > Self.few
+            && members.indices.dropFirst().allSatisfy { members[$0 - 1].name < members[$0].name }
+    }
 
     package var count: Int { members.count }
     package var isEmpty: Bool { members.isEmpty }
@@ -26,25 +50,48 @@ package struct Object: Sendable {
 
     /// The value called `name`; assigning nil removes it, assigning to a new name appends it.
     package subscript(name: String) -> Value? {
-        get {
-            // By position: a walk over the members themselves would retain each one.
-            for index in members.indices where members[index].name == name {
-                return members[index].value
-            }
-            return nil
-        }
-        set {
-            for index in members.indices where members[index].name == name {
-                if let newValue {
-                    members[index].value = newValue
-                } else {
-                    members.remove(at: index)
+        get { position(of: name).map { members[$0].value } }
+        // In place: a copy of the member would make a change inside it copy its whole path.
+        _modify {
+            let index = position(of: name)
+            var value = index.map { exchange(&members[$0].value, with: .null) }
+            defer {
+                switch (index, value) {
+                case (let index?, let value?): members[index].value = value
+                case (let index?, nil): members.remove(at: index)
+                case (nil, let value?):
+                    isSorted = isSorted && members.last?.name ?? "" < name
+                    members.append((name, value))
+                    if members.count == Self.few + 1 { noteOrder() }
+                case (nil, nil): break
                 }
-                return
             }
-            if let newValue { members.append((name, newValue)) }
+            yield &value
         }
     }
+
+    private func position(of name: String) -> Int? {
+        if isSorted { return bisect(for: name) }
+        // By position, which retains no member; lengths are compared first, which needs no call.
+        let length = name.utf8.count
+        for index in members.indices
+        where members[index].name.utf8.count == length && members[index].name == name {
+            return index
+        }
+        return nil
+    }
+
+    private func bisect(for name: String) -> Int? {
+        var (low, high) = (0, members.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if members[middle].name < name { low = middle + 1 } else { high = middle }
+        }
+        return low < members.count && members[low].name == name ? low : nil
+    }
+
+    /// Up to this many members are simply walked through.
+    private static let few = 32
 
     /// The same members in the order of their names.
     package var sorted: Object { Object(uniqueMembers: members.sorted { $0.name < $1.name }) }
@@ -63,6 +110,8 @@ extension Object: Hashable {
         for index in left.members.indices {
             if right.members[index].name == left.members[index].name {
                 guard right.members[index].value == left.members[index].value else { return false }
+            } else if left.count > few {
+                return left.sorted.elementsEqual(right.sorted, by: ==)
             } else {
                 guard right[left.members[index].name] == left.members[index].value else {
                     return false

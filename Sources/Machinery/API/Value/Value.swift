@@ -20,11 +20,11 @@ extension Value {
     /// an object, so that `pod["metadata"]["labels"]["app"] = "web"` builds what it needs.
     package subscript(name: String) -> Value? {
         get { if case .object(let object) = self { object[name] } else { nil } }
-        set {
+        _modify {
             var object = self.object ?? Object()
             self = .null
-            object[name] = newValue
-            self = .object(object)
+            defer { self = .object(object) }
+            yield &object[name]
         }
     }
 
@@ -51,7 +51,7 @@ extension Value {
     /// The members of an object whose values are strings, as labels and annotations are.
     package var stringMap: [String: String]? {
         guard let object else { return nil }
-        var map: [String: String] = [:]
+        var map = [String: String](minimumCapacity: object.count)
         for (name, value) in object { map[name] = value.string }
         return map
     }
@@ -59,7 +59,10 @@ extension Value {
     /// An object with string members in the order of their names.
     package init(stringMap: [String: String]) {
         self = .object(
-            Object(stringMap.sorted { $0.key < $1.key }.map { ($0.key, .string($0.value)) }))
+            Object(
+                uniqueMembers: stringMap.sorted { $0.key < $1.key }.map {
+                    ($0.key, .string($0.value))
+                }))
     }
 }
 
@@ -67,10 +70,10 @@ extension Value? {
     /// Reading and building through missing members: `value["spec"]["nodeName"]`.
     package subscript(name: String) -> Value? {
         get { if case .some(let value) = self { value[name] } else { nil } }
-        set {
-            var value = self ?? .object(Object())
-            value[name] = newValue
-            self = value
+        _modify {
+            var value = take() ?? .object(Object())
+            defer { self = value }
+            yield &value[name]
         }
     }
 

@@ -10,14 +10,18 @@ package struct IPv4Address: Hashable, Comparable, Sendable, CustomStringConverti
 
     /// Reads dotted-quad text; nil for anything else, leading zeros included.
     package init?(_ text: String) {
-        let parts = text.split(separator: ".", omittingEmptySubsequences: false)
-        guard parts.count == 4 else { return nil }
-        var bits: UInt32 = 0
-        for part in parts {
-            guard let octet = UInt8(part), String(octet) == part else { return nil }
-            bits = bits << 8 | UInt32(octet)
+        var (bits, octet, dots) = (UInt32(0), UInt32?.none, 0)
+        for byte in text.utf8 {
+            if byte == UInt8(ascii: "."), let whole = octet.take() {
+                (bits, dots) = (bits << 8 | whole, dots + 1)
+            } else {
+                let next = (octet ?? 0) * 10 + UInt32(byte &- 48)
+                guard (48...57).contains(byte), octet != 0, next < 256 else { return nil }
+                octet = next
+            }
         }
-        self.bits = bits
+        guard dots == 3, let octet else { return nil }
+        self.bits = bits << 8 | octet
     }
 
     package static let loopback = IPv4Address(127, 0, 0, 1)

@@ -1,0 +1,28 @@
+/// Chooses the nodes that a cycle looks at. In a large cluster it stops when enough are feasible, and
+/// the next cycle goes on from there.
+///
+/// Upstream: kubernetes pkg/scheduler/schedule_one.go numFeasibleNodesToFind, findNodesThatPassFilters.
+struct NodeSearch: Sendable {
+    private var start = 0
+
+    /// All up to 100 nodes; then 50 % of them, falling to 5 %, but at least 100.
+    static func enough(of count: Int) -> Int { max(100, count * max(5, 50 - count / 125) / 100) }
+
+    /// The positions that were tested, ascending, with their rejections. `named` are those that the pod asks for.
+    mutating func run(count: Int, named: [Int], test: (Int) -> Rejection?) -> [(
+        index: Int, rejection: Rejection?
+    )] {
+        var missing = Self.enough(of: count)
+        if count > missing, named.contains(where: { test($0) == nil }) {
+            return named.sorted().map { ($0, test($0)) }
+        }
+        var tested: [(index: Int, rejection: Rejection?)] = []
+        while tested.count < count, missing > 0 {
+            let index = (start + tested.count) % count
+            tested.append((index, test(index)))
+            if tested.last?.rejection == nil { missing -= 1 }
+        }
+        start = (start + tested.count) % max(1, count)
+        return tested.sorted { $0.index < $1.index }
+    }
+}

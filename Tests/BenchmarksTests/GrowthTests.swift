@@ -1,0 +1,35 @@
+import Encoding
+import Cluster
+import Simulation
+import Testing
+
+@testable import Benchmarks
+
+/// Counts the objects, watchers and nodes that components look at; no test here measures time.
+@Suite("Growth")
+struct GrowthTests {
+    private func work(nodes: Int, pods: Int) throws -> Int {
+        let cluster = try Cluster(
+            simulation: Simulation(seed: 1), topology: Topology(nodeCount: nodes))
+        try cluster.boot()
+        let before = cluster.simulation.examined
+        try cluster.simulation.run(limit: .hours(1)) {
+            try await cluster.admin.rollOut(pods: pods, in: "test")
+        }
+        return cluster.simulation.examined - before
+    }
+
+    @Test("a Deployment of 2,000 pods with a Service is at most ten times the work of 200")
+    func pods() throws {
+        #expect(try work(nodes: 21, pods: 2000) <= 10 * work(nodes: 21, pods: 200))
+    }
+
+    @Test("a thousand machines have addresses and pod blocks of their own")
+    func addresses() {
+        let topology = Topology(nodeCount: 1000)
+        #expect(Set(topology.nodes.map(\.address)).count == 1000)
+        #expect(
+            Set(topology.nodes.map(\.podBlock).filter { topology.podNetwork.contains($0.base) })
+                .count == 1000)
+    }
+}
