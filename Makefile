@@ -8,10 +8,11 @@
 
 export SWIFT ?= swift
 PREFIX ?= /usr/local
+CLASS_PACKAGES = libjs-xterm node-xterm python3-websocket
 
 .PHONY: run build server install package package-test test bench soak lint format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler
-.PHONY: compare-prometheus
+.PHONY: compare-prometheus bench-real bench-class browser-test
 .NOTPARALLEL:
 
 run: setup
@@ -36,8 +37,21 @@ package-test:
 test: setup
 	@Scripts/test.sh
 
+# Debian's own Python sees the modules of Debian's packages.
+browser-test:
+	@Scripts/setup.sh $(CLASS_PACKAGES) chromium-driver python3-selenium
+	@Scripts/build.sh debug --build-tests
+	@/usr/bin/python3 -B -W ignore -m unittest discover -s Tests/Browser
+
+bench-class: server
+	@Scripts/setup.sh $(CLASS_PACKAGES) procps
+	@KUBARIUM=.build/release/kubarium-server /usr/bin/python3 -B Tests/Browser/load.py
+
 bench: build
 	@.build/release/kubarium bench
+
+bench-real: server
+	@Scripts/bench-real.sh .build/release/kubarium-server
 
 soak: build
 	@.build/release/kubarium soak --seeds $(or $(SEEDS),10000)

@@ -246,7 +246,10 @@ let workbench: [Target] =
             "API", "Cluster", "Encoding", "Labs", "PodNetwork", "REPL", "Session", "Simulation",
             "Transcript", arguments,
         ], tests: nil,
-        resources: [.copy("../../../labs"), .copy("../../../transcripts")])
+        resources: [.copy("../../../labs"), .copy("../../../transcripts"), .copy("../../../page")])
+    + component(
+        "Classroom", in: "Workbench",
+        imports: ["API", "Encoding", "Labs", "PKI", "REPL", "Simulation", websocket] + nio)
     + component(
         "Benchmarks", in: "Workbench",
         imports: [
@@ -262,7 +265,7 @@ let workbench: [Target] =
         program(
             "kubarium-server",
             imports: [
-                "Benchmarks", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
+                "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
                 "Etcdctl", "Gateway",
                 "Labs", "ManifestFuzz", "PKI", "RaftSimulation", "RequestFuzz", "Session",
                 "Simulation", arguments,

@@ -17,7 +17,7 @@ install --strip .build/release/kubarium-server "$program"
 ln -sf kubarium "$prefix/bin/kubarium-server"
 
 mkdir -p "$share/kubarium" "$share/doc/kubarium"
-cp -R --no-preserve=mode labs transcripts "$share/kubarium"
+cp -R --no-preserve=mode labs page transcripts "$share/kubarium"
 cp -R --no-preserve=mode README.md LICENSE docs "$share/doc/kubarium"
 
 put() { mkdir -p "$(dirname "$share/$1")" && cat >"$share/$1"; }

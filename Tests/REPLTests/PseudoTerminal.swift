@@ -72,7 +72,8 @@ final class PseudoTerminal {
     /// Stops the program as a debugger would, gives its terminal the settings that an outer shell
     /// leaves, and lets it go on.
     func stopAndContinue() throws {
-        kill(child, SIGSTOP)
+        // The whole job, as a shell does it: after a snapshot the prompt is a child process.
+        kill(-child, SIGSTOP)
         var status: Int32 = 0
         guard waitpid(child, &status, WUNTRACED) == child else {
             throw Failure(description: "the program did not stop")
@@ -81,7 +82,7 @@ final class PseudoTerminal {
         tcgetattr(master, &settings)
         settings.c_lflag |= tcflag_t(ICANON | ECHO)
         tcsetattr(master, TCSANOW, &settings)
-        kill(child, SIGCONT)
+        kill(-child, SIGCONT)
     }
 
     /// Waits until `text` is shown, and gives what came before it.

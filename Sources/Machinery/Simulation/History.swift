@@ -93,6 +93,20 @@ extension Simulation {
         return await Cause.$current.withValue(.reconcile(id)) { await body() }
     }
 
+    /// Runs until an object other than an Event has been written, at most for `limit`.
+    package func advanceToNextWrite(within limit: Duration) {
+        var (next, isWritten) = (history.nextID, false)
+        advance(to: now.advanced(by: limit)) {
+            for id in exchange(&next, with: history.nextID)..<history.nextID {
+                if case .write(let write)? = history[id]?.action, write.subject.kind != "Event" {
+                    isWritten = true
+                }
+            }
+            return isWritten
+        }
+        settle()
+    }
+
     /// Records a write that the current task has caused. Heartbeats are left out.
     package func record(_ write: @autoclosure () -> History.Write) {
         guard history.isRecording, Routine.turn?.kind != .heartbeat else { return }

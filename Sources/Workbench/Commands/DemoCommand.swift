@@ -1,3 +1,4 @@
+import REPL
 import ArgumentParser
 import Foundation
 import Labs
@@ -24,11 +25,15 @@ struct DemoCommand: ParsableCommand {
     var speed: Double = 1
     @Option(help: "Play with this seed rather than the lab's own.")
     var seed: UInt64?
+    @OptionGroup var picture: PageOptions
     @OptionGroup var language: LanguageOptions
 
     func validate() throws {
         if !(speed >= 0.05 && speed <= 1000) {
             throw ValidationError("--speed is a number from 0.05 to 1000")
+        }
+        if picture.page, plain || cast != nil || isatty(STDIN_FILENO) != 1 {
+            throw ValidationError("--page needs a terminal, without --plain or --cast")
         }
         if plain, cast != nil { throw ValidationError("say --plain or --cast, not both") }
     }
@@ -42,9 +47,9 @@ struct DemoCommand: ParsableCommand {
         if let cast { return try record(found, workbench, to: cast) }
         let isTerminal = isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1
         guard isTerminal, !plain else { return try playAtOnce(found, workbench) }
-        let (lab, speed) = (found, self.speed)
+        let (lab, speed, picture) = (found, self.speed, self.picture)
         let code = TerminalGuard.run {
-            MainActor.assumeIsolated { Self.play(lab, workbench, speed: speed) }
+            MainActor.assumeIsolated { Self.play(lab, workbench, speed: speed, picture) }
         }
         if code != 0 { throw ExitCode(code) }
     }
@@ -85,16 +90,22 @@ struct DemoCommand: ParsableCommand {
 
     @MainActor
     private static func play(
-        _ lab: Lab, _ workbench: LabWorkbench, speed: Double
+        _ lab: Lab, _ workbench: LabWorkbench, speed: Double, _ picture: PageOptions
     ) -> Int32 {
         guard let keyboard = RawKeyboard() else { return 1 }
         do {
+            let page = try picture.feed()
+            if page != nil {
+                print("## " + workbench.texts.openThePage)
+                _ = readLine()
+            }
             let stage = try DemoStage(
                 lab, workbench, screen: screen(for: lab, workbench.texts),
                 keyboard: keyboard, speed: speed)
+            stage.page = page
             return stage.run()
         } catch {
-            StandardError.write("kubarium: \(error)\n")
+            StandardError.write("kubarium: \((error as? Failure)?.message ?? "\(error)")\n")
             return 1
         }
     }

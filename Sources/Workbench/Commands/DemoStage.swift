@@ -20,6 +20,7 @@ final class DemoStage {
     private let clock = ContinuousClock()
     private let start = ContinuousClock().now
     private var code: Int32 = 0
+    var page: PageFeed?
     private var texts: Texts { workbench.texts }
 
     init(
@@ -61,6 +62,7 @@ final class DemoStage {
             guard let bytes = keyboard.read(within: min(max(pause, 0), 200)) else { return 1 }
             for key in Self.keys(bytes) { perform(player.press(key, at: now)) }
             screen.refresh()
+            page?.publish(labSession, speed: nil)
         }
         return code
     }
@@ -202,7 +204,7 @@ final class DemoStage {
         labSession.session.control.terminal = script.terminal(at: player.itemIndex)
         labSession.session.control.pace = .real
         labSession.show(on: PromptLoop.printer(appearance))
-        _ = PromptLoop(labSession, appearance: appearance, givesBack: true).run()
+        _ = PromptLoop(labSession, appearance: appearance, givesBack: true, page: page).run()
         labSession.show(on: { _ in })
         labSession.session.control.pace = .instant
         // `undo` may have made another session.

@@ -12,7 +12,7 @@ package struct Kubarium: ParsableCommand {
         subcommands: [
             PromptCommand.self, RunCommand.self, LabsCommand.self, ProgressCommand.self,
             SubmitCommand.self, VerifyCommand.self, DemoCommand.self, GradeCommand.self,
-            RecordCommand.self,
+            ClassCommand.self, RecordCommand.self,
             LintCommand.self, BlessCommand.self, ServeCommand.self, EtcdctlSubcommand.self,
             EtcdutlSubcommand.self,
             BenchCommand.self, SoakCommand.self,

@@ -91,6 +91,7 @@ private struct SessionRunner {
     private let isTerminal = isatty(STDIN_FILENO) == 1
 
     private let appearance: Appearance
+    private let picture: PageOptions
     /// Without labs there is still a cluster to play with.
     private let library: LabLibrary?
 
@@ -100,10 +101,11 @@ private struct SessionRunner {
     ) {
         self.library = library ?? (try? language.library())
         (self.options, self.kept, self.language) = (options, kept, language)
-        appearance = screen.appearance
+        (appearance, picture) = (screen.appearance, screen.picture)
     }
 
     func run(lab: Lab?, continues: Bool = false) throws {
+        let page = try picture.feed()
         let store = kept.state.store
         let warning = store?.load().warning
         if let warning { StandardError.write("kubarium: \(warning)\n") }
@@ -126,18 +128,19 @@ private struct SessionRunner {
         let opened = continues ? nil : lab
         let code =
             isTerminal
-            ? promptLoop(labSession).run(lab: opened)
+            ? promptLoop(labSession, page).run(lab: opened)
             : PipedSession(labSession, show: StandardOutput.show)
                 .run(lines: StandardInputLines(), lab: opened)
         try writeProof(of: labSession)
         throw ExitCode(code)
     }
 
-    private func promptLoop(_ labSession: LabSession) -> PromptLoop {
+    private func promptLoop(_ labSession: LabSession, _ page: PageFeed?) -> PromptLoop {
         let labs = ((try? language.library())?.readableLabs().labs ?? []).map { String($0.number) }
         let folder = ProgressStore.folder(environment: ProcessInfo.processInfo.environment)
         let history = kept.state.noState ? nil : folder.map(HistoryFile.init(folder:))
-        return PromptLoop(labSession, labs: labs, appearance: appearance, history: history)
+        return PromptLoop(
+            labSession, labs: labs, appearance: appearance, history: history, page: page)
     }
 
     private func recording(

@@ -5,6 +5,8 @@ import Foundation
 package protocol ServerCommands: Sendable {
     /// Serves a cluster until the process is interrupted.
     func serve(_ command: ServeCommand) throws
+    /// Serves a class until the process is interrupted.
+    func teach(_ command: ClassCommand) throws
     /// Runs the benchmarks.
     func bench(_ command: BenchCommand) throws
     /// Runs the stress tests.
@@ -29,6 +31,18 @@ enum ServerProgram {
     /// Names a program to start instead; `make run` names one that builds it first.
     private static let variable = "KUBARIUM_SERVER"
 
+    private static var own: URL {
+        URL(fileURLWithPath: Bundle.main.executablePath ?? CommandLine.arguments[0])
+            .resolvingSymlinksInPath()
+    }
+
+    /// The program that has the commands.
+    static var path: String {
+        let named = ProcessInfo.processInfo.environment[variable].flatMap { $0.isEmpty ? nil : $0 }
+        return linked != nil
+            ? own.path : named ?? own.deletingLastPathComponent().appendingPathComponent(name).path
+    }
+
     /// Returns the commands if this program has them. Otherwise replaces the process with
     /// `kubarium-server`, which starts again with the same arguments.
     ///
@@ -36,10 +50,7 @@ enum ServerProgram {
     /// **Throws** if that program cannot be started.
     static func require() throws(Failure) -> any ServerCommands {
         if let linked { return linked }
-        let own = URL(fileURLWithPath: Bundle.main.executablePath ?? CommandLine.arguments[0])
-            .resolvingSymlinksInPath()
-        let named = ProcessInfo.processInfo.environment[variable].flatMap { $0.isEmpty ? nil : $0 }
-        let path = named ?? own.deletingLastPathComponent().appendingPathComponent(name).path
+        let path = path
         var reason = "it is a copy of kubarium"
         // A program that started itself would never end.
         if URL(fileURLWithPath: path).resolvingSymlinksInPath() != own {

@@ -53,7 +53,8 @@ package struct SessionOptions: ParsableArguments {
     var workspace: String?
 
     @Option(
-        help: "How many nodes the cluster has, the master included: 1 to 50; 0 for a control plane."
+        help:
+            "How many nodes the cluster has, the master included: 1 to 1000; 0 for a control plane."
     )
     var nodes: Int?
 

@@ -9,6 +9,7 @@ struct TerminalOptions: ParsableArguments {
 
     @Flag(help: "For screen readers: whole lines, no colours, nothing is drawn twice.")
     var plainPrompt = false
+    @OptionGroup var picture: PageOptions
 
     var appearance: Appearance {
         Appearance(

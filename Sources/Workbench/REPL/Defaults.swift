@@ -14,4 +14,6 @@ package enum Defaults {
     static let snapshotInterval: Duration = .seconds(1)
     /// **Unit**: snapshots, each a waiting process; later ones are not taken.
     static let snapshotsMax = 32
+    /// How far the page's Step looks for a write, and how long a command may run while the page has paused.
+    static let (pageStep, pausedCommand) = (Duration.seconds(10), Duration.seconds(1))
 }

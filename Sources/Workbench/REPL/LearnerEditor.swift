@@ -9,6 +9,8 @@ import Session
 struct LearnerEditor: Sendable {
     let workspace: Workspace?
     let texts: PromptTexts
+    /// False in a class: a real editor would give the learner a shell on the teacher's machine.
+    var mayStartPrograms = true
 
     /// The editor to open for a typed command.
     enum Choice: Equatable {
@@ -34,6 +36,7 @@ struct LearnerEditor: Sendable {
 
     /// The new contents of the file at `path`; nil if there is no screen to edit on.
     func edit(_ word: String, _ path: String, _ contents: [UInt8]) -> [UInt8]? {
+        guard mayStartPrograms else { return editSmall(path, contents, missing: word) }
         let environment = ProcessInfo.processInfo.environment
         let choice = Self.choose(word, environment: environment) { name in
             (environment["PATH"] ?? "").split(separator: ":").contains { folder in

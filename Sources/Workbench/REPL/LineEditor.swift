@@ -63,6 +63,9 @@ final class LineEditor {
         return .line(line)
     }
 
+    /// Ends the `read` that is under way with an empty line.
+    func abandonLine() { creadline_abandon_line() }
+
     /// Shows what `body` prints above the line being typed, which is drawn again below it.
     func showAbove(_ body: () -> Void) {
         creadline_clear_line()

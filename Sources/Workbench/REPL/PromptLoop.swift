@@ -21,6 +21,9 @@ package final class PromptLoop {
     /// When the lab was last asked whether its step is done.
     private var lastGlance = ContinuousClock.now
     private var editor: LineEditor?
+    private let page: PageFeed?
+    /// What the page has asked for that replaces the session.
+    private var change: (() -> Void)?
     private var session: LearnerSession { labSession.session }
 
     /// The labSession shows on what `printer` gives.
@@ -29,8 +32,9 @@ package final class PromptLoop {
     /// ends the loop and not the shell.
     package init(
         _ labSession: LabSession, labs: [String] = [], appearance: Appearance = Appearance(),
-        history: HistoryFile? = nil, givesBack: Bool = false
+        history: HistoryFile? = nil, givesBack: Bool = false, page: PageFeed? = nil
     ) {
+        self.page = page
         (self.labSession, self.givesBack) = (labSession, givesBack)
         (self.labs, self.appearance, self.history) = (labs, appearance, history)
         texts = PromptTexts(labSession.texts.language)
@@ -56,6 +60,7 @@ package final class PromptLoop {
     package func run(lab: Lab? = nil) -> Int32 {
         let editor = LineEditor(isPlain: appearance.isPlain, history: history) { [weak self] in
             self?.keepUp()
+            if self?.change != nil { self?.editor?.abandonLine() }
         }
         self.editor = editor
         LineEditor.complete = { [weak self] line, cursor in
@@ -63,13 +68,16 @@ package final class PromptLoop {
         }
         let keys = QuietControlKeys()
         defer { keys.restore() }
-        let learnersEditor = LearnerEditor(workspace: labSession.workspace, texts: texts)
+        let learnersEditor = LearnerEditor(
+            workspace: labSession.workspace, texts: texts, mayStartPrograms: page?.isSeat != true)
         labSession.useEditor { learnersEditor.edit($0, $1, $2) }
         labSession.ask = Question.isYes
         labSession.columns = { FullScreen.Size.current.columns }
         if let lab { Screen.show(appearance.paint(labSession.open(lab))) }
         pacer.restart(at: session.simulation.now)
-        let snapshots = givesBack ? nil : SessionSnapshots(labSession, editor: editor)
+        // A class limits the memory and time of one process for each learner, so a seat takes no snapshots.
+        let snapshots =
+            givesBack || page?.isSeat == true ? nil : SessionSnapshots(labSession, editor: editor)
         while true {
             let terminal = session.terminal(session.control.terminal)
             waitForPrompt(terminal)
@@ -78,8 +86,15 @@ package final class PromptLoop {
             }
             let before = ObjectIdentifier(session)
             labSession.finished(at: terminal.name)
+            if let change = change.take() {
+                pacer.speed = 1
+                pacer.restart(at: session.simulation.now)
+                change()
+                if before == ObjectIdentifier(session) { continue }
+            }
             if before != ObjectIdentifier(session) || snapshots?.takeIfDue() == true {
                 // `undo` or `reset` has set the clock back.
+                page?.startOver()
                 pacer.restart(at: session.simulation.now)
                 continue
             }
@@ -89,6 +104,8 @@ package final class PromptLoop {
                 continue
             }
             if terminal.name != session.control.terminal { continue }
+            page?.publish(labSession, speed: pacer.speed, isUrgent: true)
+            page?.note(labSession, status: terminal.lastStatus)
             if !readAndFeed(terminal, editor) { return 0 }
         }
     }
@@ -105,10 +122,14 @@ package final class PromptLoop {
     private func readAndFeed(_ terminal: SessionTerminal, _ editor: LineEditor) -> Bool {
         let prompt = terminal.prompt ?? ""
         let input = editor.read(prompt: prompt)
+        if change != nil { return true }
         let isGivingBack =
             input == .line("resume") || (input == .endOfFile && prompt.contains("@"))
         if givesBack, isGivingBack { return false }
         switch input {
+        case .line(let line)
+        where page?.isSeat == true && !prompt.isEmpty && line.split(separator: " ") == ["submit"]:
+            page?.submit(labSession)
         case .line(let line):
             if !appearance.isPlain, terminal.shell?.endsInPager(line) == true { Screen.hold() }
             labSession.type(.line(line), at: terminal.name)
@@ -125,12 +146,32 @@ package final class PromptLoop {
     /// It does so in slices: after a laptop has slept, or beside a job that works without a pause,
     /// keys must still be heard.
     private func keepUp() {
+        servePage()
         guard session.control.pace == .real else { return }
         followJump()
         let clock = ContinuousClock()
         let end = clock.now.advanced(by: Defaults.catchUpSlice)
         session.simulation.advance(to: pacer.now, until: { clock.now >= end })
         announce()
+    }
+
+    private func servePage() {
+        guard let page else { return }
+        var isUrgent = false
+        while change == nil, let request = page.nextRequest() {
+            switch request {
+            case .speed(let speed): pacer.speed = speed
+            case .step:
+                pacer.speed = 0
+                session.simulation.advanceToNextWrite(within: Defaults.pageStep)
+            case .submit: page.submit(labSession)
+            case .lab(let number): change = { [labSession] in labSession.open(number) }
+            case .rewind(let instant): change = { [labSession] in labSession.rewind(to: instant) }
+            }
+            pacer.restart(at: session.simulation.now)
+            isUrgent = true
+        }
+        page.publish(labSession, speed: pacer.speed, isUrgent: isUrgent)
     }
 
     /// Says above the line being typed that the open step is done, as soon as it is.
@@ -150,8 +191,16 @@ package final class PromptLoop {
     private func waitForPrompt(_ terminal: SessionTerminal) {
         let isDone = { terminal.isWaiting || terminal.hasEnded }
         followJump()
-        while !isDone() {
-            if KeyboardSignals.takeInterrupt() { labSession.type(.interrupt, at: terminal.name) }
+        var isNew = true
+        while !isDone(), change == nil {
+            let isInterrupted = KeyboardSignals.takeInterrupt()
+            if isInterrupted { labSession.type(.interrupt, at: terminal.name) }
+            if exchange(&isNew, with: false) || isInterrupted, pacer.speed == 0 {
+                session.simulation.advance(
+                    to: session.simulation.now.advanced(by: Defaults.pausedCommand), until: isDone)
+                followJump()
+            }
+            servePage()
             // Ctrl-C is heard between any two steps of the cluster: a busy program, or a jump of the
             // clock, may need long for the stretch of time that is asked for here.
             advance(until: { isDone() || KeyboardSignals.hasInterrupt })

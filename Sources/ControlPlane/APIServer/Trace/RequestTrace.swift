@@ -114,6 +114,9 @@ package final class TraceRecorder: Sendable {
     /// The last request that is worth showing; of several at once the one that came last.
     package var last: RequestTrace? { state.value.traces.last }
 
+    /// The kept requests, oldest first.
+    package var all: [RequestTrace] { state.value.traces }
+
     /// Nil for a request that is not kept.
     func begin(_ context: RequestContext) -> RequestTrace? {
         guard state.value.isOn, Self.isOfPerson(context) else { return nil }

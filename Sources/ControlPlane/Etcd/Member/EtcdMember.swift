@@ -81,6 +81,11 @@ package final class EtcdMember: ProcessBacked {
     /// The member's Raft status; nil while it is down, or for a single member.
     package var standing: MemberStanding? { state.value.process?.group?.standing }
 
+    /// The end of its Raft log; empty while no process runs.
+    package func lastEntries(_ count: Int) -> [(index: UInt64, term: UInt64)] {
+        state.value.process?.group?.lastEntries(count) ?? []
+    }
+
     /// Delivers a message from a peer; it is dropped if no process is running.
     package func receive(_ message: PeerMessage) { state.value.process?.group?.receive(message) }
 

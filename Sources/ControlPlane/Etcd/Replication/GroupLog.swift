@@ -95,6 +95,10 @@ final class GroupLog: Sendable {
             appliedIndex: node.log.appliedIndex.rawValue)
     }
 
+    func lastEntries(_ count: Int) -> [(index: UInt64, term: UInt64)] {
+        state.value.node.log.entries.suffix(count).map { ($0.index.rawValue, $0.term.rawValue) }
+    }
+
     // MARK: - What comes in
 
     /// Starts the member's clock and says to the others how clients find it.

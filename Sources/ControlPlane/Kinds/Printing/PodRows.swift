@@ -1,4 +1,4 @@
-import API
+package import API
 import Simulation
 
 /// Pods and pod templates.
@@ -152,4 +152,9 @@ struct PodSummary {
         // Times of one form compare as texts.
         if latest.map({ $0 < ended }) ?? true { latest = ended }
     }
+}
+
+extension Pod {
+    /// The column STATUS of `kubectl get pods`.
+    package var printedStatus: String { PodSummary(value).reason }
 }

@@ -11,7 +11,7 @@ import Simulation
 /// ```
 extension LabSession {
     /// Opens the lab that `word` names. A session of it that was kept goes on if the learner says so.
-    func open(_ word: String) {
+    package func open(_ word: String) {
         guard let library = workbench.library else { return say("## \(texts.noLab)\n") }
         let lab: Lab
         do throws(LabError) { lab = try library.lab(word) } catch {

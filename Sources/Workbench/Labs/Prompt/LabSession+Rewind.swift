@@ -50,6 +50,15 @@ extension LabSession {
         rewind(to: start.index, start.instant, saying: place)
     }
 
+    /// Goes back to `instant`, at the earliest to the start of the open lab, and forgets what came after.
+    package func rewind(to instant: SimulatedInstant) {
+        let instant = min(
+            max(instant, labStart?.instant ?? session.origin.instant), session.simulation.now)
+        let time = CivilTime(instant, secondsFromUTC: session.cluster.topology.hostSecondsFromUTC)
+            .rfc3339
+        rewind(to: session.inputLog.prefix { $0.instant <= instant }.count, instant, saying: time)
+    }
+
     /// Makes the session again as it was before entry `index`, at `instant`.
     private func rewind(to index: Int, _ instant: SimulatedInstant, saying what: String) {
         guard canRewind else { return say("## \(texts.keptOnDisk)\n") }

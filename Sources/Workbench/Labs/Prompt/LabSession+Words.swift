@@ -1,3 +1,4 @@
+import ContainerRuntime
 import Cluster
 import Session
 
@@ -13,6 +14,7 @@ extension LabSession {
         switch (request.word, argument) {
         case ("help", nil): say(OwnLines.wrappedHelp(texts.help, to: columns()))
         case ("labs", nil): say(labList)
+        case ("images", "add"): say("## \(addImage(request.arguments))\n")
         case ("images", let part): say(ImageList(session.cluster.images, part: part).text(texts))
         case ("lab", let word?): open(word)
         case ("start", nil), ("tutorial", nil): open("0")
@@ -34,6 +36,20 @@ extension LabSession {
         case ("save", let file?): if !isReplaying { save(file) }
         default: say("## " + texts.usage(Self.usage[request.word] ?? request.word) + "\n")
         }
+    }
+
+    /// `images add NAME --like IMAGE`: offers a known image under another name.
+    private func addImage(_ arguments: [String]) -> String {
+        let words = arguments.flatMap { $0.split(separator: "=").map(String.init) }
+        guard words.count == 4, words[2] == "--like", let name = ImageReference(words[1]) else {
+            return texts.usage("images add NAME --like nginx")
+        }
+        guard let model = ImageReference(words[3]).flatMap(session.cluster.images.image) else {
+            return texts.noSuchImage(words[3])
+        }
+        session.cluster.images.register(
+            Image(name, sizeBytes: model.sizeBytes, config: model.config, files: model.files))
+        return texts.addedImage(words[1], like: words[3])
     }
 
     private static let usage = [

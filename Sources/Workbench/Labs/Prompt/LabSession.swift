@@ -352,6 +352,12 @@ package final class LabSession {
                 progress.settle(texts, in: console)
             }
         say(news)
+        if command?.prompt.isHost == false,
+            result.output.contains(where: { $0.contains(" kubectl: ") && $0.hasSuffix("not found") }
+            )
+        {
+            say("## \(texts.kubectlInContainer)\n")
+        }
         for reference in session.cluster.images.takeMissed()
         where missedImages.insert(reference.familiar).inserted {
             say("## \(texts.noSuchImage(reference.familiar))\n")

@@ -63,7 +63,7 @@ private struct OwnWord: Program {
 
     func run(_ process: Process) async -> Int32 {
         let arguments = Array(process.arguments.dropFirst())
-        guard arguments.count <= 1 else {
+        guard arguments.count <= 1 || name == "images" else {
             try? await process.error.write("\(name): one word at most; see: help\n")
             return 2
         }

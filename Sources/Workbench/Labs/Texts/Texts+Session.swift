@@ -50,6 +50,23 @@ extension Texts {
             "no registry of this cluster has \(name); images lists what pods can run",
             "此集群的镜像仓库中没有 \(name)；images 列出可用的镜像")
     }
+    func addedImage(_ name: String, like model: String) -> String {
+        pick(
+            "pods can now run \(name); it behaves like \(model)",
+            "现在 pod 可以使用 \(name)，其行为与 \(model) 相同")
+    }
+
+    /// Said before a demo with a picture starts.
+    package var openThePage: String {
+        pick("open that address, then press Enter", "请打开上面的地址，然后按回车")
+    }
+
+    var kubectlInContainer: String {
+        pick(
+            "this shell runs in a container, which has no kubectl; exit leads back",
+            "当前 shell 运行在容器中，容器里没有 kubectl；输入 exit 返回")
+    }
+
     /// Asked before a kept session of a lab is replaced.
     package var goOn: String {
         pick(
@@ -165,6 +182,7 @@ extension Texts {
         crash M           kill etcd member M; restart M starts it (kubarium --etcd-members 5)
         timeline          the history of each etcd member; timeline --svg FILE as a picture
         images            what pods can run; images redis for the tags of one
+        images add        NAME --like nginx makes any name an image
         terminal NAME     go to another terminal; without NAME, back to the first
         vi FILE           edit a file on the master
         exit, Ctrl-D      leave a shell; in the last one, quit Kubarium
@@ -195,6 +213,7 @@ extension Texts {
         crash M           终止 etcd 成员 M；restart M 重新启动（kubarium --etcd-members 5）
         timeline          etcd 各成员的变化过程；timeline --svg FILE 输出为图片
         images            列出 pod 可用的镜像；images redis 显示其标签
+        images add        NAME --like nginx 让任意名称成为镜像
         terminal NAME     切换到另一个终端；不带 NAME 时回到第一个
         vi FILE           编辑主节点上的文件
         exit, Ctrl-D      离开当前 shell，最后退出 Kubarium

@@ -1,0 +1,36 @@
+/// Judges what a learner's process uses.
+///
+/// Processor time beyond `Defaults.processorShare` is a debt, which resting pays off. At the limit the
+/// running command is interrupted; at twice the limit the session ends.
+struct Allowance {
+    enum Verdict: Equatable { case interrupt(String), end(String) }
+
+    private let limits: ClassSettings.Limits
+    /// **Unit**: seconds.
+    private var used = 0.0
+    private var debt = 0.0
+
+    init(_ limits: ClassSettings.Limits) { self.limits = limits }
+
+    /// Takes the process's totals, one tick after the last ones.
+    mutating func judge(seconds: Double, megabytes: Int) -> Verdict? {
+        if megabytes > limits.megabytes {
+            return .end(
+                "Your session used more than its \(limits.megabytes) MB of memory and was ended.")
+        }
+        let (before, limit) = (debt, Double(limits.seconds))
+        (debt, used) = (
+            max(
+                0,
+                debt + seconds - used - Defaults.processorShare * Double(Defaults.tickMillis) / 1000
+            ), seconds
+        )
+        if debt > 2 * limit {
+            return .end("Your cluster kept the processor busy, so your session was ended.")
+        }
+        return before <= limit && debt > limit
+            ? .interrupt(
+                "You have used your \(limits.seconds) seconds of processor time, so the command was stopped. Delete pods that keep the cluster busy."
+            ) : nil
+    }
+}

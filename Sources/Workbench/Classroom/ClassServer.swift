@@ -1,0 +1,137 @@
+import API
+import Encoding
+import Foundation
+import NIOCore
+import NIOHTTP1
+import NIOPosix
+import NIOSSL
+import NIOWebSocket
+import PKI
+import REPL
+import Simulation
+
+/// Listens for browsers: each connection fetches one file or becomes a WebSocket.
+package struct ClassServer: Sendable {
+    private let room: NIOLoopBound<Room>
+    private let files: PageFiles
+    private let tls: NIOSSLContext?
+
+    /// Serves until the process is ended; `show` gets the lines for the teacher.
+    package static func run(_ settings: ClassSettings, show: (String) -> Void) throws {
+        let (loop, files) = (MultiThreadedEventLoopGroup.singleton.next(), try PageFiles(settings))
+        if let folder = settings.folder {
+            try? FileManager.default.createDirectory(
+                atPath: folder, withIntermediateDirectories: true,
+                attributes: [.posixPermissions: 0o700])
+            guard access(folder + "/", W_OK) == 0 else {
+                throw Refusal("cannot write to \(folder); name another with --folder")
+            }
+        }
+        let room = try loop.submit { NIOLoopBound(Room(settings, on: loop), eventLoop: loop) }
+            .wait()
+        let identity = try settings.address.map {
+            try Identity.forBrowsers(
+                at: $0,
+                now: SimulatedInstant(nanosecondsSinceEpoch: Int64(time(nil)) * 1_000_000_000))
+        }
+        let host = settings.address ?? "127.0.0.1"
+        let listener = try ClassServer(room: room, files: files, tls: identity.map(context)).listen(
+            host, settings.port, on: loop)
+        let (door, url) = (
+            try loop.submit { room.value.door }.wait(),
+            "\(identity == nil ? "http" : "https")://\(host):\(listener.localAddress?.port ?? 0)/"
+        )
+        if settings.folder == nil {
+            loop.execute {
+                let seat = Seat("", settings, on: loop)
+                room.value.ownSeat = seat
+                seat.connect(PageLink.inherited) { listener.close(promise: nil) }
+                seat.write(["value": .string(url + "#" + door.key)])
+            }
+        } else {
+            show(
+                "Learners:    " + url
+                    + (door.code.map { "\nJoin code:   " + $0 }
+                        ?? " (this machine only; see --listen)"))
+            show(
+                "Teacher:     \(url)teacher.html#\(door.key)\n             Keep this address off the projector."
+            )
+            if let identity { show("Certificate: " + Digest.sha256.hex(identity.chain[0])) }
+            show("Hand-ins:    \(HandIns(settings: settings).folder)\nCtrl-C ends the class.")
+        }
+        loop.scheduleRepeatedTask(initialDelay: .zero, delay: .milliseconds(Defaults.tickMillis)) {
+            _ in room.value.tick()
+        }
+        try listener.closeFuture.wait()
+    }
+
+    private static func context(_ identity: Identity) throws -> NIOSSLContext {
+        var settings = try TLSConfiguration.makeServerConfiguration(
+            certificateChain: [
+                .certificate(NIOSSLCertificate(bytes: identity.chain[0], format: .der))
+            ],
+            privateKey: .privateKey(
+                NIOSSLPrivateKey(bytes: Array(identity.privateKeyPEM.utf8), format: .pem)))
+        settings.minimumTLSVersion = .tlsv12
+        return try NIOSSLContext(configuration: settings)
+    }
+
+    private func listen(_ host: String, _ port: Int, on loop: any EventLoop) throws -> any Channel {
+        do {
+            return try ServerBootstrap(group: loop).serverChannelOption(
+                .socketOption(.so_reuseaddr), value: 1
+            ).childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
+                .childChannelOption(
+                    .writeBufferWaterMark, value: .init(low: 1, high: Defaults.backlogBytes)
+                )
+                .childChannelInitializer { channel in
+                    loop.makeCompletedFuture { try accept(channel) }
+                }.bind(host: host, port: port).wait()
+        } catch let error as IOError {
+            throw Refusal(
+                "cannot listen on \(host):\(port): \(String(cString: strerror(error.errnoCode))); check --listen and --port"
+            )
+        }
+    }
+
+    private func accept(_ channel: any Channel) throws {
+        let (address, loop) = (channel.remoteAddress?.ipAddress ?? "", channel.eventLoop)
+        let visitor = NIOLoopBound(Visitor(channel, in: room.value), eventLoop: loop)
+        guard room.value.connections[address, default: 0] < Defaults.connections else {
+            throw Refusal("too many connections")
+        }
+        room.value.connections[address, default: 0] += 1
+        let timeout = loop.scheduleTask(in: .seconds(Defaults.strangerSeconds)) {
+            if !visitor.value.hasJoined { channel.close(promise: nil) }
+        }
+        channel.closeFuture.whenComplete { _ in
+            timeout.cancel()
+            room.value.connections[address]? -= 1
+        }
+        let upgrader = NIOWebSocketServerUpgrader(
+            maxFrameSize: Defaults.messageBytes,
+            shouldUpgrade: { _, head in loop.makeSucceededFuture(isOwnPage(head) ? [:] : nil) },
+            upgradePipelineHandler: { channel, _ in
+                loop.makeCompletedFuture {
+                    try channel.pipeline.syncOperations.addHandlers(
+                        NIOWebSocketFrameAggregator(
+                            minNonFinalFragmentSize: 1, maxAccumulatedFrameCount: 64,
+                            maxAccumulatedFrameSize: Defaults.messageBytes), visitor.value)
+                }
+            })
+        let pipeline = channel.pipeline.syncOperations
+        if let tls { try pipeline.addHandler(NIOSSLServerHandler(context: tls)) }
+        try pipeline.configureHTTPServerPipeline(
+            withServerUpgrade: (
+                [upgrader], { $0.pipeline.syncOperations.removeHandler(files, promise: nil) }
+            ))
+        try pipeline.addHandler(files)
+    }
+
+    /// Keeps other web sites out, also those whose name resolves to loopback, where no code is asked.
+    private func isOwnPage(_ head: HTTPRequestHead) -> Bool {
+        let host = head.headers.first(name: "Host") ?? ""
+        return head.headers.first(name: "Origin") == (tls == nil ? "http://" : "https://") + host
+            && (tls != nil || ["127.0.0.1", "localhost"].contains(host.prefix { $0 != ":" }))
+    }
+}

@@ -1,0 +1,49 @@
+import Foundation
+package import Labs
+
+/// What the teacher has chosen.
+package struct ClassSettings: Sendable {
+    /// How many learners may join, and what each may use.
+    package struct Limits: Sendable {
+        let learners: Int
+        let megabytes: Int
+        let seconds: Int
+
+        /// `seconds` is processor time at a stretch; see `Allowance`.
+        package init(learners: Int, megabytes: Int, seconds: Int) {
+            (self.learners, self.megabytes, self.seconds) = (learners, megabytes, seconds)
+        }
+    }
+
+    let library: LabLibrary
+    let address: String?
+    let port: Int
+    let folder: String?
+    let limits: Limits
+
+    /// Without `address` it serves loopback, with neither TLS nor a code. Without `folder` it serves only the
+    /// picture of the process that started it.
+    package init(library: LabLibrary, address: String?, port: Int, folder: String?, limits: Limits)
+    {
+        (self.library, self.address, self.port, self.folder, self.limits) = (
+            library, address, port, folder, limits
+        )
+    }
+
+    /// This program with `words`, in the class's language.
+    func command(_ words: String...) -> [String] {
+        [Bundle.main.executablePath ?? CommandLine.arguments[0]] + words + [
+            "--lang", library.language.rawValue,
+        ]
+    }
+
+    /// The path of `name` in the class's folder.
+    func path(_ name: String) -> String { "\(folder ?? ".")/\(name)" }
+}
+
+/// A sentence for the teacher or a learner.
+struct Refusal: Error, CustomStringConvertible {
+    let description: String
+
+    init(_ description: String) { self.description = description }
+}

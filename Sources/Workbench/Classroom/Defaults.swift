@@ -1,0 +1,23 @@
+/// The limits of a class that have no option.
+enum Defaults {
+    /// How often the learners' processes are measured. **Unit**: milliseconds.
+    static let tickMillis: Int64 = 250
+    /// The part of a processor that a learner may use for ever.
+    static let processorShare = 0.1
+    /// What a reload brings back of a terminal, and what a terminal may print in a tick. **Unit**: bytes.
+    static let (screenBytes, outputBytes) = (200_000, 64_000)
+    /// What is kept of a picture's past. **Unit**: bytes.
+    static let pictureBytes = 4 << 20
+    /// What may wait for a slow browser before it is disconnected. **Unit**: bytes.
+    static let backlogBytes = 8 << 20
+    /// The largest message from a browser. **Unit**: bytes.
+    static let messageBytes = 64 << 10
+    /// Wrong codes or keys from one address in a minute.
+    static let wrongTries = 10
+    /// Open connections from one address, and browser tabs of one learner.
+    static let (connections, tabs) = (300, 4)
+    /// How long a connection may stay without having joined. **Unit**: seconds.
+    static let strangerSeconds: Int64 = 30
+    /// A learner counts as stuck after so many minutes at one step, or so many failed commands in it.
+    static let (stuckMinutes, stuckFailures) = (5, 3)
+}

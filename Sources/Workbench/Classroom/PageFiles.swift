@@ -1,0 +1,80 @@
+import Foundation
+import Labs
+import NIOCore
+import NIOHTTP1
+
+/// Answers HTTP from a table that is read at the start, so no request can name another file.
+final class PageFiles: ChannelInboundHandler, RemovableChannelHandler, Sendable {
+    typealias InboundIn = HTTPServerRequestPart
+    typealias OutboundOut = HTTPServerResponsePart
+
+    /// xterm.js sets styles from its script; scripts come only from here.
+    private static let policy =
+        "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src data:; frame-ancestors 'none'"
+
+    private let files: [String: String]
+
+    init(_ settings: ClassSettings) throws {
+        let folder = settings.library.root + "/page/"
+        var files = ["/settings.js": "export const needsCode = \(settings.address != nil);\n"]
+        guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
+            throw Refusal("\(folder) is missing; copy it there from Kubarium's own folder of labs")
+        }
+        for name in names {
+            files["/" + name] = try? String(contentsOfFile: folder + name, encoding: .utf8)
+        }
+        if settings.folder != nil {
+            (files["/xterm-modules.js"], files["/xterm.css"]) = try Self.xterm()
+        }
+        files["/"] = files[settings.folder == nil ? "/picture.html" : "/learner.html"]
+        self.files = files
+    }
+
+    /// Debian's xterm.js as one table of its CommonJS modules, which `terminal.js` loads.
+    ///
+    /// In Debian 12 the bundle of libjs-xterm is empty; the modules are in node-xterm, which needs no Node.js.
+    private static func xterm() throws -> (script: String, style: String) {
+        let folder = "/usr/share/nodejs/xterm/lib/"
+        guard
+            let style = try? String(
+                contentsOfFile: "/usr/share/javascript/xterm/xterm.css", encoding: .utf8),
+            let paths = try? FileManager.default.subpathsOfDirectory(atPath: folder)
+        else {
+            throw Refusal(
+                "the page's terminal needs xterm.js: sudo apt-get install libjs-xterm node-xterm")
+        }
+        let modules = try paths.filter { $0.hasSuffix(".js") && !$0.hasSuffix(".test.js") }.sorted()
+            .map {
+                "'/\($0.dropLast(3))'(require, module, exports) {\n\(try String(contentsOfFile: folder + $0, encoding: .utf8))\n},\n"
+            }
+        return ("export default {\n" + modules.joined() + "};\n", style)
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        guard case .head(let request) = unwrapInboundIn(data) else { return }
+        let path = String(request.uri.prefix { $0 != "?" })
+        let file = request.method == .GET ? files[path] : nil
+        let body = ByteBuffer(string: file ?? "Not found\n")
+        let headers: HTTPHeaders = [
+            "Content-Type":
+                "text/\(path.hasSuffix(".js") ? "javascript" : path.hasSuffix(".css") ? "css" : "html"); charset=utf-8",
+            "Content-Length": String(body.readableBytes),
+            "Content-Security-Policy": Self.policy, "X-Content-Type-Options": "nosniff",
+            "Connection": "close",
+        ]
+        context.write(
+            wrapOutboundOut(
+                .head(
+                    .init(
+                        version: .http1_1, status: file == nil ? .notFound : .ok, headers: headers))
+            ), promise: nil)
+        context.write(wrapOutboundOut(.body(.byteBuffer(body))), promise: nil)
+        context.writeAndFlush(wrapOutboundOut(.end(nil))).whenComplete {
+            [channel = context.channel] _ in channel.close(promise: nil)
+        }
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+        context.close(promise: nil)
+    }
+}

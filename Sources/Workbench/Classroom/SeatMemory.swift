@@ -1,0 +1,42 @@
+import API
+
+/// What a browser needs to show a session that began before it connected.
+struct SeatMemory {
+    /// The end of what the terminal has printed.
+    private(set) var screen: [UInt8] = []
+    /// The last value of each type of message that is not a part of the picture.
+    private(set) var latest: Value = [:]
+    private var parts: [(type: String, at: Int, line: String)] = []
+    private var size = 0
+
+    /// The messages, as `PageFeed` sent them.
+    var lines: [String] {
+        parts.map(\.line)
+            + (latest.object ?? Object()).map {
+                JSONWriter.text(["type": .string($0), "value": $1])
+            }
+    }
+
+    mutating func add(output: some Sequence<UInt8>) {
+        screen += output
+        if screen.count > 2 * Defaults.screenBytes {
+            screen = Array(screen.suffix(Defaults.screenBytes).drop { $0 != 10 })
+        }
+    }
+
+    mutating func add(_ message: Value, line: String) {
+        let type = message.text("type")
+        guard let at = message["at"].int else { return latest[type] = message["value"] }
+        if type == "forget" { return parts.removeAll { $0.at > at } }
+        parts.append((type, at, line))
+        size += line.utf8.count
+        guard size > Defaults.pictureBytes else { return }
+        // Drops every other past state of each part, so that the whole session stays in view.
+        var counts: [String: Int] = [:]
+        parts = parts.reversed().filter {
+            counts[$0.type, default: 0] += 1
+            return counts[$0.type, default: 0] % 2 == 1
+        }.reversed()
+        size = parts.reduce(0) { $0 + $1.line.utf8.count }
+    }
+}

@@ -1,0 +1,62 @@
+import API
+import NIOCore
+import NIOWebSocket
+
+/// One browser's WebSocket. Text frames are JSON; binary frames are a terminal's output.
+final class Visitor: ChannelInboundHandler {
+    typealias InboundIn = WebSocketFrame
+
+    /// The seat that it shows.
+    var seat: Seat?
+    var isTeacher = false
+    private var isRefused = false
+    private let channel: any Channel
+    private let room: Room
+
+    init(_ channel: any Channel, in room: Room) { (self.channel, self.room) = (channel, room) }
+
+    var address: String { channel.remoteAddress?.ipAddress ?? "" }
+    var hasJoined: Bool { isTeacher || seat != nil }
+
+    func send(_ type: String, _ value: Value) {
+        send(line: JSONWriter.text(["type": .string(type), "value": value]))
+    }
+    func send(line: String) { write(.text, ByteBuffer(string: line)) }
+    func send(output: ByteBuffer) { write(.binary, output) }
+
+    /// Says why, and obeys nothing more.
+    func refuse(_ reason: String, keepsToken: Bool = false) {
+        send(keepsToken ? "replaced" : "refused", .string(reason))
+        isRefused = true
+        room.leave(self)
+        channel.close(promise: nil)
+    }
+
+    private func write(_ opcode: WebSocketOpcode, _ data: ByteBuffer) {
+        // A browser that has fallen behind connects again and gets the present state.
+        guard channel.isWritable else { return channel.close(promise: nil) }
+        channel.writeAndFlush(WebSocketFrame(fin: true, opcode: opcode, data: data), promise: nil)
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        let frame = unwrapInboundIn(data)
+        switch frame.opcode {
+        case .text where !isRefused:
+            let message =
+                (try? JSONParser.parse(Array(frame.unmaskedData.readableBytesView))) ?? .null
+            if message["type"] == "ping" {
+                send("pong", .null)
+            } else {
+                room.receive(message, from: self)
+            }
+        case .ping: write(.pong, frame.unmaskedData)
+        case .pong: break
+        default: context.close(promise: nil)
+        }
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+        context.close(promise: nil)
+    }
+    func channelInactive(context: ChannelHandlerContext) { room.leave(self) }
+}

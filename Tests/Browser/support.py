@@ -1,0 +1,89 @@
+"""Starts a class on loopback, and talks to it as a browser does. KUBARIUM names the program."""
+import json
+import os
+import re
+import ssl
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+
+import websocket
+
+ROOT = Path(__file__).resolve().parents[2]
+KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/debug/kubarium-server"))
+PROMPT = "[root@server4-master ~]$"
+# Seconds until a test gives up; nothing is expected to take this long.
+PATIENCE = int(os.environ.get("PATIENCE", 120))
+
+
+class Class:
+    def __init__(self, *options: str):
+        self.folder = tempfile.TemporaryDirectory()
+        words = [KUBARIUM, "class", "--port", "0", "--lang", "en", "--folder", self.folder.name]
+        self.process = subprocess.Popen([*words, *options], cwd=ROOT, stdout=subprocess.PIPE, text=True)
+        printed = ""
+        for line in self.process.stdout:
+            printed += line
+            if "Ctrl-C" in line:
+                break
+        fields = dict(re.findall(r"(?m)^([\w ]+): +(\S+)", printed))
+        self.url, self.teacher, self.code = fields["Learners"], fields["Teacher"], fields.get("Join code")
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.process.terminate()
+        self.process.communicate()
+        self.folder.cleanup()
+
+    def join(self, name: str) -> "Client":
+        client = Client(self.url, {"code": self.code, "name": name})
+        client.output(PROMPT)
+        return client
+
+
+class Client:
+    """The page's WebSocket without the page."""
+
+    def __init__(self, url: str, first: dict, **options):
+        self.socket = websocket.create_connection(
+            url.replace("http", "ws", 1), PATIENCE, sslopt={"cert_reqs": ssl.CERT_NONE},
+            skip_utf8_validation=True, **{"origin": url.rstrip("/"), **options})
+        self.socket.send(json.dumps(first))
+        self.messages: list[dict] = []
+        self.screen = b""
+
+    def send(self, type: str, value=None, **more):
+        self.socket.send(json.dumps({"type": type, "value": value, **more}))
+
+    def receive(self):
+        data = self.socket.recv()
+        if isinstance(data, bytes):
+            self.screen += data
+        else:
+            self.messages.append(json.loads(data))
+
+    def until(self, is_done):
+        # The clock's message comes each second, so the socket's own timeout never ends a wait.
+        end = time.monotonic() + PATIENCE
+        while not is_done():
+            assert time.monotonic() < end, self.screen[-2000:]
+            self.receive()
+
+    def message(self, type: str):
+        """The value of the next message of this type."""
+        self.messages = []
+        self.until(lambda: self.messages and self.messages[-1]["type"] == type)
+        return self.messages[-1]["value"]
+
+    def output(self, end: str) -> str:
+        """What the terminal shows up to `end`."""
+        self.until(lambda: end.encode() in self.screen)
+        shown, self.screen = self.screen.split(end.encode(), 1)
+        return shown.decode(errors="replace")
+
+    def run(self, line: str) -> str:
+        self.send("keys", line + "\r")
+        return self.output(PROMPT)

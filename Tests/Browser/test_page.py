@@ -1,0 +1,169 @@
+"""The pages in headless Chromium. With SCREENSHOTS=FOLDER they also leave pictures."""
+import os
+import pty
+import re
+import subprocess
+import time
+import unittest
+
+from selenium import webdriver
+from selenium.webdriver import ActionChains, Keys
+from selenium.webdriver.chrome.service import Service
+from support import KUBARIUM, PATIENCE, PROMPT, ROOT, Class
+
+
+class Browser(webdriver.Chrome):
+    def __init__(self, url: str):
+        options = webdriver.ChromeOptions()
+        options.accept_insecure_certs = True
+        # No name resolves, so the page cannot need the Internet.
+        for flag in ["--headless", "--no-sandbox", "--no-proxy-server", "--disable-gpu",
+                     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]:
+            options.add_argument(flag)
+        super().__init__(service=Service("/usr/bin/chromedriver"), options=options)
+        self.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": """
+            window.WebSocket = class extends WebSocket {
+              constructor(url) { super(url); window.lastSocket = this; }
+            }"""})
+        self.resize(1280, 800)
+        self.get(url)
+
+    def resize(self, width: int, height: int):
+        metrics = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False}
+        self.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
+
+    def text(self, selector: str) -> str:
+        script = "return document.querySelector(arguments[0])?.innerText ?? ''"
+        return " ".join(self.execute_script(script, selector).split())
+
+    def sees(self, selector: str, pattern: str, present: bool = True):
+        end = time.monotonic() + PATIENCE
+        while bool(re.search(pattern, self.text(selector))) != present:
+            assert time.monotonic() < end, (pattern, self.text(selector), self.get_log("browser"))
+            time.sleep(0.1)
+
+    def keys(self, *keys: str):
+        ActionChains(self).send_keys(*keys).perform()
+
+    def run(self, line: str, shows: str = ""):
+        self.keys(line, Keys.ENTER)
+        self.sees(".xterm-rows", f"{shows}.*{re.escape(PROMPT)}$")
+
+    def go_to(self, label: str):
+        """Moves the focus with Shift+Tab alone."""
+        for _ in range(60):
+            if self.switch_to.active_element.accessible_name == label:
+                return
+            ActionChains(self).key_down(Keys.SHIFT).send_keys(Keys.TAB).key_up(Keys.SHIFT).perform()
+        raise AssertionError(f"the keyboard does not reach {label}")
+
+    def press(self, label: str):
+        self.go_to(label)
+        self.keys(Keys.ENTER)
+
+    def look(self, name: str):
+        """Checks that the page fits a laptop and a phone."""
+        for width, height in [(1280, 800), (390, 844)]:
+            self.resize(width, height)
+            if folder := os.environ.get("SCREENSHOTS"):
+                time.sleep(1.5)
+                self.save_screenshot(f"{folder}/{name}-{width}.png")
+            assert self.execute_script("return document.documentElement.scrollWidth") <= width, name
+        self.resize(1280, 800)
+
+
+class PageTests(unittest.TestCase):
+    def test_lab_0_with_the_keyboard_alone_and_the_teachers_view(self):
+        name = "<img src=x> Ann"
+        with Class("--listen", "127.0.0.1") as room, Browser(room.url) as ann, Browser(room.teacher) as teacher:
+            ann.look("join")
+            ann.keys(room.code.lower(), Keys.TAB, name, Keys.ENTER)
+            ann.sees(".xterm-rows", re.escape(PROMPT))
+            teacher.press("Open for all")
+            ann.sees("#task", "Lab 0.*step 1")
+            ann.run("kubectl run hello --image=nginx", "created")
+            ann.sees(".nodes", "hello Running")
+            ann.sees(".request", "POST .*✓ Authentication.*✓ etcd.*✓ Scheduler.*✓ Kubelet")
+
+            ann.refresh()
+            ann.sees(".xterm-rows", "pod/hello created")
+            ann.sees(".nodes", "hello Running")
+            ann.execute_script("lastSocket.close()")
+            ann.sees("#notice", "Trying again")
+            ann.sees("#notice", "Trying again", present=False)
+
+            for number in range(3):
+                ann.run(f"kubectl get '<b>{number}'", "error")
+            teacher.sees("#learners", f"{name} Lab 0.*stuck.*<b>2")
+            teacher.go_to("Message to all")
+            teacher.keys("<i>Try hint", Keys.ENTER)
+            ann.sees("#announcement", "<i>Try hint")
+            teacher.press(f"Watch: {name}")
+            teacher.sees(".xterm-rows", "<b>2")
+            teacher.look("teacher")
+
+            self.finish_lab_0(ann)
+            ann.sees(".traffic", r"web-\S+: 1 \(latest\)")
+            ann.look("learner")
+            ann.keys("submit", Keys.ENTER)
+            ann.sees("#notice", "Lab 0 is handed in")
+            teacher.press("Grade hand-ins")
+            teacher.sees("#grades", r"Ann .*?(\d+)/\1")
+            ann.go_to("Screen reader mode")
+            ann.keys(Keys.SPACE)
+            ann.sees(".xterm-accessibility-tree", "Welcome to nginx")
+            self.assertEqual(ann.get_log("browser") + teacher.get_log("browser"), [])
+
+    def finish_lab_0(self, ann: Browser):
+        for line in ["get pods", "describe pod hello", "logs hello", "run shop --image=ngimx"]:
+            ann.run("kubectl " + line)
+        ann.sees(".nodes", "✕ shop")
+        for line in ["describe pod shop", "set image pod/shop shop=nginx"]:
+            ann.run("kubectl " + line)
+        ann.sees(".nodes", "shop Running")
+        for line in ["create deployment web --image=nginx --replicas=3", "delete pods -l app=web"]:
+            ann.run("kubectl " + line)
+            ann.run("kubectl rollout status deployment web; kubectl get pods", "rolled out")
+        ann.run("kubectl expose deployment web --port=80", "exposed")
+        ann.run("kubectl exec hello -- curl -s web", "Welcome")
+        ann.sees("#task", r"\(done\)")
+
+    def start(self, *words: str) -> tuple[int, str]:
+        """Runs Kubarium at a terminal; returns the terminal and the address of its page."""
+        terminal, device = pty.openpty()
+        process = subprocess.Popen([KUBARIUM, *words, "--page"], cwd=ROOT, stdin=device, stdout=device, stderr=device)
+        os.close(device)
+        for cleanup in [lambda: os.close(terminal), process.wait, process.terminate]:
+            self.addCleanup(cleanup)
+        shown = b""
+        while not (address := re.search(rb"(http\S+)\s", shown)):
+            shown += os.read(terminal, 1000)
+        return terminal, address[1].decode()
+
+    def test_pause_step_and_going_back(self):
+        terminal, address = self.start("run", "0", "--no-state")
+        with Browser(address) as page:
+            page.sees(".nodes", "kube-apiserver")
+            page.press("Pause")
+            page.sees("[aria-pressed=true]", "Pause")
+            os.write(terminal, b"kubectl run hello --image=nginx\r")
+            page.sees(".nodes", "hello (Pending|ContainerCreating)")
+            for _ in range(8):
+                page.press("Step")
+            page.sees(".nodes", "hello Running")
+            page.look("projector")
+            page.go_to("Moment of the session")
+            page.keys(Keys.HOME)
+            page.sees(".nodes", "hello", present=False)
+            page.press("Go on from here")
+            page.sees("[aria-pressed=true]", "Run")
+            os.write(terminal, b"kubectl get pod hello\r")
+            page.sees(".request", "→ 404")
+
+    def test_a_demo_shows_the_members_of_etcd(self):
+        terminal, address = self.start("demo", "23")
+        with Browser(address) as page:
+            os.write(terminal, b"\r")
+            page.sees(".raft", r"★ etcd\d leader, term \d+ \d+\?? term")
+            page.press("Light / dark")
+            page.look("raft")

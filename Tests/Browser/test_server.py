@@ -1,0 +1,55 @@
+"""What the server allows a client that is not its page."""
+import unittest
+
+import websocket
+from support import PROMPT, Class, Client
+
+
+class ServerTests(unittest.TestCase):
+    def test_learners_reach_neither_each_other_nor_the_teacher(self):
+        with Class("--listen", "127.0.0.1", "--learners", "2") as room:
+            ann, bob = room.join("Ann"), room.join("Bob")
+            ann.run("kubectl create configmap of-ann")
+            for type in ["watch", "remove", "free", "announce", "grade"]:
+                bob.send(type, "Ann")
+            bob.send("keys", "touch of-bob\r", name="Ann", seat="Ann")
+            bob.output(PROMPT)
+            self.assertNotIn("of-ann", bob.run("kubectl get configmaps"))
+            self.assertIn("No such file", bob.run(f"ls {room.folder.name}"))
+            self.assertNotIn("Ann", str(bob.messages))
+            self.assertNotIn("of-bob", ann.run("ls"))
+            for first, reason in [
+                ({"code": room.code, "name": "ann"}, "taken"),
+                ({"code": room.code, "name": "Cy"}, "full"),
+                ({"name": "Cy"}, "not the code"),
+                ({"token": ""}, "join again"),
+                ({"key": room.code}, "not valid"),
+                ({"key": bob.messages[0]["value"]["token"]}, "not valid"),
+            ]:
+                self.assertIn(reason, Client(room.url, first).message("refused"))
+
+            # The editor is Kubarium's own, which can start no shell.
+            bob.send("keys", "vi x\r")
+            bob.output("^X Leave")
+
+            teacher = Client(room.url, {"key": room.teacher.split("#")[1]})
+            teacher.send("free", "Ann")
+            self.assertIn("signed you out", ann.message("refused"))
+            room.join("Ann").output("configmap/of-ann created")
+
+    def test_other_sites_cannot_connect(self):
+        with Class() as room:
+            self.assertTrue(room.url.startswith("http://127.0.0.1:"))
+            for headers in [{"origin": "http://a.test"}, {"origin": "http://a.test", "host": "a.test"}]:
+                with self.assertRaises(websocket.WebSocketException):
+                    Client(room.url, {"name": "Eve"}, **headers)
+
+    def test_limits_are_said_when_met(self):
+        with Class("--memory", "250", "--seconds", "10") as room:
+            ann = room.join("Ann")
+            ann.send("keys", "for i in $(seq 99); do head -c 30000000 /dev/zero > f$i; done\r")
+            ann.output("250 MB of memory")
+            ann.run("")
+            ann.send("keys", "kubectl run a --image=jpetazzo/clock; clock advance 8000h\r")
+            self.assertIn("10 seconds of processor time", ann.message("notice"))
+            ann.output(PROMPT)

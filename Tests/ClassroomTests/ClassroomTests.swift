@@ -1,0 +1,51 @@
+import API
+import Testing
+
+@testable import Classroom
+
+@Suite("The classroom's rules")
+struct ClassroomTests {
+    @Test("after ten wrong codes an address waits a minute, even with the right one; others do not")
+    func guessing() throws {
+        var door = Door(hasCode: true)
+        let (code, start) = (try #require(door.code), ContinuousClock.now)
+        for _ in 0..<10 {
+            #expect(throws: Refusal.self) { try door.check("", is: code, from: "a", now: start) }
+        }
+        #expect(throws: Refusal.self) { try door.check(code, is: code, from: "a", now: start) }
+        try door.check(code.lowercased().replacing("-", with: " "), is: code, from: "b", now: start)
+        try door.check(code, is: code, from: "a", now: start + .seconds(61))
+    }
+
+    @Test(
+        "a name cannot leave the class's folder",
+        arguments: ["", " ", "..", ".\u{301}", "a/b", "a/\u{301}b", "a\0", "\u{1B}[2J"])
+    func names(name: String) { #expect(throws: Refusal.self) { try Door.name(name) } }
+
+    @Test("steady light work is allowed; a busy process is interrupted once, and then ended")
+    func processor() {
+        func verdicts(share: Double) -> [Allowance.Verdict] {
+            var allowance = Allowance(.init(learners: 1, megabytes: 100, seconds: 10))
+            return (1...10_000).compactMap {
+                allowance.judge(seconds: Double($0) / 4 * share, megabytes: 100)
+            }
+        }
+        #expect(verdicts(share: 0.09) == [])
+        #expect(verdicts(share: 1).prefix(2).map { "\($0)".prefix(3) } == ["int", "end"])
+    }
+
+    @Test("a long session's picture is thinned and keeps each part's present state")
+    func thinning() {
+        var memory = SeatMemory()
+        memory.add(["type": "raft", "at": 0], line: "raft")
+        for at in 1...200 {
+            memory.add(
+                ["type": "nodes", "at": Value(count: at)],
+                line: String(repeating: "x", count: 100_000) + "\(at)")
+        }
+        #expect(memory.lines.count < 45)
+        #expect(memory.lines.last?.suffix(3) == "200")
+        memory.add(["type": "forget", "at": 0], line: "")
+        #expect(memory.lines == ["raft"])
+    }
+}
