@@ -1,8 +1,8 @@
 extension DescriptionData {
     static let volumes = """
-        Volume A volume of a pod: a name, and one source that says what is in it.
+        Volume A named volume of a pod, with one source that provides its content.
          name The name by which volumeMounts refer to it.
-         emptyDir A directory that is empty at first and goes with the pod.
+         emptyDir A directory that starts empty and is deleted with the pod.
          hostPath A file or directory of the node.
          configMap The entries of a ConfigMap as files.
          secret The entries of a Secret as files.
@@ -11,97 +11,97 @@ extension DescriptionData {
          persistentVolumeClaim A PersistentVolumeClaim of the namespace.
          nfs A directory of an NFS server.
          csi A volume of a CSI driver that lives as long as the pod.
-         ephemeral A claim that is made for the pod and goes with it.
+         ephemeral A PersistentVolumeClaim that is created for the pod and deleted with it.
          image The content of an image.
         VolumeMount Where a volume appears in a container.
-         name The volume.
+         name The name of one of the pod's volumes.
          mountPath The directory in the container; it must not contain a colon.
-         subPath A path in the volume to mount instead of the whole.
-         subPathExpr The same, with $(NAME) for environment variables.
-         mountPropagation Whether mounts made inside or outside are seen on the other side.
-         recursiveReadOnly Whether mounts below are read-only too.
-        EmptyDirVolumeSource A directory that is empty at first and goes with the pod.
-         medium Memory for a file system in memory; empty for the node's disk.
-         sizeLimit How much it may hold.
+         subPath A path inside the volume to mount instead of the whole volume.
+         subPathExpr Like subPath, but $(NAME) is replaced by that environment variable's value.
+         mountPropagation Whether new mounts are shared between the host and the container.
+         recursiveReadOnly Whether mounts nested inside a read-only mount are read-only too.
+        EmptyDirVolumeSource A directory that starts empty and is deleted with the pod.
+         medium Set to Memory to keep the files in RAM (tmpfs); by default the node's disk is used.
+         sizeLimit The maximum size of the volume.
         HostPathVolumeSource A file or directory of the node.
          path Its path on the node.
-         type What must be there, or is made: Directory, DirectoryOrCreate, File, Socket.
+         type What the path must be, such as Directory, DirectoryOrCreate, File or Socket.
         ConfigMapVolumeSource The entries of a ConfigMap as files.
          name The ConfigMap.
          items Which entries become which files; all of them if not set.
         SecretVolumeSource The entries of a Secret as files.
          secretName The Secret.
          items Which entries become which files; all of them if not set.
-        KeyToPath An entry and the file that it becomes.
-         key The entry.
-         path The file, below the mount point.
+        KeyToPath Maps the key of an entry to a file in the volume.
+         key The key of the entry.
+         path The path of the file, relative to the mount point.
          mode The file's permission bits.
         DownwardAPIVolumeSource Fields of the pod as files.
          items The files.
         DownwardAPIVolumeFile A file with a field of the pod.
-         path The file, below the mount point.
+         path The path of the file, relative to the mount point.
          fieldRef A field of the pod: its labels, annotations, name, namespace or uid.
          resourceFieldRef The requests or limits of a container.
          mode The file's permission bits.
         ProjectedVolumeSource Several sources in one directory.
          sources The sources.
         VolumeProjection One source of a projected volume.
-         serviceAccountToken A token of the pod's ServiceAccount, renewed in time.
+         serviceAccountToken A token of the pod's ServiceAccount, renewed before it expires.
          configMap Entries of a ConfigMap.
          secret Entries of a Secret.
          downwardAPI Fields of the pod.
         ServiceAccountTokenProjection A token of the pod's ServiceAccount as a file.
-         audience For whom the token is; the API server if not set.
-         expirationSeconds How long it is valid; the kubelet renews it in time.
-         path The file, below the mount point.
+         audience The service that is meant to accept the token; the API server if not set.
+         expirationSeconds How long the token is valid; the kubelet renews it before it expires.
+         path The path of the file, relative to the mount point.
         PersistentVolumeClaimVolumeSource A PersistentVolumeClaim of the pod's namespace.
          claimName The claim.
         NFSVolumeSource A directory of an NFS server.
          server The server's name or address.
          path The directory that the server exports.
         PersistentVolume A piece of storage of the cluster, which a claim can be bound to.
-        PersistentVolumeSpec What the storage is, and who has it.
-         capacity How much it holds.
-         accessModes In which ways it can be mounted.
+        PersistentVolumeSpec The size and source of the volume, and the claim that it is bound to.
+         capacity The size of the volume.
+         accessModes How the volume can be mounted, such as ReadWriteOnce or ReadWriteMany.
          claimRef The claim that it is bound to.
-         persistentVolumeReclaimPolicy What becomes of it without its claim: Retain or Delete.
-         storageClassName The class it belongs to; only claims of that class get it.
+         persistentVolumeReclaimPolicy Retain or Delete the volume after its claim is deleted.
+         storageClassName The volume's StorageClass. Only claims of the same class can bind to it.
          mountOptions Options for mounting it.
          volumeMode Filesystem or Block.
          nodeAffinity The nodes from which it can be reached.
          hostPath A directory of a node, for tests on one node.
          local A disk or directory of a node.
          nfs A directory of an NFS server.
-        PersistentVolumeStatus Whether the storage is free.
+        PersistentVolumeStatus The current state of the volume, such as Available or Bound.
          phase Pending, Available, Bound, Released or Failed.
          lastPhaseTransitionTime When the phase last changed.
         PersistentVolumeClaim A request for storage.
-        PersistentVolumeClaimSpec How much storage is asked for, and of which sort.
-         accessModes In which ways it will be mounted: ReadWriteOnce, ReadOnlyMany, ReadWriteMany.
-         resources How much is asked for.
+        PersistentVolumeClaimSpec The size, access modes and class of the requested storage.
+         accessModes The required access modes, such as ReadWriteOnce or ReadWriteMany.
+         resources The amount of storage that is requested.
          storageClassName The StorageClass; not set means the default one, empty means none.
-         volumeName The PersistentVolume; the controller sets it when it binds.
+         volumeName The PersistentVolume that the claim is bound to; usually set by the controller.
          volumeMode Filesystem or Block.
          dataSource What the volume is filled with: a snapshot or another claim.
-         dataSourceRef The same, for further kinds of sources.
-        PersistentVolumeClaimStatus What the claim has got.
+         dataSourceRef Like dataSource, but it also accepts other kinds of objects.
+        PersistentVolumeClaimStatus The current state of the claim and of its volume.
          phase Pending, Bound or Lost.
-         capacity How much it has.
-         accessModes In which ways the volume can be mounted.
+         capacity The actual size of the bound volume.
+         accessModes The access modes of the bound volume.
         """
     static let storage = """
-        StorageClass A sort of storage, and who makes volumes of it.
-         provisioner Who makes the volumes.
-         parameters What the provisioner is told.
-         reclaimPolicy What becomes of a volume without its claim: Delete or Retain.
-         volumeBindingMode Immediate, or WaitForFirstConsumer: once a pod wants it.
-         allowVolumeExpansion Whether a claim may ask for more later.
+        StorageClass A type of storage, and the provisioner that creates volumes of this type.
+         provisioner The driver that creates the volumes.
+         parameters Settings that are passed to the provisioner.
+         reclaimPolicy What happens to a volume after its claim is deleted: Delete or Retain.
+         volumeBindingMode Immediate, or WaitForFirstConsumer: bind only when a pod uses the claim.
+         allowVolumeExpansion Whether a claim can be edited later to make its volume larger.
          mountOptions Options for mounting the volumes.
          allowedTopologies The zones or nodes where volumes may be made.
-        CSIDriver What the cluster has to know of a storage driver.
+        CSIDriver Describes a CSI storage driver and the features that it supports.
         CSINode The storage drivers of a node.
-        VolumeAttachment A volume that is, or is to be, attached to a node.
-         attacher The driver that does it.
-        CSIStorageCapacity How much storage a driver has left in one place.
+        VolumeAttachment A request to attach a volume to a node, and its result.
+         attacher The name of the driver that attaches the volume.
+        CSIStorageCapacity How much storage a driver has available in one zone or group of nodes.
         """
 }

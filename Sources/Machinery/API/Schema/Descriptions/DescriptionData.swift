@@ -18,68 +18,68 @@ enum DescriptionData {
     static let general = """
         * Every type.
          apiVersion APIVersion defines the group and version that the object is written in: apps/v1.
-         kind What the object is, in CamelCase: Pod. It cannot be changed.
+         kind The type of the object, in CamelCase, such as Pod. It cannot be changed.
          metadata Standard object's metadata: its name, its labels and what else every kind has.
-         spec What is wanted. You write it, controllers make it so.
-         status What has been observed. The system writes it.
+         spec The desired state. You write it, and controllers work to reach it.
+         status The current state, as the system last observed it. The system writes it.
          items The objects of the list.
-         conditions Statements about the state, each with a reason and the time it last changed.
-         observedGeneration The generation of the object that this status speaks of.
-         selector Which objects are meant, by their labels.
-         labelSelector Which objects are meant, by their labels.
-         namespaceSelector Which namespaces are meant, by their labels.
-         matchLabels Labels with the values that an object must have, all of them.
-         matchExpressions Requirements on labels, all of which must hold.
-         template What the objects that are made from it look like.
-         replicas How many there should be, or are.
+         conditions Aspects of the current state, each with a reason and the time it last changed.
+         observedGeneration The metadata.generation of the object that this status is based on.
+         selector Selects objects by their labels.
+         labelSelector Selects objects by their labels.
+         namespaceSelector Selects namespaces by their labels.
+         matchLabels An object matches only if it has all of these labels with these values.
+         matchExpressions Requirements on labels. An object matches only if it meets all of them.
+         template The template from which new objects are created.
+         replicas The number of replicas: desired in a spec, observed in a status.
          lastTransitionTime When the condition last changed from one status to another.
          lastUpdateTime When the condition was last written.
-         lastProbeTime When the condition was last looked at.
-         reason Why, in one CamelCase word for programs.
-         message Why, in a sentence for people.
-         readOnly Whether nothing may be written there.
+         lastProbeTime When the condition was last checked.
+         reason The cause as one CamelCase word, for programs to read.
+         message The details as a sentence, for people to read.
+         readOnly Whether the volume is read-only.
          fsType The file system of the volume, such as ext4.
          secretRef The Secret with the credentials.
-         annotations Notes for tools and people, which select nothing.
-         labels Names and values by which selectors find the object.
-         uid The object's own identifier, of which no other object ever has had the same.
+         annotations Key-value notes for tools and people. Selectors cannot use them.
+         labels Key-value pairs that selectors use to find the object.
+         uid The unique ID of the object. It is never reused for another object.
          resourceVersion The version of the object, which changes with every write.
          defaultMode Permission bits of the files, 0644 unless set.
-         optional Whether it may be missing.
+         optional Whether the referenced object or key is allowed to be missing.
          imagePullPolicy When to pull the image: Always, IfNotPresent or Never.
-         nodeName The node that is meant, by name.
-         namespace The namespace that is meant.
-         collisionCount How often a hash had to be made anew because its name was taken.
+         nodeName The name of the node.
+         namespace The name of the namespace.
+         collisionCount Counts hash collisions; the controller uses it to find an unused name.
          minReadySeconds How many seconds a new pod must be ready to count as available.
-         revisionHistoryLimit How many old revisions are kept to go back to.
+         revisionHistoryLimit How many old revisions are kept for rollbacks.
         """
 
     static let meta = """
-        ObjectMeta What objects of every kind have: name, namespace, labels, owners, versions.
+        ObjectMeta The metadata that every object has, such as its name, namespace and labels.
          name Unique among the objects of its kind in the namespace; it cannot be changed.
-         generateName The beginning of a name that the server completes with a random ending.
-         namespace Within which the name must be unique; empty for kinds that belong to the cluster.
+         generateName A prefix. If name is empty, the server adds a random suffix to make a name.
+         namespace The namespace that the object is in; empty for cluster-scoped objects.
          selfLink No longer set.
-         generation Counts the changes of what is wanted.
+         generation A number that increases each time the desired state changes.
          creationTimestamp CreationTimestamp is a timestamp of when the server made the object.
-         deletionTimestamp When the object is to be gone; set by a graceful deletion.
-         deletionGracePeriodSeconds How many seconds the object was given to end.
-         ownerReferences The objects that this one belongs to: when all are gone, it is deleted.
-         finalizers Names of those who must clean up before the object may go.
+         deletionTimestamp The deadline for the object's deletion; set when deletion is requested.
+         deletionGracePeriodSeconds How many seconds the object has to shut down gracefully.
+         ownerReferences The owners of this object. When all of them are deleted, it is deleted too.
+         finalizers Cleanup tasks. The object is not removed until this list is empty.
          managedFields Which manager owns which fields, for server-side apply.
-        ListMeta What lists of every kind have.
-         continue A token for the next part of a list that was limited; empty at the end.
-         remainingItemCount How many objects follow; not given where a selector was used.
+        ListMeta The metadata that every list has.
+         continue A token to request the next page of the list; empty on the last page.
+         remainingItemCount How many objects are on later pages; not set if a selector was used.
          selfLink No longer set.
-         shardInfo Which part of the objects the list was asked for.
+         shardInfo The shard (subset of the objects) that this list was requested for.
         ManagedFieldsEntry The fields that one manager owns.
-         manager Who wrote the fields: kubectl-client-side-apply, kube-controller-manager.
-         operation How: Apply or Update.
+         manager The client that wrote the fields, such as kube-controller-manager.
+         operation The type of request that wrote the fields: Apply or Update.
          time When the manager last changed its fields.
-         fieldsType The form of fieldsV1, always FieldsV1.
+         fieldsType The format of the list of fields; always FieldsV1.
          fieldsV1 The fields, as a tree of names: f:spec, k:{"name":"web"}.
-         subresource Through which subresource the fields were written, such as status.
-        OwnerReference An object that another belongs to, in the same namespace or in none.
+         subresource The subresource that was used to write the fields, such as status.
+        OwnerReference Names an owner, which must be in the same namespace or cluster-scoped.
          controller Whether the owner is the one that manages the object.
          blockOwnerDeletion Whether a foreground deletion of the owner waits for this object.
          name Name of the owner.
@@ -88,29 +88,29 @@ enum DescriptionData {
          key The label's name.
          operator In, NotIn, Exists or DoesNotExist.
          values The values for In and NotIn.
-        Condition A statement about the state of an object.
-         type What is stated: Ready, Available.
+        Condition One aspect of the current state of an object.
+         type The name of the condition, such as Ready or Available.
          status True, False or Unknown.
-        Status What the server answers when it has no object to answer with.
+        Status The result of a request that returns no object, such as an error.
          status Success or Failure.
-         details More about a failure: which object, which causes.
+         details Details of the result, such as the affected object and the causes of a failure.
          code The HTTP status code.
-        StatusDetails More about a failure.
+        StatusDetails Details of a result, usually of a failure.
          causes What is wrong, field by field.
          retryAfterSeconds How many seconds to wait before the next try.
-        StatusCause One thing that is wrong.
+        StatusCause One cause of a failure.
          field The path of the field: spec.containers[0].name.
-        DeleteOptions How an object is to be deleted.
-         gracePeriodSeconds How many seconds the object has to end; 0 is at once.
-         propagationPolicy What becomes of what it owns: Orphan, Background or Foreground.
-         orphanDependents The old way to say Orphan; use propagationPolicy.
-         preconditions What must hold or nothing is deleted.
-         dryRun All: do everything but store.
-        Preconditions What must hold before an object is deleted.
+        DeleteOptions Options for a delete request.
+         gracePeriodSeconds How many seconds the object has to shut down; 0 deletes it immediately.
+         propagationPolicy How dependent objects are handled: Orphan, Background or Foreground.
+         orphanDependents Deprecated: set propagationPolicy to Orphan instead.
+         preconditions The object is deleted only if it meets these conditions.
+         dryRun If set to All, the request is checked but nothing is deleted.
+        Preconditions The UID or resourceVersion that an object must have to be deleted.
         WatchEvent One change in a watch.
          type ADDED, MODIFIED, DELETED, BOOKMARK or ERROR.
          object The object after the change, or a Status for ERROR.
-        APIResource One resource of a group version, as discovery tells of it.
+        APIResource One resource of an API group version, as listed by API discovery.
         APIResourceList The resources of a group version.
         APIGroup A group of the API with its versions.
         APIGroupList The groups of the API.
