@@ -5,7 +5,7 @@ import Testing
 
 @testable import APIServer
 
-@Suite("Who may do what")
+@Suite("Authentication and authorization")
 struct AccessTests {
     private static let bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings"
 
@@ -139,7 +139,7 @@ struct AccessTests {
         }
     }
 
-    @Test("who shows a certificate is told which")
+    @Test("a SelfSubjectReview names the client's certificate")
     func certificateIdentity() throws {
         try TestServer().run { server in
             let who = try await server.value(
@@ -363,7 +363,7 @@ struct RightsTests {
         }
     }
 
-    @Test("nobody gives away rights that he does not have, without escalate or bind")
+    @Test("without escalate or bind, users cannot grant rights that they do not have")
     func escalation() throws {
         try TestServer().run { server in
             try await Self.grant(

@@ -201,7 +201,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("whoever is refused gets the warnings that were there before")
+    @Test("a rejected request still gets the warnings collected before the rejection")
     func warnings() throws {
         let transport = Scripted { request, _ in
             ["allowed": .bool(request["operation"] == "CREATE"), "warnings": ["take care"]]

@@ -69,14 +69,14 @@ struct ApplyRequestTests {
                 server, path, "other&force=true", Self.deployment("replicas: 2"))
             #expect(forced.value["spec"]["replicas"].int == 2)
             #expect(forced.value["metadata"]["generation"].int == 3)
-            // Applied no more: back to the default, whatever the scale was.
+            // No longer applied: back to the default, whatever the scale was.
             let dropped = try await Self.apply(
                 server, path, "other", Self.deployment("paused: false"))
             #expect(dropped.value["spec"]["replicas"].int == 1)
         }
     }
 
-    @Test("whoever scales to nothing owns no replicas, nor does anybody after that")
+    @Test("after scaling to zero, no manager owns replicas, even after scaling up again")
     func scaledToNothing() throws {
         try TestServer().run { server in
             let path = Self.deployments + "/app"
@@ -93,7 +93,7 @@ struct ApplyRequestTests {
     }
 
     @Test(
-        "whoever scales to the number that is there owns nothing; who has set it gets two entries")
+        "scaling to the current number takes no ownership; the earlier manager gets two entries")
     func scaledToTheSame() throws {
         try TestServer().run { server in
             func owners(after scaler: String) async throws -> [String] {
@@ -114,7 +114,7 @@ struct ApplyRequestTests {
     }
 
     @Test(
-        "who applies what is there has no time, unless the status that comes along is another one")
+        "an apply that changes nothing records no time, unless it carries a different status")
     func idleApply() throws {
         try TestServer().run { server in
             let path = Self.deployments + "/app"
@@ -293,7 +293,7 @@ struct ApplyRequestTests {
         }
     }
 
-    @Test("who may patch but not create cannot create by applying")
+    @Test("a user who may patch but not create cannot create by applying")
     func authorization() throws {
         try TestServer().run { server in
             let rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/default"

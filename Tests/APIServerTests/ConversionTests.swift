@@ -150,7 +150,7 @@ struct ConversionTests {
         }
     }
 
-    @Test("whoever writes gets back what a reader would, also if nothing is stored")
+    @Test("a write returns what a read would, even in a dry run")
     func answers() throws {
         try run { server in
             let site: Value = [
@@ -179,7 +179,7 @@ struct ConversionTests {
     }
 
     @Test(
-        "an answer that is none is told with what is wrong about it",
+        "an invalid conversion response is reported with what is wrong with it",
         arguments: [
             ({ $0 = "?" }, "failed: couldn't get version/kind; json parse error: "),
             (

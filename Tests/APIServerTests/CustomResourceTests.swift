@@ -223,7 +223,7 @@ struct CustomResourceTests {
         }
     }
 
-    @Test("discovery and OpenAPI tell of a resource as soon as its definition is established")
+    @Test("discovery and OpenAPI list a resource as soon as its definition is established")
     func discovery() throws {
         try run { server in
             let group = await server.curl("GET", "/apis/extensions.example.com")
@@ -366,7 +366,7 @@ struct CustomResourceTests {
         }
     }
 
-    @Test("who scales an object that says no number yet gives it one")
+    @Test("scaling an object that has no replica count sets one")
     func firstScale() throws {
         try TestServer().run { server in
             var version = Self.definition["spec"]["versions"].array?.first
@@ -440,7 +440,7 @@ struct CustomResourceTests {
         }
     }
 
-    @Test("a server that starts anew serves what the definitions in etcd say, with its objects")
+    @Test("a restarted server serves the definitions in etcd, with their objects")
     func restart() throws {
         let first = try TestServer()
         try first.run { server in

@@ -224,7 +224,7 @@ struct CustomSchemaTests {
     }
 
     @Test(
-        "what is no pattern is refused in Go's words",
+        "an invalid pattern is refused in Go's words",
         arguments: [
             ("(", "missing closing ): `(`"), ("[a", "missing closing ]: `[a`"),
             ("*", "missing argument to repetition operator: `*`"), (")", "unexpected ): `)`"),

@@ -14,7 +14,7 @@ struct ManagedFieldsTests {
     }
 
     /// Source: a recording of Kubernetes 1.36.
-    @Test("who changes a field becomes its manager, and the map stays with who made it")
+    @Test("a client that changes a field becomes its manager; the creator keeps the map")
     func handOver() throws {
         try TestServer().run { server in
             let made = await server.curl(

@@ -74,7 +74,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("a DaemonSet counts its templates, whoever sends it without the count")
+    @Test("a DaemonSet counts its templates, even if an update omits the count")
     func templateGeneration() throws {
         try TestServer().run { server in
             let sets = "/apis/apps/v1/namespaces/default/daemonsets"

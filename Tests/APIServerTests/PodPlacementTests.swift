@@ -88,7 +88,7 @@ struct PodPlacementTests {
         }
     }
 
-    @Test("whoever watches sees why an evicted pod goes")
+    @Test("a watcher sees why an evicted pod is deleted")
     func eviction() throws {
         try TestServer().run { server in
             try await server.create(Self.pods, Self.pod)

@@ -239,7 +239,7 @@ struct PodTests {
         }
     }
 
-    @Test("whoever watches sees a pod marked before it is gone, even one that runs nowhere")
+    @Test("a watcher sees a pod marked before it is gone, even one that runs nowhere")
     func unscheduledEnd() throws {
         try TestServer().run { server in
             try await server.create(Self.pods, Self.pod("p"))

@@ -76,7 +76,7 @@ struct ServerSideApplyTests {
         #expect(world.object == before)
     }
 
-    @Test("what is applied no more goes, unless somebody else owns it too")
+    @Test("a field that is no longer applied is removed, unless another manager owns it too")
     func removal() throws {
         var world = world
         #expect(try world.apply("a", "map: {k: v, l: w}\ntext: t\nset: [x, z]") == nil)
@@ -90,7 +90,7 @@ struct ServerSideApplyTests {
         #expect(world.object["metadata"]["name"].string == "x")
     }
 
-    @Test("an item that is applied no more takes along what nobody has set")
+    @Test("an item that is no longer applied is removed together with its defaulted fields")
     func dangling() throws {
         var world = world
         #expect(try world.apply("a", "items: [{name: p}, {name: q}]") == nil)
@@ -119,7 +119,7 @@ struct ServerSideApplyTests {
         #expect(try world.apply("b", "text: u", force: true) == nil)
         #expect(world.owners(of: ".text") == ["b"])
         #expect(world.owners(of: ".number") == ["a"])
-        // Who lost it and still wants it has a conflict now.
+        // A manager that lost the field and applies it again gets a conflict.
         let lost = try world.apply("a", "text: t")
         #expect(lost == #"Apply failed with 1 conflict: conflict with "b": .text"#)
     }

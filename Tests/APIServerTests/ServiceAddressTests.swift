@@ -27,7 +27,7 @@ struct ServiceAddressTests {
             #expect(
                 address["spec"]["parentRef"]
                     == ["resource": "services", "namespace": "default", "name": "web"])
-            // Who deletes it does not take the service's address away.
+            // Deleting the IPAddress does not take the service's address away.
             _ = try await server.value("DELETE", path)
             try await server.simulation.sleep(for: .milliseconds(10))
             #expect(try await server.get(path)["metadata"]["uid"] != address["metadata"]["uid"])
@@ -37,7 +37,7 @@ struct ServiceAddressTests {
         }
     }
 
-    @Test("whoever lists the addresses behind a name himself may list those of any family")
+    @Test("a headless Service without a selector gets both IP families")
     func headless() throws {
         try TestServer().run { server in
             let made = try await server.create(Self.services, Self.service("db", "None"))

@@ -14,7 +14,7 @@ struct StatusReportTests {
         }
     }
 
-    @Test("who says something in a status is its manager, the part of a server too")
+    @Test("a controller that writes a status is its manager, even one inside the API server")
     func managers() throws {
         try TestServer().run { server in
             let ranges = "/apis/networking.k8s.io/v1/servicecidrs"

@@ -16,7 +16,7 @@ struct StorageTests {
         try server.run { server in
             #expect(notes.watched == [.prefix(Key("/registry/"))])
             for round in 0..<3 {
-                // Revisions that the watch does not tell of.
+                // Revisions that the watch does not report.
                 for _ in 0..<5 { try await server.etcd.put(foreign) }
                 let path = "/api/v1/namespaces/default/configmaps"
                 try await server.create(path, ["metadata": ["name": .string("c\(round)")]])

@@ -44,7 +44,7 @@ struct StreamAccessTests {
         }
     }
 
-    @Test("a kubelet that cannot be reached is told of before streams begin, in Go's words")
+    @Test("an unreachable kubelet is reported before streams begin, in Go's words")
     func unreachableKubelet() throws {
         try TestServer().run { server in
             let pods = "/api/v1/namespaces/default/pods"
@@ -83,12 +83,12 @@ struct StreamAccessTests {
         #expect("\(name.name) \(name.port) \(name.isSecure)" == expected)
     }
 
-    @Test("what is no name of a proxy is refused", arguments: ["", ":", "a:b:c:d", "ftp:web:1"])
+    @Test("an invalid proxy name is refused", arguments: ["", ":", "a:b:c:d", "ftp:web:1"])
     func badProxyName(text: String) {
         #expect(throws: Status.self) { try ProxyName(text) }
     }
 
-    @Test("a number that is no port is refused", arguments: ["web:0", "web:65536", "web:x"])
+    @Test("an invalid port number is refused", arguments: ["web:0", "web:65536", "web:x"])
     func badPort(text: String) throws {
         let name = try ProxyName(text)
         #expect(throws: Status.self) { try name.number }

@@ -158,7 +158,7 @@ struct SubresourceTests {
                 both["metadata"]["annotations"]["autoscaling.alpha.kubernetes.io/metrics"].string
                     == #"[{"type":"Resource","resource":{"name":"memory","targetAverageValue":"1Gi"}}]"#
             )
-            // Who writes gets back what the other version has fields for.
+            // The response to a write is converted back from the other version's fields.
             var seen = both
             seen["metadata"]["annotations"] = [
                 "autoscaling.alpha.kubernetes.io/behavior":
@@ -177,7 +177,7 @@ struct SubresourceTests {
         }
     }
 
-    @Test("who may ask about one namespace asks about that one only")
+    @Test("a LocalSubjectAccessReview can only ask about its own namespace")
     func localReview() throws {
         try TestServer().run { server in
             let failure = try await server.failure(
@@ -221,7 +221,7 @@ struct SubresourceTests {
         }
     }
 
-    @Test("whoever asks what he may do says in which namespace")
+    @Test("a SelfSubjectRulesReview must name a namespace")
     func rulesWithoutNamespace() throws {
         try TestServer().run { server in
             let failure = try await server.failure(

@@ -7,7 +7,7 @@ import Testing
 
 @testable import APIServer
 
-/// An API server on an etcd in memory, with certificates for whoever a test wants to be.
+/// An API server on an etcd in memory, with certificates for any user that a test needs.
 struct TestServer: Sendable {
     let simulation: Simulation
     let etcd: EtcdProcess

@@ -60,7 +60,7 @@ struct VerbTests {
         }
     }
 
-    @Test("options of a delete that are none delete nothing")
+    @Test("invalid delete options delete nothing")
     func badDeleteOptions() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("a"))
@@ -211,7 +211,7 @@ struct VerbTests {
         }
     }
 
-    @Test("who asks in the old way for the dependents to go is told that the object waits")
+    @Test("a delete with orphanDependents=false answers 202 if finalizers keep the object")
     func acceptedDeletion() throws {
         try TestServer().run { server in
             for (finalizers, status) in [([], 200), (["example.com/hold"], 202)] as [(Value, Int)] {

@@ -21,7 +21,7 @@ struct QuantityTests {
     }
 
     @Test(
-        "what is no quantity is refused in upstream's words",
+        "an invalid quantity is refused in upstream's words",
         arguments: [
             "", "x", "1.2.3", "1 ", " 1", "one", "--1", ".", "1Gi ", "m",
         ])

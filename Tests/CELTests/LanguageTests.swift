@@ -182,7 +182,7 @@ struct LanguageTests {
                 """)
     }
 
-    @Test("names that are no identifiers are written escaped, values in their formats")
+    @Test("names that are not identifiers are written escaped, values in their formats")
     func escapedNames() throws {
         let fields: [String: CELType] = [
             "x-y": .int, "namespace": .string, "a.b/c": .int, "at": .timestamp, "share": .double,
@@ -221,7 +221,7 @@ struct LanguageTests {
         #expect(outcome(terms) == "true")
     }
 
-    @Test("nothing that is no expression does harm")
+    @Test("invalid expressions do no harm")
     func garbage() {
         for source in [
             "", "(", "1 +", "a.", "'x", "\"\\q\"", "`", "a ? b", "{1:}", "[,]", "}", "#",

@@ -3,7 +3,7 @@ import Client
 import Simulation
 import Testing
 
-/// Who may work, second by second.
+/// Checks which candidate is the leader, second by second.
 @Suite("LeaderElector")
 struct LeaderElectorTests {
     private let simulation = Simulation(seed: 1)
@@ -109,7 +109,7 @@ struct LeaderElectorTests {
         }
     }
 
-    @Test("who cannot renew stops before another may begin", arguments: [true, false])
+    @Test("a leader that cannot renew stops before another may begin", arguments: [true, false])
     func unreachable(releasesLease: Bool) throws {
         try simulation.run { [self] in
             let first = Candidate("a", server, releasesLease: releasesLease)
@@ -124,7 +124,7 @@ struct LeaderElectorTests {
         }
     }
 
-    @Test("who finds another's name in the lease gives up, and leaves it alone")
+    @Test("a leader that finds another's name in the lease gives up, and leaves it alone")
     func robbed() throws {
         try simulation.run { [self] in
             let first = Candidate("a", server)

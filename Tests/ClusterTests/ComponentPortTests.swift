@@ -8,7 +8,7 @@ import Testing
 
 @testable import Cluster
 
-/// What kube-scheduler and kube-controller-manager tell of themselves on the master.
+/// What kube-scheduler and kube-controller-manager report about themselves on the master.
 @Suite("The ports of the control plane's components")
 struct ComponentPortTests {
     private let cluster: Cluster
@@ -60,7 +60,7 @@ struct ComponentPortTests {
         }
     }
 
-    @Test("their metrics tell of their work to who may read them")
+    @Test("their metrics show their work to authorized users")
     func metrics() throws {
         let admin = try #require(cluster.pki.client("admin")).chain
         let scheduled = try cluster.simulation.run { [client = cluster.admin] in

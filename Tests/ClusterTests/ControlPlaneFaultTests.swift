@@ -98,7 +98,7 @@ struct ControlPlaneFaultTests {
             #expect(runtime.containers(ofPod: nil).contains { $0.state == .running })
         } after: { client in
             let pods = try await client.list(Pod.self, namespace: "kube-system").items
-            // The server's own container was started anew, as a new pod. These two have ended when
+            // The server's own container was started again, as a new pod. These two have ended when
             // they could not renew their leases.
             let elected = ["kube-controller-manager", "kube-scheduler"]
             for pod in pods {
@@ -135,7 +135,7 @@ struct ControlPlaneFaultTests {
         }
     }
 
-    @Test("a caller that is cut off waits for 30 s, and is told of a timeout")
+    @Test("a caller that is cut off waits for 30 s, and gets a timeout error")
     func partition() throws {
         let (cluster, node) = (cluster, cluster.nodes[1])
         cluster.network.setCut(from: node.plan.name, to: cluster.controlPlane.plan.name, true)

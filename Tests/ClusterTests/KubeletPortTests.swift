@@ -9,7 +9,7 @@ import Testing
 
 @testable import Cluster
 
-/// What port 10250 of a node answers, to the API server's proxy and to whoever comes by himself.
+/// What port 10250 of a node answers, to the API server's proxy and to direct clients.
 @Suite("The kubelet's port", .serialized)
 struct KubeletPortTests {
     private static let booted = Result {
@@ -112,7 +112,7 @@ struct KubeletPortTests {
                 == (400, "container x is not valid for pod \(name)\n"))
     }
 
-    @Test("who comes without a name is sent away, who may not is told what he lacks")
+    @Test("anonymous clients are refused; unauthorized ones are told the missing permission")
     func access() throws {
         let network = cluster.controlPlane.network
         let chain = try #require(cluster.pki.kubelet("server6-node2")).chain

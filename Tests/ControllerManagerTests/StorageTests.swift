@@ -5,7 +5,7 @@ import Testing
 
 @testable import ControllerManager
 
-/// Claims and volumes: who gets whom, and what is told. Texts as in the recordings.
+/// Claims and volumes: how they are bound, and what is reported. Texts as in the recordings.
 @Suite("persistent volumes and claims")
 struct StorageTests {
     static func volume(

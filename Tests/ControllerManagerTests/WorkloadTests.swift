@@ -101,7 +101,7 @@ struct WorkloadTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("who may make no pods says so, and how it stands")
+    @Test("controllers that may not create pods report that, and still write their status")
     func withoutQuota() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -139,7 +139,7 @@ struct WorkloadTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("the scheduler tells of a pod as events.k8s.io has it")
+    @Test("the scheduler reports a pod's events through events.k8s.io")
     func schedulerEvents() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

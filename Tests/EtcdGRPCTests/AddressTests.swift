@@ -18,7 +18,7 @@ struct AddressTests {
     }
 
     @Test(
-        "what is no address is refused",
+        "an invalid address is refused",
         arguments: [
             "", "nonsense", "::1:2379", "[::1]", "[::1]2379", "[]:2379", "[host]:2379", ":2379",
             "a:b:2379", "https://a:70000", "a:2379/v3", "ftp://a:1",

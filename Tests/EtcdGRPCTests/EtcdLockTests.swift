@@ -99,7 +99,7 @@ struct EtcdLockTests {
         }
     }
 
-    @Test("whoever has lost the lock to another process asks nothing of etcd any more")
+    @Test("a process that has lost the lock to another sends no further requests to etcd")
     func loss() async throws {
         try await onOwnThread {
             let bench = try Bench()

@@ -85,7 +85,7 @@ struct EtcdctlTests {
         }
     }
 
-    @Test("who comes without a certificate, or with another authority's, is sent away")
+    @Test("a client without a certificate, or with one from another authority, is refused")
     func strangers() async throws {
         try await onOwnThread {
             let (keys, others) = (try EtcdKeys(), try EtcdKeys(seed: 2))

@@ -24,7 +24,7 @@ struct GarbageTests {
         }
     }
 
-    @Test("what is no TLS is closed, and the next client is served")
+    @Test("a connection without TLS is closed, and the next client is served")
     func garbage() async throws {
         let keys = try EtcdKeys()
         let port = try await serve(keys)
@@ -41,7 +41,7 @@ struct GarbageTests {
         let endpoints = try EtcdEndpoints([address], keys.credentials(), .ofServer)
         let status = await endpoints.call(EtcdMethods.status, .init(), [:])
         #expect(try status.get().revision == 1)
-        // A message that is none of etcd's gets gRPC's answer.
+        // A message that is not a valid etcd request gets gRPC's answer.
         let connection = try await endpoints.connection()
         let broken = EtcdMethods.range.sending { _ in [0xFF, 0xFF] }
         do {

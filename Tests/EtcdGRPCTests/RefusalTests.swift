@@ -25,7 +25,7 @@ struct RefusalTests {
 
     private static let full = "Error: etcdserver: mvcc: database space exceeded"
 
-    /// In this order: the last ones leave an etcd that takes no more, and nobody without a password.
+    /// Order matters: after the last steps etcd refuses writes, and clients without a password.
     private static let steps: [Step] = [
         Step("put big", "Error: etcdserver: request is too large", input: letters(1_600_000)),
         Step("member remove dead", "Error: etcdserver: member not found"),

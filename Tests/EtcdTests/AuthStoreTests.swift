@@ -45,7 +45,7 @@ struct AuthStoreTests {
         }
     }
 
-    @Test("who was recognised before a change has to be recognised again")
+    @Test("a user authenticated before a change has to authenticate again")
     func oldRevision() throws {
         var store = try enabled()
         let root = store.author("root")
@@ -57,7 +57,7 @@ struct AuthStoreTests {
     }
 
     @Test(
-        "a permission given again for the same range replaces the first; a refused change is none")
+        "a new permission for the same range replaces the first; a refused change has no effect")
     func replaced() throws {
         var store = AuthStore()
         try store.apply(.addRole("r"))
@@ -99,7 +99,7 @@ struct AuthStoreTests {
                 try store.checkPassword(password, of: name)
             }
         }
-        // Who has no password comes with a certificate.
+        // A user without a password authenticates with a certificate.
         try store.apply(.addUser("bob", .none))
         #expect(throws: EtcdError.authFailed) { try store.checkPassword("", of: "bob") }
     }

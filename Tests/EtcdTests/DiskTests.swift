@@ -43,7 +43,7 @@ struct DiskTests {
         }
     }
 
-    @Test("history, compaction and leases come back, and a lease begins anew")
+    @Test("history, compaction and leases come back, and a lease gets its full TTL again")
     func restart() throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)
@@ -174,7 +174,7 @@ struct DiskTests {
         #expect(count == acknowledged)
     }
 
-    @Test("nobody sees or is told of a write that the disk refused")
+    @Test("a write that the disk refused is neither visible nor reported")
     func refusedWrite() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

@@ -34,7 +34,7 @@ struct EtcdProcessTests {
             ])
     }
 
-    @Test("a watch without a start tells of what comes; one of the future waits for it")
+    @Test("a watch without a start revision reports new changes; one with a future one waits")
     func watchFromNow() throws {
         let simulation = Simulation(seed: 1)
         let seen = try simulation.run {

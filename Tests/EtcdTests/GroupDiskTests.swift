@@ -36,7 +36,7 @@ struct GroupDiskTests {
                 let range = try await member.range(RangeRequest(.all))
                 found.append(Set(range.keyValues.map(\.key.description)))
             }
-            // Whoever is back goes on.
+            // The restarted group accepts writes.
             _ = try await bed.all[0].transaction(put("more", "1"))
             return found
         }

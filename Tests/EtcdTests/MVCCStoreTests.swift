@@ -16,7 +16,7 @@ struct MVCCStoreTests {
         #expect(found.createRevision == 2 && found.modRevision == 3 && found.version == 2)
     }
 
-    @Test("a read in the past sees what was there, and a deleted key begins anew")
+    @Test("a read in the past sees what was there, and a deleted key starts over")
     func past() throws {
         var store = MVCCStore()
         _ = try store.put("a", "1")

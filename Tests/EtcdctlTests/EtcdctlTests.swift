@@ -163,7 +163,7 @@ struct EtcdctlTests {
         #expect(lines == "first true 0\nsecond true 0\n")
     }
 
-    @Test("whoever listens to an election hears of each leader, and of what they say anew")
+    @Test("an observer of an election sees each leader, and each new value that it proclaims")
     func elect() throws {
         let simulation = Simulation(seed: 1)
         let heard = try simulation.run {

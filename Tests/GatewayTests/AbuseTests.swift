@@ -115,7 +115,7 @@ struct AbuseTests {
     }
 
     @Test(
-        "bytes that are no request are answered with 400 and the end",
+        "bytes that are not a request are answered with 400, and the connection is closed",
         .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")),
         arguments: [
             "nonsense\r\n\r\n", "GET / HTTP/9.9\r\n\r\n", "GET  HTTP/1.1\r\n\r\n",
@@ -191,7 +191,7 @@ struct AbuseTests {
     }
 
     @Test(
-        "who opens streams only to reset them is told to calm down and loses the connection",
+        "a client that opens streams only to reset them is told to calm down and disconnected",
         .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
     func rapidReset() throws {
         let server = try Self.echo()
@@ -205,7 +205,7 @@ struct AbuseTests {
     }
 
     @Test(
-        "who gives up many streams, as a busy watcher does, keeps the connection",
+        "a client that cancels many streams, as a busy watcher does, keeps the connection",
         .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
     func manyResets() throws {
         let server = try Self.echo()

@@ -156,7 +156,7 @@ struct CommandStreamTests {
         #expect(client.next() == .message(Array("1aGk=".utf8)))
     }
 
-    @Test("who asks for no upgrade, another one or an unknown protocol is told so")
+    @Test("a request with no upgrade, a wrong one or an unknown protocol gets an error")
     func refusals() throws {
         let server = try makeServer()
         defer { server.stop() }

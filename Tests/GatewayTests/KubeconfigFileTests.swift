@@ -127,7 +127,7 @@ struct KubeconfigFileTests {
     }
 
     @Test(
-        "what is no kubeconfig is refused and stays",
+        "a file that is not a kubeconfig is refused and left unchanged",
         arguments: [
             "just some notes", "a: b: c", "kind: Pod", "clusters: {a: b}", "users: [1]",
             "kind: Config\n---\nkind: Config\n", "[]",

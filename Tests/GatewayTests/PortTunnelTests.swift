@@ -87,7 +87,7 @@ struct PortTunnelTests {
         ]
     }
 
-    @Test("a pair of streams is a connection; a port where nobody listens is told of")
+    @Test("a pair of streams is a connection; a port where nobody listens is reported")
     func tunnel() throws {
         let server = try makeServer()
         defer { server.stop() }

@@ -46,7 +46,7 @@ final class WebSocketClient: Sendable {
                 }
             }
             .connect(host: "127.0.0.1", port: port).wait()
-        // Whoever vanishes sends a reset, as a killed process with unread bytes does.
+        // A client that vanishes sends a reset, as a killed process with unread bytes does.
         if let options = channel as? any SocketOptionProvider {
             try options.setSoLinger(linger(l_onoff: 1, l_linger: 0)).wait()
         }

@@ -176,7 +176,7 @@ struct FlagBehaviourTests {
         #expect(body == [UInt8(ascii: "{")])
     }
 
-    @Test("every object that cannot be applied is told of")
+    @Test("every object that cannot be applied is reported")
     func severalBareErrors() throws {
         var files = MemoryFiles()
         files.contents["/root/two.yaml"] = """

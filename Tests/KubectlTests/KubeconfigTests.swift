@@ -154,7 +154,7 @@ struct KubeconfigTests {
     }
 
     @Test(
-        "what is no kubeconfig is refused in client-go's words",
+        "an invalid kubeconfig is refused in client-go's words",
         arguments: [
             (
                 "clusters: {a: b}",
@@ -174,7 +174,7 @@ struct KubeconfigTests {
                 == "error: error loading config file \"/a\": \(complaint)\n")
     }
 
-    @Test("a key that is no PEM lets nobody in")
+    @Test("a key that is not valid PEM lets nobody in")
     func keys() throws {
         let text = Self.first.replacing(
             "user: {}",

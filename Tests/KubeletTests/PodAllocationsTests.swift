@@ -22,7 +22,7 @@ struct PodAllocationsTests {
         return pod
     }
 
-    @Test("who has asked for more memory is ended later when it runs out")
+    @Test("a container that requests more memory is killed later when memory runs out")
     func memoryPriority() {
         func score(_ resources: Value, _ spec: Value = [:]) -> Int {
             var pod = pod("a", cpu: "1", spec)
@@ -55,7 +55,7 @@ struct PodAllocationsTests {
         #expect(
             allocations.pending("a")?.message
                 == "Node didn't have enough capacity: cpu, requested: 3000, capacity: 2000")
-        // Who waits is told when somebody goes.
+        // A waiting pod is notified when another pod is removed.
         let told = Confined(simulation, [String]())
         allocations.onRoom { told.value.append($0) }
         #expect(cpu("1500m") == "800m")

@@ -135,7 +135,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a deleted pod that stops at once is there until the kubelet has told of its end")
+    @Test("a deleted pod that stops at once is there until the kubelet has reported its end")
     func quickDeletion() throws {
         let fixture = try KubeletFixture()
         try fixture.run {

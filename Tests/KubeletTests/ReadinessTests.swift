@@ -4,7 +4,7 @@ import Testing
 
 @testable import Kubelet
 
-@Suite("Kubelet: who is ready")
+@Suite("Kubelet: readiness")
 struct ReadinessTests {
     private func container(_ members: Value) -> Value {
         var container: Value = ["name": "main", "image": "busybox", "command": ["sleep", "1000"]]
@@ -43,7 +43,7 @@ struct ReadinessTests {
         }
     }
 
-    @Test("a pod that ends tells when it takes no more requests, and is no more asked if it lives")
+    @Test("a terminating pod still gets readiness probes, but no liveness probes")
     func ending() throws {
         let fixture = try KubeletFixture()
         try fixture.run {

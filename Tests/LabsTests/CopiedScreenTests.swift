@@ -26,7 +26,7 @@ struct CopiedScreenTests {
         #expect(commands[1].output.filter { $0 != "##" } == ["logout"])
     }
 
-    @Test("a text without the master's prompt is none")
+    @Test("a text without the master's prompt is not accepted as a copied screen")
     func noPrompt() throws {
         #expect(CopiedScreen("root@host:~# kubectl get po\n") == nil)
         let finding = try SampleLab.judge("root@host:~# kubectl get po\n")

@@ -136,7 +136,7 @@ struct DemoTests {
         #expect(player.isEnded && player.nextTick == nil)
     }
 
-    @Test("who takes over leaves a half typed command, which is typed anew afterwards")
+    @Test("taking over interrupts a half typed command, which is typed again afterwards")
     func takeOver() throws {
         var player = try Self.player()
         let (_, now) = play(&player, until: .seconds(3))

@@ -227,7 +227,7 @@ struct ExplanationTests {
         ("image: busybox", "image: \"busybox\"  # the same", "", []),
     ]
 
-    @Test("who asks for help inside a container is told where it is given")
+    @Test("a learner who asks for a hint inside a container is told to ask on the host")
     func inside() {
         let attempt = Attempt(
             expected: Transcript.Command(prompt: Self.host, input: ["kubectl get po"]),

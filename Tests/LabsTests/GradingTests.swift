@@ -64,7 +64,7 @@ struct GradingTests {
         #expect(verdict.steps[1].reason?.contains("when it is typed again") == true)
     }
 
-    @Test("who has not passed has lost a step, even if all steps can be found")
+    @Test("a failed session loses points, even if all steps can be found")
     func forgedExtra() throws {
         let extra = "[root@server4-master ~]$ date\nnow\n"
         let verdict = try Self.verdict(

@@ -152,7 +152,7 @@ struct LabSessionTests {
         #expect(bench.type("undo").contains("no command to take back"))
     }
 
-    @Test("who asks for an image that is nowhere is told where to look")
+    @Test("a search for an unknown image says where to look")
     func images() throws {
         let bench = try Bench()
         #expect(bench.type("images kubia").contains("luksa/kubia  latest v1 v2 v3 v4"))
@@ -203,7 +203,7 @@ struct LabSessionTests {
         #expect(bench.type("hint").contains("Nearly everything."))
         #expect(bench.type("undo").contains("taken back (1): kubectl create configmap prices"))
         #expect(bench.type("kubectl get cm prices").contains("NotFound"))
-        // The conditions of hints are asked anew.
+        // The conditions of hints are evaluated again.
         #expect(bench.type("hint", "hint").contains("Nearly everything."))
         let done = bench.type("kubectl create configmap prices --from-literal=price=12")
         #expect(done.contains("step price done (1 of 3)\n## Between."))

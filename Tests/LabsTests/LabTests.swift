@@ -102,7 +102,7 @@ struct IntentTests {
                 Self.container))
     }
 
-    @Test("who looks at something near it is not told to be wrong")
+    @Test("a command that only looks at something related does not count as a wrong attempt")
     func exploring() throws {
         func isTry(_ typed: String, _ expected: String) throws -> Bool {
             let wanted = try #require(Intent(expected, at: Self.container))

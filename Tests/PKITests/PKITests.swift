@@ -47,7 +47,7 @@ struct PKITests {
             try key(in: authority.certificate, after: subject) == key(in: leaf, after: issuer))
     }
 
-    /// Whoever sits at a real socket may have made it by a clock that is a little ahead.
+    /// A client on a real socket may have made it by a clock that is a little ahead.
     @Test("a certificate that was made a moment from now is good, one of tomorrow is not")
     func clockSkew() throws {
         let authority = try CertificateAuthority(commonName: "ca", simulation: simulation)
@@ -197,7 +197,7 @@ struct PKITests {
         }
     }
 
-    @Test("a request that was changed on its way is none")
+    @Test("a request that was changed on its way is rejected")
     func forgedRequest() {
         let forged = Self.request.replacing(
             "MB0xDDAKBgNVBAoMA2Rldj", with: "MB0xDDAKBgNVBAoMA29wcz")

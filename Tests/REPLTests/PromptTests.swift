@@ -25,7 +25,7 @@ struct PromptTests {
                 "KUBARIUM_STATE": folder + "/state", "EDITOR": "cp \(folder)/text",
                 "INPUTRC": "/dev/null",
             ].merging(extra) { _, new in new })
-        // Who has read nothing is told what to type.
+        // A new user is told what to type.
         #expect(try terminal.expect(Self.prompt).contains("labs lists"))
         try body(terminal, folder)
     }

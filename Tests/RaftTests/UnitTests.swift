@@ -26,7 +26,7 @@ struct RaftLogTests {
         #expect(log.stableIndex == 2)
     }
 
-    @Test("whoever contradicts what is committed is refused")
+    @Test("entries that contradict committed ones are refused")
     func committedConflict() {
         var log = RaftLog(entries: entries([1, 1, 2]), commitIndex: 3)
         #expect(log.take(entries([3], from: 3), after: Position(term: 1, index: 2)) == nil)

@@ -189,7 +189,7 @@ struct PreemptionTests {
         #expect(candidate.node == "n1")
     }
 
-    @Test("who may not preempt says so, and room that is promised is not given to lesser pods")
+    @Test("a pod that may not preempt says so; promised room is not given to lesser pods")
     func limits() {
         var polite = Self.pod("polite", priority: 8, cpu: "1").pod
         polite.spec.preemptionPolicy = "Never"

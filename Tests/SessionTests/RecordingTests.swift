@@ -149,7 +149,7 @@ struct RecordingTextTests {
     }
 
     @Test(
-        "what is no recording is refused with its line",
+        "an invalid recording is refused with its line number",
         arguments: [
             ("", 1), ("kubarium-session 9999\nend\n", 1), ("kubarium-session 1\n", 2),
             ("kubarium-session 1\nseed -1\nend\n", 2), ("kubarium-session 1\nnodes 99\nend\n", 2),

@@ -24,7 +24,7 @@ struct TimelineTests {
         return story
     }
 
-    @Test("each turn is a line, logs that only grow are none")
+    @Test("each change of state gets a line; a log that only grows does not")
     func text() {
         #expect(
             Self.story.text(secondsFromUTC: 0) == """

@@ -48,7 +48,7 @@ struct EndlessWorkTests {
         task.cancel()
     }
 
-    @Test("whoever drives can stop in the middle, and a replay takes the same steps")
+    @Test("the driver can stop in the middle, and a replay takes the same steps")
     func determinism() {
         func ticks(stops: Int) -> [Int64] {
             let simulation = Simulation(seed: 1, jobsPerInstant: 50_000)

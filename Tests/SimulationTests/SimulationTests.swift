@@ -84,7 +84,7 @@ struct SimulationTests {
         #expect(try simulation.run { try await mailbox.next() } == 42)
     }
 
-    @Test("work that comes while nobody drives is told of")
+    @Test("work that arrives while the simulation is not being driven is reported")
     func foreignWork() throws {
         let simulation = Simulation(seed: 1)
         let calls = Confined(simulation, 0)

@@ -33,7 +33,7 @@ struct AgnhostTests {
             #expect(client.hasPrefix("127.0.0.1:"))
             let code = ["curl", "-s", "-o", "/dev/null", "-w", "%{http_code}"]
             #expect(try await run(box, code + ["localhost:81/echo?code=503"]) == "503")
-            // What is no status is not sent; what is no port is not listened to.
+            // An invalid status is not sent; an invalid port is not listened on.
             #expect(try await run(box, ["curl", "-s", "localhost:81/echo?code=-1"]) == "[52]")
             let refused = try await run(box, ["agnhost", "netexec", "--http-port=99999999"])
             #expect(refused.hasSuffix("listen tcp: address 99999999: invalid port\n[1]"))
@@ -88,7 +88,7 @@ struct AgnhostTests {
         }
     }
 
-    @Test("mounttest tells of files, in the order of its questions")
+    @Test("mounttest reports on files, in the order of its questions")
     func mounts() throws {
         let box = try ShellMachine()
         try box.machine.files.makeDirectory("/v")
@@ -163,7 +163,7 @@ struct AgnhostTests {
             #expect(
                 try await run(box, ["sh", "-c", "echo hostName | nc -u -w 1 127.0.0.1 82"]) == "box"
             )
-            // What is no HTTP gets an answer all the same: tests take it as a sign of life.
+            // Input that is not HTTP still gets an answer: tests take it as a sign of life.
             #expect(
                 try await run(box, ["sh", "-c", "echo hostName | nc -w 1 127.0.0.1 81"])
                     .hasSuffix("400 Bad Request"))

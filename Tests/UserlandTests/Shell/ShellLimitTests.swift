@@ -77,7 +77,7 @@ struct ShellLimitTests {
         #expect(printed.contains("awk: program too long"))
     }
 
-    @Test("bytes that are no program are refused, and end")
+    @Test("bytes that are not a program are refused, and the shell ends")
     func randomBytes() throws {
         let machine = try ShellMachine()
         let random = machine.simulation.random("noise")

@@ -60,7 +60,7 @@ struct ShellTranscriptTests {
         }
     }
 
-    @Test("who has no name is shown by number")
+    @Test("a user without a name is shown by number")
     func namelessUser() throws {
         let user = SimulatedMachine.User(
             name: "", id: 1000, groupID: 3000, groupName: "", home: "/")
