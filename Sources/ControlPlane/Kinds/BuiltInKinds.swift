@@ -2,8 +2,8 @@ package import API
 
 /// Finds the strategy of each kind: its defaults, validation and update rules.
 ///
-/// Each family has a file: `WorkloadKinds`, `BatchKinds`, `ConfigKinds`, ... A kind that is missing
-/// from them is served by the general rules alone.
+/// Each family has a file: `WorkloadKinds`, `BatchKinds`, `ConfigKinds`, ... A kind that none of
+/// them lists gets only the rules that apply to all kinds.
 package enum BuiltInKinds {
     /// The rules for objects served at `resource`.
     package static func strategy(for resource: GroupVersionResource) -> any Strategy {

@@ -1,6 +1,6 @@
 package import API
 
-/// How the storing and serving of one resource differs from the usual, whatever its objects say.
+/// Per-resource settings for storing and serving objects, such as the etcd path and expiry.
 package struct ResourceTraits: Sendable {
     /// The part of its etcd keys after `/registry/`.
     package let storagePath: String

@@ -1,8 +1,7 @@
 package import API
 package import Simulation
 
-/// What the registry must know of a kind to store its objects: the rules that differ from kind to
-/// kind.
+/// The rules that the registry applies to one kind: defaults, validation, updates and deletion.
 ///
 /// The generic store (`ResourceStore`) does what is the same for all: names, uids, versions,
 /// generations, finalizers, graceful deletion. It asks the strategy in this order:

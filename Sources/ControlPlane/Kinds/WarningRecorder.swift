@@ -4,8 +4,7 @@ package import Simulation
 
 /// Collects the warnings for a request's client; they are sent even if the request fails.
 ///
-/// It goes along with the request: each stage adds what it finds, and a later one that refuses does
-/// not take that back.
+/// Each stage of the request adds its warnings. They are kept if a later stage rejects the request.
 ///
 /// Upstream: kubernetes apiserver/pkg/warning/context.go,
 /// apiserver/pkg/endpoints/filters/warning.go.

@@ -25,7 +25,7 @@ package struct EndlessWork: Sendable, Hashable, CustomStringConvertible {
 /// Counts the jobs of the current instant and the turns of each component, to detect endless work.
 ///
 /// ```
-///   00.000  2,000,000 jobs, and more are ready     the allowance is used up: who was it?
+///   00.000  2,000,000 jobs, and more are ready     the allowance is used up: find the cause
 ///   00.100     10,000 jobs, and more are ready     a smaller one for each step from now on
 ///   00.200      7,312 jobs, nothing is ready       over: the next instant is as good as any
 /// ```

@@ -113,7 +113,7 @@ package final class SessionTerminal: ShellSeat, Sendable {
         set { state.value.shell = newValue }
     }
 
-    // MARK: - For whoever sits here
+    // MARK: - For the user of the terminal
 
     /// Types; what nobody reads yet waits, but Ctrl-C goes to the program in front at once.
     package func feed(_ input: Input) {

@@ -7,7 +7,7 @@ import API
 ///   part-of view                              a label that an aggregated role selects
 ///   collects view                             this role is aggregated from those labelled so
 ///   get,list pods,pods/log in core named web  a rule: verbs, resources, groups, names
-///   get urls /healthz,/livez                  a rule about paths that are no resources
+///   get urls /healthz,/livez                  a rule about non-resource URLs
 /// RoleBinding kube-system/example
 ///   grants Role example                       the roleRef
 ///   to ServiceAccount kube-system/example     a subject, as many as there are lines

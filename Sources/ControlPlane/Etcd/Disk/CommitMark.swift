@@ -8,7 +8,7 @@
 ///
 /// SQLite drops what it cannot read at the end of its write-ahead log, and says nothing: a log that
 /// was cut, or deleted, is a database of some moments ago. So the number of each commit is also
-/// written here, after the commit and before anybody is told of it. A database that is behind the
+/// written here, after the commit and before it is acknowledged. A database that is behind the
 /// mark has lost acknowledged writes.
 ///
 /// ```

@@ -1,7 +1,7 @@
 /// The store itself: every key at every revision since the last compaction.
 ///
 /// A write never replaces anything: it appends to the `RevisionLog` and notes the revision in the
-/// index. So a reader can ask for the past, and a watcher can be told of it.
+/// index. So a reader can read old revisions, and a watcher can start from one.
 ///
 /// ```
 ///            TreeIndex                                RevisionLog

@@ -2,7 +2,7 @@ import API
 import CEL
 import Encoding
 
-/// Policies that validate or mutate, and their bindings.
+/// Strategies for validating and mutating admission policies and their bindings.
 ///
 /// Upstream: kubernetes pkg/apis/admissionregistration/validation/validation.go.
 enum AdmissionPolicyKinds {

@@ -1,6 +1,6 @@
 import API
 
-/// Priority levels and flow schemas.
+/// Strategies for PriorityLevelConfigurations and FlowSchemas (API Priority and Fairness).
 ///
 /// Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go.
 enum FlowControlKinds {

@@ -1,6 +1,6 @@
 import API
 
-/// Roles and bindings.
+/// Strategies for Roles, ClusterRoles and their bindings.
 ///
 /// Upstream: kubernetes pkg/apis/rbac/v1/defaults.go and pkg/apis/rbac/validation/validation.go.
 enum RBACKinds {

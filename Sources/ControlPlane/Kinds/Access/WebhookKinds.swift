@@ -1,6 +1,6 @@
 package import API
 
-/// The configurations of admission webhooks.
+/// Strategies for validating and mutating admission webhook configurations.
 ///
 /// Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and
 /// pkg/apis/admissionregistration/validation/validation.go.

@@ -5,8 +5,8 @@ package import Encoding
 ///
 /// ```
 ///   010.9.8.7  ::ffff:10.9.8.7      both are 10.9.8.7, with a warning
-///   2001:DB8:0::1                   2001:db8::1, with another one
-///   10.9.8.7/24                     10.9.8.0/24 or 10.9.8.7/32? one more
+///   2001:DB8:0::1                   2001:db8::1, with a warning
+///   10.9.8.7/24                     ambiguous (10.9.8.0/24 or 10.9.8.7/32), with a warning
 /// ```
 /// An address used as an object's name, and the cluster's own ranges, must be canonical.
 ///

@@ -1,6 +1,6 @@
 package import API
 
-/// The checks that many kinds have in common, each giving upstream's texts.
+/// Validation checks that many kinds share; their error messages match upstream's.
 ///
 /// Upstream: kubernetes apimachinery/pkg/api/validation, pkg/util/validation and
 /// pkg/apis/core/validation/validation.go.

@@ -3,8 +3,8 @@ import Encoding
 
 /// Formats an object as Go prints upstream's internal types, which have no JSON tags.
 ///
-/// Some messages show a whole object, or the difference of two. Where its type is an internal one,
-/// every field is there, capitalized, even with a zero value:
+/// Some messages show a whole object, or the difference of two. For an internal type they show
+/// every field, capitalized, even if it has its zero value:
 /// ```
 /// {"Key":"a","Operator":"Exists","Value":"b","Effect":"","TolerationSeconds":null}
 /// ```
@@ -101,7 +101,7 @@ package enum GoStruct {
                     }))
         case (let value?, .any) where field.message != nil: return choice(value, field)
         case (let value?, _): return value
-        // The numbers or names that are no pointers.
+        // An int-or-string field that is not a pointer in Go.
         case (nil, .intOrString) where field.isRequired || field.name == "targetPort": return 0
         // A pointer that points nowhere.
         case (nil, _) where field.zero == .kept: return .null

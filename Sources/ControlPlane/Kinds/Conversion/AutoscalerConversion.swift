@@ -2,7 +2,7 @@ import API
 
 /// Converts HorizontalPodAutoscalers between `autoscaling/v1` and `autoscaling/v2`.
 ///
-/// `v1` has one field for the CPU; whatever else there is stands in annotations, as JSON:
+/// `v1` has a field only for the CPU target; everything else is kept in annotations, as JSON:
 /// ```
 ///   v2 spec.metrics: cpu 50%        ─▶  v1 spec.targetCPUUtilizationPercentage: 50
 ///   v2 spec.metrics: memory 1Gi     ─▶  v1 annotation autoscaling.alpha.kubernetes.io/metrics

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The group `resource.k8s.io`: devices of nodes, and the claims of pods to them.
+/// Strategies for `resource.k8s.io`: the devices of nodes, and the claims that request them.
 ///
 /// Upstream: kubernetes pkg/apis/resource/v1/defaults.go and pkg/registry/resource.
 enum DeviceKinds {

@@ -1,7 +1,7 @@
 import API
 import CEL
 
-/// Questions to the authorizer from inside an expression:
+/// The CEL functions that let an expression check a user's permissions:
 /// `authorizer.group("apps").resource("deployments").namespace("x").check("create").allowed()`.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/library/authz.go.

@@ -2,7 +2,7 @@ package import API
 package import CEL
 import Encoding
 
-/// The expressions that must all hold before a webhook or a policy is asked.
+/// The CEL expressions that must all be true for a webhook or a policy to apply to a request.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/matchconditions/matcher.go.
 package struct MatchConditions: Sendable {

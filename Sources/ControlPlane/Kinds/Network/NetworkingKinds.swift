@@ -1,6 +1,6 @@
 import API
 
-/// Services, the addresses behind them, and the group `networking.k8s.io`.
+/// Strategies for Services, their endpoints, and the kinds of `networking.k8s.io`.
 ///
 /// Upstream: kubernetes pkg/apis/core, pkg/apis/discovery and pkg/apis/networking.
 enum NetworkingKinds {

@@ -1,6 +1,6 @@
 import API
 
-/// Autoscalers, disruption budgets, and the kinds that register further APIs.
+/// Strategies for autoscalers, PodDisruptionBudgets, and the kinds that register additional APIs.
 enum PolicyKinds {
     static let rules: [String: any Strategy] = [
         "horizontalpodautoscalers.autoscaling": KindRules(

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The group `admissionregistration.k8s.io`.
+/// The `kubectl get` tables for the kinds of `admissionregistration.k8s.io`.
 enum AdmissionRows {
     static let tables: [String: TableDefinition] = [
         named("mutatingwebhookconfigurations"): webhooks,

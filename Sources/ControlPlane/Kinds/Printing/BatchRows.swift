@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Jobs and cron jobs.
+/// The `kubectl get` tables for Jobs and CronJobs.
 enum BatchRows {
     static let tables: [String: TableDefinition] = [
         "jobs.batch": TableDefinition(

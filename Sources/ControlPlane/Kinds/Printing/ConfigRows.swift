@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Namespaces and what is configured inside them.
+/// The `kubectl get` tables for Namespaces and configuration kinds, such as ConfigMaps.
 enum ConfigRows {
     static let tables: [String: TableDefinition] = [
         "namespaces": TableDefinition("Name, Status, Age") { object, now in

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Events, of the core group and of `events.k8s.io`: the same objects under two schemas.
+/// The `kubectl get` tables for Events, in both the core group and `events.k8s.io`.
 enum EventRows {
     private static let columns =
         "Last Seen, Type, Reason, Object, Subobject*, Source*, Message, First Seen*, Count*, Name*"

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Priority and fairness: the group `flowcontrol.apiserver.k8s.io`.
+/// The `kubectl get` tables for API Priority and Fairness (`flowcontrol.apiserver.k8s.io`).
 enum FlowControlRows {
     static let tables: [String: TableDefinition] = [
         "flowschemas.flowcontrol.apiserver.k8s.io": TableDefinition(

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The group `networking.k8s.io`.
+/// The `kubectl get` tables for the kinds of `networking.k8s.io`.
 enum NetworkingRows {
     static let tables: [String: TableDefinition] = [
         "ingresses.networking.k8s.io": TableDefinition(

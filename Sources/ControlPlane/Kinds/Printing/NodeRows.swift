@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Nodes, their leases, and what runs containers on them.
+/// The `kubectl get` tables for Nodes, Leases, RuntimeClasses and ComponentStatuses.
 enum NodeRows {
     static let tables: [String: TableDefinition] = [
         "nodes": TableDefinition(

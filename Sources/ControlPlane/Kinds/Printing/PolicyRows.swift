@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Disruption budgets and the registrations of further APIs.
+/// The `kubectl get` tables for PodDisruptionBudgets and the kinds that register additional APIs.
 enum PolicyRows {
     static let tables: [String: TableDefinition] = [
         "poddisruptionbudgets.policy": TableDefinition(

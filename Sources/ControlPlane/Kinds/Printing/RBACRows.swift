@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Role bindings and requests for certificates; roles have the general table.
+/// The `kubectl get` tables for role bindings and certificate requests; roles use the default one.
 enum RBACRows {
     private static let bindingColumns = "Name, Role, Age, Users*, Groups*, ServiceAccounts*"
 

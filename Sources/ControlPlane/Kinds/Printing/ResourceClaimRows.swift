@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Dynamic resource allocation: the group `resource.k8s.io`.
+/// The `kubectl get` tables for dynamic resource allocation (`resource.k8s.io`).
 enum ResourceClaimRows {
     static let tables: [String: TableDefinition] = [
         "deviceclasses.resource.k8s.io": nameAndAge,

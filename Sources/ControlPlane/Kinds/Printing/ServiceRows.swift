@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Services and the addresses behind them.
+/// The `kubectl get` tables for Services and their endpoints.
 enum ServiceRows {
     static let tables: [String: TableDefinition] = [
         "services": TableDefinition(

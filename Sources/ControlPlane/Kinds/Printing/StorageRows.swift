@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Volumes, claims, classes and what attaches them.
+/// The `kubectl get` tables for storage kinds, such as PersistentVolumes and StorageClasses.
 enum StorageRows {
     static let tables: [String: TableDefinition] = [
         "persistentvolumes": TableDefinition(

@@ -1,6 +1,6 @@
 package import API
 
-/// The table of every resource that has one of its own; all others show name and creation time.
+/// Finds the `kubectl get` table of a resource. The default table shows name and creation time.
 package enum TableDefinitions {
     package static func definition(for resource: GroupResource) -> TableDefinition {
         known["\(resource)"] ?? fallback

@@ -1,7 +1,7 @@
 package import API
 package import Simulation
 
-/// What a client may choose about a table.
+/// The options that a client can set when it requests objects as a table.
 package struct TableOptions: Sendable {
     /// How much of each object its row carries.
     package enum IncludeObject: String, Sendable {

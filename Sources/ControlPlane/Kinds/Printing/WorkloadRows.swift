@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Controllers of long-running pods, and their autoscaler.
+/// The `kubectl get` tables for workloads, such as Deployments, and for their autoscalers.
 package enum WorkloadRows {
     static let tables: [String: TableDefinition] = [
         "replicationcontrollers": TableDefinition(replicated) { object, now in

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Volumes, claims and classes.
+/// Strategies for PersistentVolumes, PersistentVolumeClaims and StorageClasses.
 ///
 /// Upstream: kubernetes pkg/apis/core/v1/defaults.go, pkg/apis/storage/v1/defaults.go and their
 /// validation.

@@ -1,6 +1,6 @@
 import API
 
-/// Jobs and cron jobs.
+/// Strategies for Jobs and CronJobs.
 enum BatchKinds {
     static let rules: [String: any Strategy] = [
         "jobs.batch": JobStrategy(), "cronjobs.batch": cronJob,

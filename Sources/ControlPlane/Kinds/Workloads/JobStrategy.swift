@@ -1,6 +1,6 @@
 import API
 
-/// The rules for Jobs: the server chooses their selector.
+/// The strategy for Jobs; by default the server generates their selector.
 ///
 /// Upstream: kubernetes pkg/registry/batch/job/strategy.go and pkg/apis/batch/v1/defaults.go.
 struct JobStrategy: Strategy {

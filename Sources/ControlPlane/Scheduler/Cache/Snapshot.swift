@@ -1,6 +1,6 @@
 package import API
 
-/// The cluster as one cycle sees it; a plugin may change its copy to ask "what if".
+/// The cluster state for one scheduling cycle. A plugin may modify a copy to try out a change.
 package struct Snapshot: Sendable {
     /// In the order in which they joined the cluster.
     package var nodes: [NodeInfo]

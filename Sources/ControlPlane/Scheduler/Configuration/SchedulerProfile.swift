@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// A scheduler's name, and the plugins that decide for the pods that carry this name.
+/// A scheduler name, and the plugins used for pods that set it as their `schedulerName`.
 ///
 /// Every plugin starts enabled. `multiPoint` changes a plugin at all its extension points; `filter`,
 /// `postFilter` and `score` then change it at one. In each, `disabled` applies before `enabled`.

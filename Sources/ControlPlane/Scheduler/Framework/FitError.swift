@@ -1,4 +1,4 @@
-/// Why no node fits: how many nodes for each reason.
+/// Explains why a pod fits on no node: each reason, with the number of nodes that it applies to.
 package struct FitError: Hashable, Sendable, CustomStringConvertible {
     package let nodeCount: Int
     package private(set) var counts: [String: Int] = [:]

@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Simulation
 
-/// Whether a node can reach a pod's volumes, or has volumes for its claims.
+/// Rejects a node that cannot reach the pod's volumes, or has no volumes for its unbound claims.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/volumebinding, its Filter.
 struct VolumeBindingFilter: FilterPlugin {

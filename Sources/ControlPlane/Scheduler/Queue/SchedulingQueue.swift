@@ -1,7 +1,7 @@
 package import API
 package import Simulation
 
-/// Pods that wait for a node.
+/// The queue of pods that are waiting to be scheduled.
 ///
 /// ```
 ///             pop                      no node fits

@@ -66,7 +66,7 @@ package final class ContainerConsole: Sendable {
             let sink = stream == .standardOutput ? listener.output : listener.error
             do { try await sink.write(bytes) } catch {
                 if case .cancelled = error { throw error }
-                detach(listener.token)  // whoever was attached has gone
+                detach(listener.token)  // the attached client has disconnected
             }
         }
     }

@@ -1,6 +1,6 @@
 import PodNetwork
 
-/// The runtime creates a sandbox's network namespace, and the network plugin fills it.
+/// Sandbox networking: the runtime creates the namespace, and the CNI plugin configures it.
 extension NodeRuntime {
     func setUpNetwork(_ id: String, _ config: CRI.PodSandboxConfig) async throws(CRI.Failure)
         -> NetworkNamespace

@@ -10,7 +10,7 @@ import Simulation
 ///   handle(cancel)                                ─┘
 /// ```
 /// A pump puts nothing into a queue that is full, so that a slow client costs the bounded buffers
-/// of its watches and no more.
+/// of its watches and nothing else.
 ///
 /// Upstream: etcd server/etcdserver/api/v3rpc/watch.go.
 final class WatchSession: Sendable {

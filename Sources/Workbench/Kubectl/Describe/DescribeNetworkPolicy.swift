@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `describe networkpolicy`: who may talk to the chosen pods, in sentences.
+/// `describe networkpolicy`: the traffic allowed for the selected pods, in sentences.
 enum DescribeNetworkPolicy {
     static func write(_ policy: Value, _ out: inout Description) {
         let (metadata, spec) = (policy["metadata"], policy["spec"])

@@ -94,7 +94,7 @@ struct PodSecuritySubject: Sendable {
     /// Each text once, in order of the alphabet.
     static func distinct(_ texts: [String]) -> [String] { Set(texts).sorted() }
 
-    /// `pod and containers "a", "b"`: who sets something.
+    /// Names the pod and containers that set a field: `pod and containers "a", "b"`.
     static func setters(pod: Bool, _ names: [String]) -> String {
         let parts = (pod ? ["pod"] : []) + (names.isEmpty ? [] : [containers(names)])
         return parts.joined(separator: " and ")

@@ -159,7 +159,7 @@ struct ReviewHandler: Sendable {
         ]
     }
 
-    // MARK: - Who is it?
+    // MARK: - Token reviews
 
     private func tokenStatus(_ spec: Value?) async -> Value {
         var audiences = spec["audiences"].array?.compactMap(\.string) ?? []
