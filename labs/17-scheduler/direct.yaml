@@ -3,7 +3,7 @@ kind: Pod
 metadata:
   name: direct
 spec:
-  nodeName: server5-node1
+  nodeName: server6-node2
   terminationGracePeriodSeconds: 1
   containers:
   - name: main
