@@ -35,6 +35,13 @@ NAMED = {
     "41-bootstrap-objects.txt": r"kubectl get \S*role.* -o yaml$",
     "70-kube-proxy-iptables.txt": r"iptables-save -t (nat \| grep -v CNI-|filter)$|iptables -t nat -L",
     "70-kube-proxy-nftables-config.txt": r"nft list table ip",
+    # Of the add-ons: what does not depend on the data or the addresses of the recorded machine.
+    "75-prometheus.txt": r"curl -s 'localhost:9090/api/v1/(query'$|series'$|query_range\?|query\?query=(1%|up.*(nosuch|time=))"
+    r"|query' --data-urlencode 'query=(\"a|1/0|absent|up offset|rate\(up|nosuch|sum\(up|\{job|up\[5\]))",
+    "77-opensearch.txt": r"curl -si? (-X PUT \S*/logs/_doc/1|-X POST \S*/_refresh|\S*/logs/_doc/9"
+    r"|'\S*/logs/_search\?q=nothing|-X POST \S*/logs/_doc -d)",
+    "79-cluster-dns.txt": r"kubectl exec db-0 -- (cat /etc/resolv|nslookup (web$|nosuch|10\.))"
+    r"|dig @\S* (\+short|\+noall \+answer (\+additional _http|ext|-x|10-244|dns-version))",
 }
 JSON_OBJECT = re.compile(r'^(\{\n  "kind"|\{\n  "apiVersion"|\{"(kind|apiVersion|type)":)', re.M)
 # Tokens and private keys, plain or in base64, and tables, whose columns carry upstream's sentences.

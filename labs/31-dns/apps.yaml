@@ -3,7 +3,7 @@ kind: Pod
 metadata:
   name: client
 spec:
-  containers: [{name: main, image: busybox, command: [sleep, 365d]}]
+  containers: [{name: main, image: nicolaka/netshoot, command: [sleep, 365d]}]
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -62,7 +62,20 @@ struct ClusterZone: Sendable {
                 $0.type == question.type || $0.type == .cname || question.type == .any
             }
             if reply.answers.isEmpty { reply.authorities = [authority] }
+            reply.additionals = addresses(ofTargets: reply.answers)
             return reply
+        }
+    }
+
+    /// The A records of the hosts that SRV records name, which save the client further questions.
+    private func addresses(ofTargets records: [DNSRecord]) -> [DNSRecord] {
+        var seen: Set<String> = []
+        return records.flatMap { record -> [DNSRecord] in
+            guard case .srv(_, _, _, let target) = record.data,
+                seen.insert(target.description).inserted, let labels = target.labels(below: domain),
+                case .records(let found) = look(up: labels, as: target)
+            else { return [] }
+            return found.filter { $0.type == .a }
         }
     }
 
@@ -80,6 +93,13 @@ struct ClusterZone: Sendable {
 
     private func look(up labels: [String], as owner: DNSName) -> Found {
         guard let kind = labels.last else { return .records([authority]) }
+        if labels == ["dns-version"] {
+            let version = Array("1.1.0".utf8)
+            return .records([
+                DNSRecord(
+                    owner, timeToLive: timeToLive, .other(.txt, [UInt8(version.count)] + version))
+            ])
+        }
         guard kind == "svc" || kind == "pod" else { return .nothing }
         let rest = Array(labels.dropLast())
         guard let namespace = rest.last else { return .records([]) }

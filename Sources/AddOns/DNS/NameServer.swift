@@ -73,9 +73,10 @@ struct NameServer: Sendable {
         let name = question.name.lowercased
         guard name.isWithin(cluster.zones) else { return nil }
         let zones = cluster.domains.map { zone($0, cluster) }
-        let reply =
+        var reply =
             zones.lazy.compactMap { $0.answer(query, question) }.first
             ?? reverse(query, question, zones)
+        reply.recursionAvailable = false
         let isUnknown = reply.responseCode == .nameError
         return isUnknown && name.isWithin(cluster.passesOn) ? nil : reply
     }

@@ -10,6 +10,7 @@ extension Rows {
           mb: 2.223686
           tags: stable unstable 1.[23-27].[0-2] 1.28.[0-4] 1.29.[0-3] 1.[30-36].[0-1] 1.[37-38].0
           variants: glibc musl uclibc
+          when: {'1.28': &old {bin: /bin/nslookup=nslookup-1.28}, 1.28.3: *old, 1.28.4: *old}
           cmd: sh
         alpine:
           is: a shell and apk

@@ -52,6 +52,7 @@ extension StandardPrograms {
             ("pause", PauseProgram()), ("nginx", SiteProgram.nginx), ("apache", SiteProgram.apache),
             ("agnhost", AgnhostProgram()), ("cgi-server", CGIServer()),
             ("hosts-dns", HostsNameServer()),
+            ("nslookup-1.28", NslookupProgram(stopsAtFirst: true)),
             ("nnp", SmallProgram(IDProgram.effectiveUser)),
         ] + TutorialPrograms.all
 }

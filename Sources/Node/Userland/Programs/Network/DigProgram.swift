@@ -3,8 +3,11 @@ import PodNetwork
 import Simulation
 
 /// `dig`: asks name servers and shows their answers as records.
+///
+/// Differs: `dig` uses no EDNS, so it shows no OPT pseudosection, and it does not warn about `.local`.
 struct DigProgram: Applet {
-    static let usage = "[@SERVER] NAME [TYPE] [+short] [+search] [+tcp] [+noall +answer]"
+    static let usage =
+        "[@SERVER] NAME... [TYPE] [+short] [+search] [+showsearch] [+tcp] [+noall +answer]"
 
     private static let types: [String: DNSType] = [
         "A": .a, "AAAA": .aaaa, "CNAME": .cname, "PTR": .ptr, "SRV": .srv, "SOA": .soa,
@@ -12,29 +15,30 @@ struct DigProgram: Applet {
     ]
 
     /// What the command line asks for.
-    private struct Question {
-        var name = "."
+    private struct Request {
+        private static let parts: Set<String> = [
+            "cmd", "comments", "question", "answer", "authority", "additional", "stats",
+        ]
+
+        var names: [String] = []
         var type = DNSType.a
         var server: String?
         /// Flags after `+`, without those that `+no...` took back.
-        var flags: Set<String> = ["comments", "question", "answer", "stats"]
+        var flags = parts
 
         init(_ words: [String]) throws(AppletFailure) {
             var rest = words[...]
             while let word = rest.popFirst() {
                 if word.hasPrefix("+no") {
-                    let flag = String(word.dropFirst(3))
-                    if flag == "all" {
-                        flags = flags.subtracting(["comments", "question", "answer", "stats"])
-                    }
-                    flags.remove(flag)
+                    flags.subtract(word == "+noall" ? Self.parts : [String(word.dropFirst(3))])
                 } else if word.hasPrefix("+") {
                     flags.insert(String(word.dropFirst().prefix { $0 != "=" }))
                 } else if word.hasPrefix("@") {
                     server = String(word.dropFirst())
                 } else if word == "-x", let address = rest.popFirst() {
                     let labels = address.split(separator: ".").reversed()
-                    (name, type) = (labels.joined(separator: ".") + ".in-addr.arpa.", .ptr)
+                    names.append(labels.joined(separator: ".") + ".in-addr.arpa.")
+                    type = .ptr
                 } else if word == "-t" {
                     continue
                 } else if let type = DigProgram.types[word.uppercased()] {
@@ -42,79 +46,109 @@ struct DigProgram: Applet {
                 } else if word.hasPrefix("-") {
                     throw AppletFailure("Invalid option: \(word)", showsUsage: true)
                 } else if word != "IN" {
-                    name = word
+                    names.append(word)
                 }
             }
+            if names.isEmpty { names = ["."] }
         }
+
+        var searches: Bool { !flags.isDisjoint(with: ["search", "showsearch"]) }
     }
 
     func main(_ call: Call) async throws -> Int32 {
-        let question = try Question(call.arguments)
+        let request = try Request(call.arguments)
         var resolver = NameResolver(call.process)
-        if let server = question.server {
+        if let server = request.server {
             do throws(NameResolver.Failure) {
                 resolver.use(try await resolver.address(of: server))
             } catch {
                 throw AppletFailure("couldn't get address for '\(server)': not found", status: 10)
             }
         }
-        let searches = question.flags.contains("search")
-        let plain = question.name.hasSuffix(".") ? String(question.name.dropLast()) : question.name
-        for name in searches ? resolver.candidates(question.name) : [plain] {
-            let answer: DNSMessage
-            do throws(NameResolver.Failure) {
-                answer = try await resolver.ask(
-                    name, question.type, usesTCP: question.flags.contains("tcp"))
-            } catch {
-                if case .cancelled = error { throw CancellationError() }
-                try await call.print(";; connection timed out; no servers could be reached")
-                return 9
+        if request.flags.contains("cmd"), !request.flags.contains("short") {
+            try await call.print("\n; <<>> DiG 9.18 <<>> \(call.arguments.joined(separator: " "))")
+        }
+        for typed in request.names {
+            let absolute = typed.hasSuffix(".") ? typed : typed + "."
+            let candidates = resolver.candidates(request.searches ? typed : absolute)
+            for name in candidates {
+                let answer: DNSMessage
+                do throws(NameResolver.Failure) {
+                    answer = try await resolver.ask(
+                        name, request.type, usesTCP: request.flags.contains("tcp"))
+                } catch {
+                    if case .cancelled = error { throw CancellationError() }
+                    try await call.print(";; no servers could be reached")
+                    return 9
+                }
+                let isFinal = answer.responseCode != .nameError || name == candidates.last
+                if isFinal || request.flags.contains("showsearch") {
+                    for line in Self.lines(answer, request.flags, from: resolver.servers.first) {
+                        try await call.print(line)
+                    }
+                }
+                if isFinal { break }
             }
-            let isLast = name == resolver.candidates(question.name).last || !searches
-            if answer.responseCode == .nameError, !isLast { continue }
-            try await show(call, question, answer, resolver.servers.first)
-            return 0
         }
         return 0
     }
 
-    private func show(
-        _ call: Call, _ question: Question, _ answer: DNSMessage, _ server: IPv4Address?
-    ) async throws {
-        if question.flags.contains("short") {
-            for record in answer.answers { try await call.print(Self.data(record)) }
-            return
-        }
-        let flags = question.flags
-        if flags.contains("comments") {
-            let codes: [DNSMessage.ResponseCode: String] = [
-                .noError: "NOERROR", .nameError: "NXDOMAIN", .serverFailure: "SERVFAIL",
-                .refused: "REFUSED",
-            ]
-            let status = codes[answer.responseCode] ?? "FORMERR"
-            let authoritative = answer.isAuthoritative ? " aa" : ""
-            try await call.print(
-                "\n; <<>> DiG 9.18 <<>> \(call.arguments.joined(separator: " "))\n;; Got answer:\n"
-                    + ";; ->>HEADER<<- opcode: QUERY, status: \(status), id: \(answer.id)\n"
-                    + ";; flags: qr\(authoritative) rd ra; QUERY: 1, ANSWER: \(answer.answers.count), "
-                    + "AUTHORITY: \(answer.authorities.count), ADDITIONAL: 0\n")
-        }
-        if flags.contains("question"), let asked = answer.questions.first {
-            let type = Self.types.first { $0.value == asked.type }?.key ?? ""
-            try await call.print(";; QUESTION SECTION:\n;\(asked.name).\t\tIN\t\(type)\n")
-        }
-        if flags.contains("answer"), !answer.answers.isEmpty {
-            if flags.contains("comments") { try await call.print(";; ANSWER SECTION:") }
-            for record in answer.answers {
-                let type = Self.types.first { $0.value == record.type }?.key ?? "TYPE"
-                try await call.print(
-                    "\(record.name).\t\(record.timeToLive)\tIN\t\(type)\t\(Self.data(record))")
-            }
+    private static func lines(
+        _ answer: DNSMessage, _ flags: Set<String>, from server: IPv4Address?
+    ) -> [String] {
+        if flags.contains("short") { return answer.answers.map(data) }
+        let hasComments = flags.contains("comments")
+        var lines = hasComments ? header(answer) : []
+        let sections: [(name: String, rows: [String])] = [
+            ("question", answer.questions.map { row([";\($0.name).", "", "IN", name($0.type)]) }),
+            ("answer", answer.answers.map(row)), ("authority", answer.authorities.map(row)),
+            ("additional", answer.additionals.map(row)),
+        ]
+        for (name, rows) in sections where flags.contains(name) && !rows.isEmpty {
+            lines += hasComments ? [";; \(name.uppercased()) SECTION:"] + rows + [""] : rows
         }
         if flags.contains("stats"), let server {
-            try await call.print(
-                "\n;; Query time: 0 msec\n;; SERVER: \(server)#53(\(server)) (UDP)\n")
+            lines += [";; Query time: 0 msec", ";; SERVER: \(server)#53(\(server)) (UDP)", ""]
         }
+        return lines
+    }
+
+    private static func header(_ answer: DNSMessage) -> [String] {
+        let codes: [DNSMessage.ResponseCode: String] = [
+            .noError: "NOERROR", .nameError: "NXDOMAIN", .serverFailure: "SERVFAIL",
+            .refused: "REFUSED",
+        ]
+        let status = codes[answer.responseCode] ?? "FORMERR"
+        let (authority, recursion) = (
+            answer.isAuthoritative ? " aa" : "", answer.recursionAvailable ? " ra" : ""
+        )
+        let lines = [
+            ";; Got answer:", ";; ->>HEADER<<- opcode: QUERY, status: \(status), id: \(answer.id)",
+            ";; flags: qr\(authority) rd\(recursion); QUERY: 1, ANSWER: \(answer.answers.count), "
+                + "AUTHORITY: \(answer.authorities.count), ADDITIONAL: \(answer.additionals.count)",
+        ]
+        let warning = ";; WARNING: recursion requested but not available"
+        return lines + (answer.recursionAvailable ? [""] : [warning, ""])
+    }
+
+    private static func name(_ type: DNSType) -> String {
+        types.first { $0.value == type }?.key ?? "TYPE"
+    }
+
+    private static func row(_ record: DNSRecord) -> String {
+        row(["\(record.name).", "\(record.timeToLive)", "IN", name(record.type), data(record)])
+    }
+
+    /// Puts the cells at the columns 0, 24, 32, 40 and 48 with tabs, or one blank after a long cell.
+    private static func row(_ cells: [String]) -> String {
+        var (line, column) = (cells[0], cells[0].count)
+        for (cell, stop) in zip(cells.dropFirst(), [24, 32, 40, 48]) where !cell.isEmpty {
+            let start = max(stop, column + 1)
+            let tabs = start / 8 - column / 8
+            line += (tabs > 0 ? String(repeating: "\t", count: tabs) : " ") + cell
+            column = start + cell.count
+        }
+        return line
     }
 
     private static func data(_ record: DNSRecord) -> String {

@@ -1,10 +1,20 @@
 import Encoding
+import Machine
 import PodNetwork
 import Simulation
 
 /// `nslookup`: BusyBox's layout, real DNS messages.
+///
+/// BusyBox asks for a name without a dot in all search domains at once, and fails if one of them does
+/// not have it. BIND's `nslookup`, and BusyBox up to 1.28, stop at the first name that exists.
+///
+/// Differs: BusyBox's `nslookup` also tries the search domains for a name with a dot, as version 1.28 did;
+/// the other versions of `nslookup` print in BusyBox's layout.
 struct NslookupProgram: Applet {
     static let usage = "[-type=TYPE] HOST [DNS_SERVER]"
+
+    /// Whether it is one of the versions that stop at the first name that exists.
+    var stopsAtFirst = false
 
     func main(_ call: Call) async throws -> Int32 {
         var types: [DNSType] = [.a, .aaaa]
@@ -33,63 +43,63 @@ struct NslookupProgram: Applet {
             }
         }
         guard let server = resolver.servers.first else { throw AppletFailure("no name servers") }
-        let (names, questions) = plan(host, types, resolver)
-        var answers: [(String, DNSMessage)] = []
-        for name in names {
-            var found = false
-            for type in questions {
-                do throws(NameResolver.Failure) {
-                    let answer = try await resolver.ask(name, type)
-                    answers.append((name, answer))
-                    if !answer.answers.isEmpty { found = true }
-                } catch {
-                    if case .cancelled = error { throw CancellationError() }
-                    throw AppletFailure(
-                        "write to '\(server)': Connection refused\n;; connection timed out; no servers could be reached\n"
-                    )
-                }
+        let answers: [(name: String, message: DNSMessage)]
+        do throws(NameResolver.Failure) {
+            // BIND's nslookup comes in one package with dig.
+            let isBIND = call.files.exists("/usr/bin/dig")
+            if let address = IPv4Address(host) {
+                let labels = address.description.split(separator: ".").reversed()
+                answers = try await ask(
+                    [labels.joined(separator: ".") + ".in-addr.arpa"], [.ptr], resolver)
+            } else if stopsAtFirst || isBIND || host.contains(".") || resolver.search.isEmpty {
+                answers = try await askInTurn(host, types, resolver)
+            } else {
+                answers = try await ask(resolver.search.map { "\(host).\($0)" }, types, resolver)
             }
-            if found { break }
+        } catch {
+            if case .cancelled = error { throw CancellationError() }
+            throw AppletFailure(
+                "write to '\(server)': Connection refused\n;; connection timed out; no servers could be reached\n"
+            )
         }
         try await call.print("Server:\t\t\(server)")
         try await call.print("Address:\t\(server):53")
         try await call.print("")
-        return try await show(call, answers)
+        for (name, message) in answers { try await show(call, name, message) }
+        return answers.allSatisfy { $0.message.responseCode == .noError } ? 0 : 1
     }
 
-    private func plan(
+    private func ask(
+        _ names: [String], _ types: [DNSType], _ resolver: NameResolver
+    ) async throws(NameResolver.Failure) -> [(name: String, message: DNSMessage)] {
+        var answers: [(name: String, message: DNSMessage)] = []
+        for type in types {
+            for name in names { answers.append((name, try await resolver.ask(name, type))) }
+        }
+        return answers
+    }
+
+    /// The answers for the first candidate that exists, or else those for `host` as it was typed.
+    private func askInTurn(
         _ host: String, _ types: [DNSType], _ resolver: NameResolver
-    ) -> ([String], [DNSType]) {
-        if let address = IPv4Address(host) {
-            let reversed = address.description.split(separator: ".").reversed().joined(
-                separator: ".")
-            return ([reversed + ".in-addr.arpa"], [.ptr])
+    ) async throws(NameResolver.Failure) -> [(name: String, message: DNSMessage)] {
+        var asTyped: [(name: String, message: DNSMessage)] = []
+        for name in resolver.candidates(host) {
+            let answers = try await ask([name], types, resolver)
+            if answers.contains(where: { !$0.message.answers.isEmpty }) { return answers }
+            if name.count <= host.count { asTyped = answers }
         }
-        return (resolver.candidates(host), types)
+        return asTyped
     }
 
-    private func show(_ call: Call, _ answers: [(String, DNSMessage)]) async throws -> Int32 {
-        let hasFound = answers.contains { !$0.1.answers.isEmpty }
-        var status: Int32 = hasFound ? 0 : 1
-        for (name, answer) in answers {
-            if answer.answers.isEmpty {
-                if answer.responseCode == .nameError {
-                    try await call.print("** server can't find \(name): NXDOMAIN")
-                    try await call.print("")
-                    if hasFound { status = 0 }
-                } else if answer.responseCode != .noError {
-                    try await call.print("** server can't find \(name): SERVFAIL")
-                    try await call.print("")
-                }
-                continue
-            }
-            if !answer.isAuthoritative { try await call.print("Non-authoritative answer:") }
-            for record in answer.answers {
-                if let line = Self.shown(record) { try await call.print(line) }
-            }
-            try await call.print("")
+    private func show(_ call: Call, _ name: String, _ answer: DNSMessage) async throws {
+        guard answer.responseCode == .noError else {
+            let code = answer.responseCode == .nameError ? "NXDOMAIN" : "SERVFAIL"
+            return try await call.print("** server can't find \(name): \(code)\n")
         }
-        return status
+        if answer.answers.isEmpty { return }
+        if !answer.isAuthoritative { try await call.print("Non-authoritative answer:") }
+        try await call.print(answer.answers.compactMap(Self.shown) + [""])
     }
 
     /// One record as a line or two; nil for a type that is not shown.
