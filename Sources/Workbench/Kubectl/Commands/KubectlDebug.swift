@@ -132,15 +132,8 @@ enum KubectlDebug {
             let now = state(object)
             return now["running"] != nil || now["terminated"] != nil ? .done : .notYet
         }
-        let current = try await invocation.get(pod.mapping, pod.name)
-        guard state(current.object)["terminated"] != nil else {
-            return try await KubectlAttach.attach(current, container: container, invocation)
-        }
-        let log = try await invocation.client().send(
-            "GET", current.path("log"), query: [("container", container)], form: .raw)
-        if case .stream(let stream) = log.body { try await KubectlRaw.copy(stream, invocation) }
-        if case .bytes(let bytes) = log.body {
-            try await invocation.write(bytes, to: invocation.environment.standardOutput)
+        try await KubectlAttach.attachOrShowLog(pod, container: container, invocation) {
+            state($0)["terminated"] != nil
         }
     }
 }

@@ -84,10 +84,12 @@ enum KubectlDiff {
         guard let live else {
             return (nil, try await client.create(info, query: query))
         }
+        // The annotation of `apply` stays as it is, so that it is not shown as a difference.
+        let last = live["metadata"]["annotations"][LastApplied.annotation]
+        var modified = info.object
+        if let last { modified["metadata"]["annotations"][LastApplied.annotation] = last }
         let patch = try ThreeWayPatch.make(
-            info.mapping,
-            last: live["metadata"]["annotations"][LastApplied.annotation].string,
-            modified: info.object, current: live)
+            info.mapping, last: last.string, modified: modified, current: live)
         let merged = try await client.value(
             "PATCH", info.path, query: query, body: patch.patch, contentType: patch.type)
         return (live, merged)

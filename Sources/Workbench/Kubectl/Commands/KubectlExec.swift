@@ -98,6 +98,36 @@ enum KubectlAttach {
             invocation, pod, subresource: "attach", [("container", container)]
         ).run()
     }
+
+    /// Attaches to a container that has just started, or shows its log if it has ended by then.
+    static func attachOrShowLog(
+        _ pod: ResourceInfo, container: String? = nil, _ invocation: Invocation,
+        hasEnded: (Value) -> Bool
+    ) async throws(KubectlError) {
+        // A real attach takes about this long, so the output of a short command is shown whole.
+        do { try await invocation.simulation.sleep(for: .milliseconds(500)) } catch {
+            throw .interrupted
+        }
+        let current = try await invocation.get(pod.mapping, pod.name)
+        if !hasEnded(current.object) {
+            do throws(KubectlError) {
+                return try await attach(current, container: container, invocation)
+            } catch {
+                // The container has ended before the kubelet could report it.
+                guard case .message(let reason) = error else { throw error }
+                try await invocation.printError(
+                    "warning: couldn't attach to pod/\(pod.name), falling back to streaming logs: \(reason)\n"
+                )
+            }
+        }
+        let log = try await invocation.client().send(
+            "GET", current.path("log"), query: container.map { [("container", $0)] } ?? [],
+            form: .raw)
+        if case .stream(let stream) = log.body { try await KubectlRaw.copy(stream, invocation) }
+        if case .bytes(let bytes) = log.body {
+            try await invocation.write(bytes, to: invocation.environment.standardOutput)
+        }
+    }
 }
 
 /// Which pod, and which of its containers, `exec`, `attach` and `logs` mean.

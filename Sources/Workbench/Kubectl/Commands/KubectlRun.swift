@@ -187,30 +187,8 @@ enum KubectlRun {
                 return object == nil ? .failed(.message("pod \(pod.name) was deleted")) : .notYet
             }
         }
-        // A real attach takes about this long. A short command has ended by then, and its log is shown whole.
-        do { try await invocation.simulation.sleep(for: .milliseconds(500)) } catch {
-            throw .interrupted
-        }
-        let current = try await invocation.get(pod.mapping, pod.name)
-        let phase = current.object["status"]["phase"].string
-        var needsLog = phase != "Running"
-        do throws(KubectlError) {
-            if !needsLog { try await KubectlAttach.attach(current, invocation) }
-        } catch {
-            // The container has ended before the kubelet could report it.
-            guard case .message(let reason) = error else { throw error }
-            try await invocation.printError(
-                "warning: couldn't attach to pod/\(pod.name), falling back to streaming logs: \(reason)\n"
-            )
-            needsLog = true
-        }
-        if needsLog {
-            let log = try await invocation.client().send("GET", current.path("log"), form: .raw)
-            if case .bytes(let bytes) = log.body {
-                try await invocation.write(bytes, to: invocation.environment.standardOutput)
-            } else if case .stream(let stream) = log.body {
-                try await KubectlRaw.copy(stream, invocation)
-            }
+        try await KubectlAttach.attachOrShowLog(pod, invocation) {
+            $0["status"]["phase"] != "Running"
         }
         try await takeExitCode(of: pod, invocation)
     }

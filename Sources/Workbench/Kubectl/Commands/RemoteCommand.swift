@@ -114,6 +114,11 @@ struct RemoteCommand {
                 group.addTask { [streams] in await session.standardError.copy(to: streams.error) }
                 let typing = input.map { input in
                     invocation.simulation.spawn("kubectl stdin") {
+                        [simulation = invocation.simulation] in
+                        // A session that fails at once must not take the next typed line.
+                        guard (try? await simulation.sleep(for: .milliseconds(1))) != nil else {
+                            return
+                        }
                         await input.copy(to: session.standardInput)
                         session.standardInput.closeWriting()
                     }
