@@ -46,6 +46,24 @@ struct WhyTests {
         #expect(lines.last?.contains("default-scheduler waits for") == true)
     }
 
+    @Test("an object that no component reconciles names what it waits for")
+    func obstacles() throws {
+        let console = try console()
+        func now(_ object: String) -> String {
+            console.type("why " + object).drop { !$0.hasPrefix("now") }.joined()
+        }
+        let run = "kubectl run --image=nginx --overrides="
+        console.type(run + #"'{"spec":{"schedulerName":"nobody"}}' a"#)
+        #expect(now("pod/a").hasSuffix("waits for the scheduler nobody"))
+        console.type(run + #"'{"spec":{"schedulingGates":[{"name":"a.b/c"}]}}' b"#)
+        #expect(now("pod/b").hasSuffix("scheduling gate a.b/c"))
+        console.type("kubectl create configmap c")
+        console.type(#"kubectl patch configmap c -p '{"metadata":{"finalizers":["a.b/d"]}}'"#)
+        #expect(now("cm/c").contains("no component is working"))
+        console.type("kubectl delete configmap c --wait=false")
+        #expect(now("cm/c").hasSuffix("finalizer a.b/d"))
+    }
+
     @Test(
         "each link of a hundred random histories happened, in that order", arguments: 1...UInt64(4))
     func randomHistories(seed: UInt64) throws {

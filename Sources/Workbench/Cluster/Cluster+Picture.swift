@@ -6,13 +6,18 @@ import Kinds
 import PodNetwork
 package import Simulation
 
-/// What the page draws. Reading it sends no request, so a session replays the same with and without a page.
+/// What the page draws and `why` reads. Reading it sends no request, so a session replays the same with and without a page.
 extension Cluster {
     /// **Unit**: nodes, pods of a node, Services, and endpoints of a Service.
     private static let drawnMax = 24
 
     private func cached<Kind: APIObject>(_: Kind.Type) -> [Kind] {
         apiServer?.registry.cachedList(Kind.resource).map { Kind($0) } ?? []
+    }
+
+    /// An object as the API server's cache has it.
+    package func cachedObject(_ resource: APIResource, namespace: String, name: String) -> Value? {
+        apiServer?.registry.cached(resource.groupVersionResource, namespace: namespace, name: name)
     }
 
     /// The nodes with their pods, and the pods that have no node yet.

@@ -41,7 +41,7 @@ struct MasterHost {
             "vim": EditorProgram(editor: editor), "nano": EditorProgram(editor: editor),
             "edit": EditorProgram(editor: editor), "clock": ClockProgram(control: control),
             "terminal": TerminalProgram(control: control),
-            "trace": TraceProgram(cluster: cluster), "why": WhyProgram(),
+            "trace": TraceProgram(cluster: cluster), "why": WhyProgram(cluster: cluster),
             "power": PowerProgram(cluster: cluster), "addons": AddOnsProgram(),
             "step": StepProgram(control: control),
         ]

@@ -25,11 +25,11 @@ struct ClaimBinder: Reconciler {
     ) {
         let events = EventRecorder(client: client, component: "persistentvolume-controller")
         let claims = Controller(
-            "persistentvolume-binder-controller claims", of: PersistentVolumeClaim.kind,
+            "persistentvolume-binder-controller", of: PersistentVolumeClaim.kind,
             simulation: client.simulation,
             reconciler: Self(informers: informers, client: client, events: events))
         let volumes = Controller(
-            "persistentvolume-binder-controller volumes", of: PersistentVolume.kind,
+            "persistentvolume-reclaim-controller", of: PersistentVolume.kind,
             simulation: client.simulation,
             reconciler: VolumeKeeper(informers: informers, client: client, events: events))
         informers.claims.onChange { change in

@@ -1,4 +1,5 @@
 import API
+import Cluster
 import Machine
 import Simulation
 
@@ -7,6 +8,8 @@ struct WhyProgram: Program {
     private static let usage = "usage: why KIND/NAME [-n NAMESPACE] [--all], as in: why pod/web"
     /// **Unit**: paragraphs that are shown from the start and from the end of a long chain.
     private static let (head, tail) = (4, 6)
+
+    let cluster: Cluster
 
     private struct Question {
         var kind: String
@@ -62,8 +65,14 @@ struct WhyProgram: Program {
                 HistoryText.rows("...", ["\(hidden) more steps; --all shows them"])
             ]
         }
-        let waits = chain.waiting(on: subject).compactMap(\.reconcile).map {
+        var waits = chain.waiting(on: subject).compactMap(\.reconcile).map {
             "\($0.component) waits for \($0.awaited ?? "")"
+        }
+        if waits.isEmpty, let resource = ResourceCatalog.shared.resource(called: question.kind),
+            let object = cluster.cachedObject(
+                resource, namespace: subject.namespace, name: subject.name)
+        {
+            waits = Self.obstacles(of: object, kind: subject.kind)
         }
         paragraphs.append(
             HistoryText.rows(
@@ -73,5 +82,21 @@ struct WhyProgram: Program {
         }
         try? await process.output.write(paragraphs.joined().map { $0 + "\n" }.joined())
         return 0
+    }
+
+    /// What the object itself says that it waits for, where no running component reconciles it.
+    private static func obstacles(of object: Value, kind: String) -> [String] {
+        if object["metadata"]["deletionTimestamp"] != nil {
+            return (object["metadata"]?.texts("finalizers") ?? []).map {
+                "its deletion waits for the removal of the finalizer \($0)"
+            }
+        }
+        guard kind == Pod.kind, let spec = object["spec"], spec.text("nodeName").isEmpty else {
+            return []
+        }
+        let gates = spec.list("schedulingGates").map {
+            "it waits for the removal of the scheduling gate \($0.text("name"))"
+        }
+        return gates.isEmpty ? ["it waits for the scheduler \(spec.text("schedulerName"))"] : gates
     }
 }
