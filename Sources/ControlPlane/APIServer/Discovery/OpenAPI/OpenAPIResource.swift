@@ -1,4 +1,5 @@
 import API
+import Kinds
 
 /// The paths and operations of one resource.
 struct OpenAPIResource {
@@ -130,13 +131,8 @@ struct OpenAPIResource {
 
     /// Resources whose deletion answers with the object rather than with a Status.
     private var returnsDeleted: Bool {
-        let names: Set<String> = [
-            "pods", "podtemplates", "resourcequotas", "serviceaccounts", "services",
-            "persistentvolumes", "persistentvolumeclaims", "storageclasses", "csidrivers",
-            "csinodes", "volumeattachments",
-        ]
-        return custom == nil
-            && (names.contains(resource.name) || resource.group == "resource.k8s.io")
+        ResourceTraits(GroupResource(group: resource.group, resource: resource.name))
+            .returnsDeletedObject
     }
 
     /// Read, replace and patch of an object or a part of it, as far as the verbs go.
