@@ -74,12 +74,12 @@ package struct ManifestRun: Sendable {
                 let name = lease["metadata"]["name"].string ?? ""
                 let renewed = lease["spec"]["renewTime"].string
                     .flatMap { CivilTime(rfc3339: $0)?.instant }
-                if let renewed, renewed.duration(to: now) < Self.patience { continue }
+                if let renewed, renewed.duration(to: now) < Self.renewalTimeout { continue }
                 complaints.append("\(name) has not renewed its lease for a minute")
             }
         }
     }
 
     /// More than the longest interval in which a part of the cluster renews its lease.
-    private static let patience = Duration.minutes(1)
+    private static let renewalTimeout = Duration.minutes(1)
 }

@@ -157,7 +157,7 @@ package struct Judge {
         var difference = compare(command, replayed, result.start)
         if isLook, difference != nil {
             // The learner may have looked later: the replay types as fast as a person can.
-            for pause in Self.patience {
+            for pause in Self.retryDelays {
                 guard let again = console.runAgain(line, after: pause) else { break }
                 let shown = again.output.droppingEmptyEnd
                 mask = before
@@ -177,7 +177,7 @@ package struct Judge {
 
     /// How long a replay lets the cluster go on, one time after another, before it takes another
     /// look at something that is on its way.
-    private static let patience: [Duration] = [1, 2, 4, 8, 16, 32].map { .seconds($0) }
+    private static let retryDelays: [Duration] = [1, 2, 4, 8, 16, 32].map { .seconds($0) }
 
     /// Waits for the states of the open step that are on their way: a learner who goes on has seen
     /// that a pod runs.
