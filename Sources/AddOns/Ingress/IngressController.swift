@@ -11,8 +11,8 @@ import PodNetwork
 /// Watches Ingresses, Services and EndpointSlices, and configures the proxy in the same container.
 ///
 /// Upstream: kubernetes/ingress-nginx.
-/// Differs: there is no Gateway API. The Ingress controller has no admission webhook and no ConfigMap, and
-/// passes on only HTTP/1.1 without upgrades.
+/// Differs: no controller implements the Gateway API; only its kinds can be installed. The Ingress
+/// controller has no admission webhook and no ConfigMap, and passes on only HTTP/1.1 without upgrades.
 struct IngressController: Sendable {
     private let container: AddOnContainer
     private let loops: Operator
