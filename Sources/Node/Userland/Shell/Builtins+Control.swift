@@ -71,6 +71,9 @@ extension Builtins {
         let positional = shell.state.positional
         if arguments.count > 2 { shell.state.positional = Array(arguments.dropFirst(2)) }
         defer { if arguments.count > 2 { shell.state.positional = positional } }
+        let outerFiles = shell.state.variables["BASH_SOURCE"]
+        shell.state.enter(file: name)
+        defer { shell.state.variables["BASH_SOURCE"] = outerFiles }
         do { return try await shell.runText(text(content), io) } catch Unwind.leaveFunction(
             let status)
         {

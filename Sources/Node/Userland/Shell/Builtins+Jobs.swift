@@ -90,6 +90,9 @@ extension Builtins {
         }
         let names = words.count == 1 ? words : Array(words.dropFirst())
         for word in names {
+            if ["ERR", "DEBUG", "RETURN"].contains(word) {
+                throw ShellFailure("trap: \(word): not supported by this shell", status: 1)
+            }
             guard let name = SignalName.canonical(word) else {
                 throw ShellFailure("trap: \(word): invalid signal specification", status: 1)
             }

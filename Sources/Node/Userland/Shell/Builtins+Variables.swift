@@ -137,6 +137,7 @@ extension Builtins {
             "e": \.exitsOnError, "errexit": \.exitsOnError, "x": \.traces, "xtrace": \.traces,
             "u": \.refusesUnset, "nounset": \.refusesUnset, "f": \.avoidsGlobbing,
             "noglob": \.avoidsGlobbing, "pipefail": \.failsInPipes,
+            "E": \.inheritsErrorTrap, "errtrace": \.inheritsErrorTrap,
         ]
 
     private static let shift: Builtin = { shell, arguments, _ in

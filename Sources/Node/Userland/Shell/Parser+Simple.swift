@@ -41,7 +41,12 @@ extension Parser {
         var words: [Word] = []
         try skipNewlines()
         while case .word(let word) = try peek() {
-            words.append(word)
+            // A blank between brackets belongs to the key: `[b c]=2` is one element.
+            if let open = words.last, open.after("[") != nil, open.cut(at: "]") == nil {
+                words[words.count - 1] = Word(parts: open.parts + [.quoted(" ")] + word.parts)
+            } else {
+                words.append(word)
+            }
             advance()
             try skipNewlines()
         }

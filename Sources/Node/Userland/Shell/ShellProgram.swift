@@ -38,7 +38,7 @@ package struct ShellProgram: Program {
                     case "l": isLogin = true
                     case "i": isInteractive = true
                     case "s": break
-                    case "e", "x", "u", "f": options.append("\(sign)\(letter)")
+                    case "e", "x", "u", "f", "E": options.append("\(sign)\(letter)")
                     case "o": options += ["\(sign)o", rest.popFirst() ?? ""]
                     default: problem = word
                     }
@@ -85,7 +85,11 @@ package struct ShellProgram: Program {
         _ terminal: any Terminal
     ) async -> Int32 {
         let session = ShellSession(process: process, dialect: dialect, name: invocation.name)
-        if invocation.isLogin { await session.source("/etc/profile") }
+        if invocation.isLogin {
+            await session.source("/etc/profile")
+        } else if kind == .bash {
+            await session.source("/etc/bashrc")
+        }
         let home = session.value("HOME") ?? process.machine.user.home
         if kind == .bash { await session.source(home + "/.bashrc") }
         let status = await session.runInteractively(terminal)
@@ -120,6 +124,7 @@ package struct ShellProgram: Program {
                     await cannotOpen(script, error, process)
                     return error == .notFound ? 127 : 126
                 }
+                shell.state.enter(file: script)
                 return try await shell.runWhole(content, io)
             }
             shell.state.options.reads = true

@@ -63,6 +63,8 @@ struct ShellState: Sendable {
         var refusesUnset = false
         var avoidsGlobbing = false
         var failsInPipes = false
+        /// `set -E`. It only concerns the ERR trap, which `trap` refuses.
+        var inheritsErrorTrap = false
         var reads = false
     }
 
@@ -74,6 +76,7 @@ struct ShellState: Sendable {
         if isInteractive { letters += "i" }
         if options.refusesUnset { letters += "u" }
         if options.traces { letters += "x" }
+        if options.inheritsErrorTrap { letters += "E" }
         if options.reads { letters += "s" }
         return letters
     }
@@ -88,6 +91,15 @@ struct ShellState: Sendable {
     }
 
     func value(_ name: String) -> String? { variables[name]?.value ?? variables[name]?.array?["0"] }
+
+    /// Puts a file that bash begins to run at the front of `BASH_SOURCE`.
+    ///
+    /// Differs: `BASH_SOURCE` lists the files being run; calling a function adds no entry.
+    mutating func enter(file: String) {
+        guard dialect.isBash else { return }
+        let outer = variables["BASH_SOURCE"]?.array?.values ?? []
+        variables["BASH_SOURCE"] = Variable(array: ShellArray([file] + outer))
+    }
 
     /// The characters that split fields.
     var separators: [UInt8] { variables["IFS"]?.value?.bytes ?? [.space, .tab, .newline] }

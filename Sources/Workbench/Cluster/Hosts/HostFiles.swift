@@ -47,11 +47,13 @@ struct HostFiles {
         try files.put("/etc/os-release", release)
         try files.put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n")
         try files.put("/etc/group", "root:x:0:\n")
+        // Gives a bash that is not a login shell the same prompt and aliases.
+        try files.put("/etc/bashrc", "if [ -f /etc/profile ]; then . /etc/profile; fi\n")
         try files.put(PublicAuthority.hostBundle, publicAuthority)
         for directory in [
             "/root", "/tmp", "/var/log", "/var/lib/etcd", "/etc/kubernetes/manifests",
             "/etc/cni/net.d", "/home", "/lib", "/media", "/mnt", "/opt", "/srv", "/usr/local/bin",
-            "/var/tmp", "/var/lib/kubelet",
+            "/var/tmp", "/var/lib/kubelet", "/etc/bash_completion.d",
         ] {
             try files.makeDirectory(directory, withParents: true)
         }

@@ -25,7 +25,7 @@ enum HostPrograms {
         if words.isEmpty && (options.has("i") || options.has("s"))
             || words.filter({ $0 != "-" && $0 != "root" }) == ["su"]
         {
-            words = ["bash"]
+            words = options.has("i") || words.contains("-") ? ["bash", "--login"] : ["bash"]
         }
         guard let name = words.first else { throw AppletFailure("", showsUsage: true) }
         return try await call.runProgram(Array(words), environment: environment) { error in

@@ -24,6 +24,11 @@ enum MissingPrograms {
             "write a shell script, or use: images add NAME --like nginx"
         ),
         ("snap brew apt-mark apt-key", "use apt-get install"),
+        ("apt-cache", "use apt-get list; each package has one version"),
+        (
+            "gpg add-apt-repository",
+            "its packages need no keys or repositories; use apt-get install"
+        ),
         ("tmux screen", "open a second terminal with: terminal NAME"),
         ("cfssl", "use openssl"), ("ab hey", "run curl in a loop"),
     ].reduce(into: [:]) { table, entry in

@@ -33,6 +33,12 @@ struct PackageManager: Applet {
         "tree", "wget",
     ]
 
+    /// Packages that guides install only to add a repository and its key.
+    private static let unneeded = [
+        "gpg", "gnupg", "gnupg2", "gnupg-agent", "lsb-release", "software-properties-common",
+        "yum-utils",
+    ]
+
     func main(_ call: Call) async throws -> Int32 {
         let words = call.arguments.filter { !$0.hasPrefix("-") }
         guard let command = words.first else { throw AppletFailure("", showsUsage: true) }
@@ -82,6 +88,10 @@ struct PackageManager: Applet {
     }
 
     private func install(_ package: String, _ call: Call) async throws {
+        guard !Self.unneeded.contains(package) else {
+            return try await call.print(
+                "Skipped \(package): Kubarium's packages need no keys or repositories.")
+        }
         let missing = try programs(of: package, call).filter {
             (try? call.process.executable(for: [$0])) == nil
         }

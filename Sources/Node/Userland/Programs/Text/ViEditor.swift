@@ -2,8 +2,8 @@ import Encoding
 
 /// vi's normal and insert modes on a text.
 ///
-/// Differs: from a pipe `vi` knows the keys `h j k l 0 ^ $ w f gg G / n i a I A o O x r D C dd dw cc cw
-/// yy p P u ZZ`, counts, and the commands `:w :q :x :s :d :g`; another key is refused by name.
+/// Differs: from a pipe `vi` knows the keys `h j k l 0 ^ $ w f gg G / n i a I A o O x r D C dd dw dG cc
+/// cw yy p P u ZZ`, counts, and the commands `:w :q :x :s :d :g`; another key is refused by name.
 struct ViEditor {
     private var lines: [[Character]] = []
     private(set) var row = 0
@@ -42,7 +42,7 @@ struct ViEditor {
             keys = keys.dropFirst(key.count)
             if key == ":" { return String(take(upTo: "\n").drop { $0 == ":" }).trimmed }
             if key == "ZZ" { return "x" }
-            if try !move(key, count) { try change(key, count ?? 1) }
+            if try !move(key, count) { try change(key, count) }
             guard lines.count <= 100_000 else {
                 throw AppletFailure("a file has at most 100,000 lines")
             }
@@ -114,8 +114,8 @@ struct ViEditor {
         throw AppletFailure("E486: Pattern not found: \(pattern)")
     }
 
-    private mutating func change(_ key: String, _ count: Int) throws {
-        let before = lines
+    private mutating func change(_ key: String, _ given: Int?) throws {
+        let (before, count) = (lines, given ?? 1)
         defer { undone = before }
         switch key {
         case "i": insert(at: column)
@@ -133,6 +133,11 @@ struct ViEditor {
         case "dd":
             yanked = Array(lines[row...].prefix(count))
             lines.removeSubrange(row..<row + yanked.count)
+        case "dG":
+            let other = max(1, min(given ?? .max, lines.count)) - 1
+            let range = min(row, other)...max(row, other)
+            (yanked, row) = (Array(lines[range]), range.lowerBound)
+            lines.removeSubrange(range)
         case "u": lines = undone ?? lines
         case _ where key.hasPrefix("r"):
             lines[row].replaceSubrange(column..<min(column + 1, line.count), with: key.dropFirst())

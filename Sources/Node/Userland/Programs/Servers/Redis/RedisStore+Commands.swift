@@ -1,8 +1,8 @@
 import Simulation
 
-/// The commands of Redis that learners type: keys, strings, numbers, lists, settings.
+/// The commands of Redis that learners type: keys, strings, numbers, lists, hashes, sets, settings.
 ///
-/// Differs: Redis has no commands for sets, streams, transactions or scripts.
+/// Differs: Redis has no commands for sorted sets, streams, transactions or scripts.
 /// Source: "Redis commands", redis.io.
 extension RedisStore {
     private struct Refusal: Error {
@@ -24,7 +24,8 @@ extension RedisStore {
         "TTL": 1...1, "PERSIST": 1...1,
         "LPUSH": 2...1000, "RPUSH": 2...1000, "LPOP": 1...1, "RPOP": 1...1, "LLEN": 1...1,
         "LRANGE": 3...3, "HSET": 3...1001, "HGET": 2...2, "HDEL": 2...1000, "HGETALL": 1...1,
-        "HLEN": 1...1,
+        "HLEN": 1...1, "SADD": 2...1000, "SREM": 2...1000, "SMEMBERS": 1...1, "SISMEMBER": 2...2,
+        "SCARD": 1...1,
     ]
 
     /// Does what a client asks for; `command` is its name and the words behind it.
@@ -43,6 +44,7 @@ extension RedisStore {
             if let answer = aboutServer(name, words) { return answer }
             if let answer = try aboutKeys(name, words) { return answer }
             if let answer = try aboutTexts(name, words) { return answer }
+            if name.hasPrefix("S") { return try aboutSets(name, words) }
             return try name.hasPrefix("H") ? aboutHashes(name, words) : aboutLists(name, words)
         } catch { return .error(error.text) }
     }
@@ -99,6 +101,7 @@ extension RedisStore {
             case .text: return .status("string")
             case .list: return .status("list")
             case .hash: return .status("hash")
+            case .set: return .status("set")
             }
         case "EXPIRE":
             guard self[key] != nil else { return .integer(0) }
@@ -155,7 +158,7 @@ extension RedisStore {
         switch self[key]?.content {
         case nil: return nil
         case .text(let text): return text
-        case .list, .hash: throw .kind
+        case .list, .hash, .set: throw .kind
         }
     }
 
@@ -192,7 +195,23 @@ extension RedisStore {
         return .integer(sum)
     }
 
-    // MARK: - Hashes and lists
+    // MARK: - Sets, hashes and lists
+
+    private mutating func aboutSets(_ name: String, _ words: [String]) throws(Refusal)
+        -> RedisValue
+    {
+        guard case .set(var members) = self[words[0]]?.content ?? .set([]) else { throw .kind }
+        let count = members.count
+        switch name {
+        case "SMEMBERS": return .list(members.sorted().map { .word($0) })
+        case "SISMEMBER": return .integer(members.contains(words[1]) ? 1 : 0)
+        case "SCARD": return .integer(count)
+        case "SREM": members.subtract(words.dropFirst())
+        default: members.formUnion(words.dropFirst())
+        }
+        if members.isEmpty { self[words[0]] = nil } else { put(.set(members), at: words[0]) }
+        return .integer(abs(members.count - count))
+    }
 
     private mutating func aboutHashes(_ name: String, _ words: [String]) throws(Refusal)
         -> RedisValue
@@ -222,7 +241,7 @@ extension RedisStore {
         switch self[key]?.content {
         case nil: break
         case .list(let known): items = known
-        case .text, .hash: throw .kind
+        case .text, .hash, .set: throw .kind
         }
         switch name {
         case "LPUSH": items = words.dropFirst().reversed() + items

@@ -11,6 +11,7 @@ struct RedisStore: Sendable {
         case text(String)
         case list([String])
         case hash([String: String])
+        case set(Set<String>)
     }
 
     struct Entry: Sendable, Hashable {
@@ -52,6 +53,7 @@ struct RedisStore: Sendable {
             case .text(let text): commands.append(["SET", key, text])
             case .list(let items): commands.append(["RPUSH", key] + items)
             case .hash(let fields): commands += fields.sorted(by: <).map { ["HSET", key, $0, $1] }
+            case .set(let members): commands += members.sorted().map { ["SADD", key, $0] }
             }
             if let end = entry.end {
                 commands.append(["EXPIRE", key, "\(now.duration(to: end).components.seconds + 1)"])
