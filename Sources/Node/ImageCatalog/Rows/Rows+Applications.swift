@@ -107,6 +107,16 @@ extension Rows {
                 insert into wp_visits values (now()); select count(*) from wp_visits') ||
                 { echo '<h1>Error establishing a database connection</h1>'; exit 1; }
               echo "<h1>WordPress</h1> Visit $visits"
+        bitnami/wordpress:
+          from: wordpress
+          is: one page that counts its visits in $WORDPRESS_DATABASE_HOST
+          variants: debian N r
+          ports: 8080
+          start: |
+            export WORDPRESS_DB_HOST="${WORDPRESS_DATABASE_HOST:-mariadb}"
+            export WORDPRESS_DB_NAME="${WORDPRESS_DATABASE_NAME:-bitnami_wordpress}"
+            export WORDPRESS_DB_USER="${WORDPRESS_DATABASE_USER:-bn_wordpress}"
+            export WORDPRESS_DB_PASSWORD="$WORDPRESS_DATABASE_PASSWORD"
         mongo-express:
           is: lists the databases of $ME_CONFIG_MONGODB_SERVER
           tags: 0.[49-54].0 1.0.[0-2]

@@ -145,6 +145,24 @@ extension Rows {
           from: .greeter
           is: starts after $APP_START_DELAY seconds
           start: 'sleep "${APP_START_DELAY:-0}"'
+        kodekloud/webapp-mysql:
+          is: logs in to the MySQL at $DB_Host
+          bin: mysql
+          ports: 8080
+          serves:
+            '*': |
+              result=$(MYSQL_PWD=$DB_Password mysql -h "${DB_Host:-localhost}" \
+                -u "${DB_User:-root}" -e 'select 1' 2>&1) && echo SUCCESS || echo "FAILED: $result"
+              echo "DB_Host=$DB_Host DB_User=$DB_User on $HOSTNAME"
+        kodekloud/webapp-conntest:
+          is: tries to connect to /?host=NAME&port=N
+          tags: web
+          ports: 8080
+          serves:
+            '*': |
+              if [ -z "$FORM_host" ]; then echo 'Connectivity test: ask for /?host=NAME&port=N'
+              elif nc -z -w 2 "$FORM_host" "${FORM_port:-80}"; then echo Success
+              else echo Failed; fi
         kodekloud/event-simulator:
           is: logs to /log/app.log
           dirs: /log

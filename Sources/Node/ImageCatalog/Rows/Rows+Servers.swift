@@ -61,6 +61,15 @@ extension Rows {
           files:
             /usr/local/apache2/htdocs/index.html: |
               <html><body><h1>It works!</h1></body></html>
+        bitnami/apache:
+          is: serves the files in /app
+          tags: 2.4.[10-66]
+          variants: debian N r
+          bin: /bin/bash
+          user: 1001
+          ports: 8080
+          cmd: httpd -f -p 8080 -h /app
+          files: {/app/index.html: "<html><body><h1>It works!</h1></body></html>\n"}
         caddy:
           is: serves files
           tags: '2.[0-10].[0-6]'

@@ -15,13 +15,28 @@ extension Rows {
           env: {NOTE: '%NAME% is a stand-in in Kubarium: it only answers with this line.'}
           start: echo "$NOTE"
           serves: {'*': echo "$NOTE"}
-        fluentd: {from: .agent, tags: 'v0.14.[0-25] v1.[0-19].[0-6]'}
-        fluent/fluentd: {from: .agent, tags: 'edge v0.14.[0-25] v1.[0-19].[0-6]'}
+        fluentd: {from: .agent, tags: 'v0.14.[0-25] v1.[0-19].[0-6]', variants: alpine debian N}
+        fluent/fluentd: {from: fluentd, tags: 'edge v0.14.[0-25] v1.[0-19].[0-6]'}
         quay.io/fluentd_elasticsearch/fluentd: {from: .agent, tags: 'v[2-5].[0-9].[0-5]'}
         registry.k8s.io/fluentd-elasticsearch: {from: .agent, tags: '1.[3-24] v2.[0-5].[0-4]'}
         registry.k8s.io/fluentd-gcp: {from: .agent, tags: '1.30'}
         docker.elastic.co/beats/filebeat: {from: .agent, tags: '[6-9].[0-19].[0-28]'}
-        flannel-io/flannel: {from: .agent, tags: 'v0.[20-27].[0-7]'}
+        flannel-io/flannel:
+          from: .agent
+          tags: 'v0.[20-27].[0-7]'
+          start: |
+            echo 'flannel is a stand-in in Kubarium: the pod network is provided already.'
+            exec pause
+        gcr.io/google-samples/xtrabackup:
+          from: .agent
+          tags: '1.0'
+          tools: mysql
+          links: {/usr/bin/ncat: xtrabackup, /usr/bin/xbstream: xtrabackup}
+          files:
+            /usr/bin/xtrabackup: |
+              #!/bin/sh
+              echo "${0##*/} is a stand-in in Kubarium: it does not copy databases." >&2
+              [ "$1" = --listen ] && exec pause
         fluent/fluent-bit: {from: .standIn, ports: 2020, tags: '[1-4].[0-9].[0-15]'}
         traefik:
           from: .standIn

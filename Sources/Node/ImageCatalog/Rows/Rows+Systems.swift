@@ -57,7 +57,13 @@ extension Rows {
           tags: '[3-4].[0-4].[0-57] 5.[0-3].[0-37]'
           variants: alpine
           bin: /bin/bash
+          entrypoint: docker-entrypoint.sh
           cmd: bash
+          files:
+            /usr/local/bin/docker-entrypoint.sh: |
+              #!/bin/sh
+              case "$1" in -*) set -- bash "$@" ;; esac
+              exec "$@"
         hello-world:
           is: prints a greeting
           base: scratch
@@ -118,6 +124,21 @@ extension Rows {
           bin: stress
           cmd: stress
         progrium/stress: {from: polinux/stress, entrypoint: stress, cmd: ''}
+        vish/stress:
+          is: uses -cpus CPUs, and -mem-total bytes at once
+          mb: 4
+          bin: stress
+          start: |
+            cpus=0 bytes=0
+            set -- $(echo " $*" | tr = ' ')
+            while [ $# -gt 0 ]; do
+              case "$1" in
+              -cpus|--cpus) cpus=$2 ;;
+              -mem-total|--mem-total) bytes=${2%i} ;;
+              esac
+              shift
+            done
+            exec stress --cpu "$cpus" --vm 1 --vm-bytes "$bytes"
 
         # Toolboxes.
         curlimages/curl:

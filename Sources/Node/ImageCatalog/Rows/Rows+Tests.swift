@@ -9,6 +9,7 @@ extension Rows {
           bin: /pause
           entrypoint: /pause
           user: '65535:65535'
+        registry.k8s.io/pause-amd64: {from: registry.k8s.io/pause}
         kubernetes/pause: {from: registry.k8s.io/pause}
         registry.k8s.io/busybox: {from: busybox}
         registry.k8s.io/ubuntu-slim: {from: ubuntu, tags: '0.[1-14]'}
