@@ -4,7 +4,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// Signing a request with an authority's key, and looking at a server's certificate.
+/// Signing a request with an authority's key, and verifying a file's or a server's certificate.
 ///
 /// Differs: `openssl s_client` closes the connection after the handshake.
 extension OpenSSLProgram {
@@ -32,6 +32,35 @@ extension OpenSSLProgram {
         try await write(PEM.encode(signed, as: "CERTIFICATE"), to: arguments["out"], call)
     }
 
+    /// Trusts the authorities in `-CAfile`, or else those of the system.
+    private func verifier(_ arguments: Arguments, _ call: Call) -> CertificateVerifier {
+        let bundles =
+            arguments["CAfile"].map { [call.process.resolve($0)] } ?? [
+                PublicAuthority.hostBundle, "/etc/ssl/certs/ca-certificates.crt",
+            ]
+        return CertificateVerifier(
+            roots: PEM.decode(bundles.compactMap(call.files.text).joined(), type: "CERTIFICATE"))
+    }
+
+    /// Checks a certificate's issuer and dates. The exit code is 2 if it is not accepted.
+    func verify(_ arguments: Arguments, _ call: Call) async throws -> Int32 {
+        // Reports a file that is missing.
+        if let path = arguments["CAfile"] { _ = try await call.content(path) }
+        let name = arguments[""] ?? "stdin"
+        let chain = PEM.decode(try await call.text(of: arguments[""] ?? "-"), type: "CERTIFICATE")
+        do throws(CertificateVerifier.Failure) {
+            _ = try verifier(arguments, call).verifyClient(
+                chain: Array(chain.prefix(1)), now: call.simulation.now)
+        } catch {
+            // The purpose is checked last, and `openssl verify` accepts any.
+            if error != .wrongPurpose {
+                return try await call.fail(
+                    "\(error.opensslText)\nerror \(name): verification failed", status: 2)
+            }
+        }
+        return try await call.succeed("\(name): OK")
+    }
+
     func connect(_ arguments: Arguments, _ call: Call) async throws {
         guard let (host, text) = (arguments["connect"] ?? arguments[""])?.halves(at: ":"),
             let port = UInt16(text)
@@ -49,16 +78,9 @@ extension OpenSSLProgram {
         else {
             throw AppletFailure("no peer certificate available: the server does not speak TLS")
         }
-        let bundles =
-            arguments["CAfile"].map { [call.process.resolve($0)] } ?? [
-                PublicAuthority.hostBundle, "/etc/ssl/certs/ca-certificates.crt",
-            ]
         var verdict = "Verification: OK"
         do {
-            try CertificateVerifier(
-                roots: PEM.decode(bundles.compactMap(call.files.text).joined(), type: "CERTIFICATE")
-            )
-            .verifyServer(
+            try verifier(arguments, call).verifyServer(
                 chain: chain, hostname: subject.dnsNames.first ?? server, now: call.simulation.now)
         } catch { verdict = "Verification error: " + error.opensslText }
         let shown = chain.prefix(arguments["showcerts"] == nil ? 1 : .max).map {

@@ -16,10 +16,12 @@ struct OpenSSLProgram: Applet {
           req [-new|-x509] -subj /CN=NAME/O=GROUP {-key FILE|-newkey ed25519 -keyout FILE}
               [-out FILE] [-days N] [-addext subjectAltName=DNS:NAME]
           x509 [-in FILE] [-noout] [-subject] [-issuer] [-dates] [-enddate] [-text]
+              [-ext subjectAltName] [-checkend SECONDS]
           x509 -req -in FILE -CA FILE -CAkey FILE [-out FILE] [-days N]
           req -in FILE [-noout] [-subject|-text]
           s_client -connect HOST:PORT [-servername NAME] [-CAfile FILE] [-showcerts]
-          rand {-base64|-hex} BYTES
+          verify [-CAfile FILE] FILE
+          rand {-base64|-hex} BYTES | version
         """
 
     /// Options by name; the operand has the empty name.
@@ -50,9 +52,14 @@ struct OpenSSLProgram: Applet {
                     call, values: "key newkey keyout out subj days addext",
                     switches: "new x509 nodes noenc sha256"), call)
         case "x509":
-            try await show(
-                parse(call, values: "in", switches: "noout subject issuer dates enddate text"), call
-            )
+            return try await show(
+                parse(
+                    call, values: "in ext checkend",
+                    switches: "noout subject issuer dates enddate text"), call)
+        case "verify": return try await verify(parse(call, values: "CAfile"), call)
+        case "version":
+            _ = try parse(call)
+            try await call.print("OpenSSL 3 (Kubarium's built-in openssl, with Ed25519 keys only)")
         case "rand":
             let arguments = try parse(call, switches: "base64 hex")
             guard let count = Int(arguments[""] ?? ""), (1...65_536).contains(count),
@@ -72,7 +79,9 @@ struct OpenSSLProgram: Applet {
         while let word = rest.popFirst() {
             let name = word.drop { $0 == "-" }
             if !word.hasPrefix("-") {
-                arguments[""] = word
+                guard arguments.updateValue(word, forKey: "") == nil else {
+                    throw AppletFailure.unsupported("a second operand (\(word))")
+                }
             } else if values.split(separator: " ").contains(name) {
                 guard let value = rest.popFirst() else {
                     throw AppletFailure("Option \(word) needs a value")
@@ -136,7 +145,11 @@ struct OpenSSLProgram: Applet {
         try await write(result, to: arguments["out"], call)
     }
 
-    private func show(_ arguments: Arguments, _ call: Call) async throws {
+    /// Prints parts of a certificate. The exit code is 1 if it expires within `-checkend` seconds.
+    private func show(_ arguments: Arguments, _ call: Call) async throws -> Int32 {
+        if let name = arguments["ext"], name != "subjectAltName" {
+            throw AppletFailure.unsupported("the extension \(name)")
+        }
         let pem = try await call.text(of: arguments["in"] ?? "-")
         guard let der = PEM.decode(pem, type: "CERTIFICATE").first,
             let subject = CertificateVerifier.subject(ofDER: der)
@@ -164,15 +177,28 @@ struct OpenSSLProgram: Applet {
             case "issuer": try await call.print("issuer=CN = " + subject.issuerCommonName)
             case "dates": try await call.print(["notBefore=" + dates[0], "notAfter=" + dates[1]])
             case "enddate": try await call.print("notAfter=" + dates[1])
+            case "ext" where others.isEmpty: _ = try await call.fail("No extensions in certificate")
+            case "ext":
+                try await call.print(["X509v3 Subject Alternative Name: ", "    " + others])
             case "text":
                 try await call.print(
                     ["Certificate:", "    Data:"] + (data + extensions).map { "        " + $0 })
             default: break
             }
         }
+        if let text = arguments["checkend"] {
+            guard let seconds = UInt32(text) else {
+                throw AppletFailure("-checkend needs a number of seconds")
+            }
+            let expires = call.simulation.now.duration(to: subject.notAfter) < .seconds(seconds)
+            try await call.print(
+                expires ? "Certificate will expire" : "Certificate will not expire")
+            return expires ? 1 : 0
+        }
         if arguments["noout"] == nil {
             try await write(PEM.encode(der, as: "CERTIFICATE"), to: nil, call)
         }
+        return 0
     }
 
     func lifetime(_ arguments: Arguments) throws -> Duration {
