@@ -42,7 +42,7 @@ enum Examples {
         files["controllers/job.yaml"] = object(
             "batch/v1", "Job", "pi",
             ["template": ["spec": pi.overlaid(with: ["restartPolicy": "Never"])]])
-        return files
+        return files.merging(tasks) { $1 }
     }()
 
     private static let guestbook = application([

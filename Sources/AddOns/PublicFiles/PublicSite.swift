@@ -13,6 +13,15 @@ package struct PublicSite: Sendable {
         "example.com",
     ]
 
+    /// Other addresses of add-ons' manifests, as `parts` shortens them, and the add-ons' names.
+    private static let otherAddresses = [
+        "raw.githubusercontent.com/flannel-io/flannel/Documentation/kube-flannel.yml": "flannel",
+        "raw.githubusercontent.com/coreos/flannel/Documentation/kube-flannel.yml": "flannel",
+        "github.com/cert-manager/cert-manager/releases/cert-manager.crds.yaml": "cert-manager",
+        "github.com/jetstack/cert-manager/releases/cert-manager.crds.yaml": "cert-manager",
+        "github.com/jetstack/cert-manager/releases/cert-manager.yaml": "cert-manager",
+    ]
+
     private let addOns: [AddOn]
 
     /// A site that also serves the manifests of `addOns`.
@@ -21,7 +30,8 @@ package struct PublicSite: Sendable {
     /// Nil if there is no such file.
     package func answer(_ path: String, at host: String) -> HTTPResponse? {
         let parts = Self.parts(host + path)
-        if let addOn = addOns.first(where: { Self.parts($0.url) == parts }) {
+        let name = Self.otherAddresses[parts.joined(separator: "/")]
+        if let addOn = addOns.first(where: { $0.name == name || Self.parts($0.url) == parts }) {
             return .text(addOn.manifest())
         }
         let (repository, rest) = (
