@@ -113,7 +113,19 @@ struct Kustomizer {
             try await invocation.printError(
                 "# Warning: '\(name)' is deprecated. Please use '\(successor)' instead.\n")
         }
+        try Self.checkImages(of: .object(file))
         return .object(file)
+    }
+
+    /// Refuses a tag without quotes that YAML reads as a number: `1.20` would become `1.2`.
+    private static func checkImages(of file: Value) throws(KubectlError) {
+        for rule in file.list("images") {
+            for field in ["name", "newName", "newTag", "digest"] where rule[field]?.real != nil {
+                throw .message(
+                    "invalid Kustomization: json: cannot unmarshal number into Go struct field Image.images.\(field) of type string"
+                )
+            }
+        }
     }
 
     private func documents(_ path: String) async throws(KubectlError) -> [Value] {
