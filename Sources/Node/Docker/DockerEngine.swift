@@ -53,6 +53,14 @@ package final class DockerEngine: Sendable {
         runtime.podSandboxes(ofPod: container.podUID).first
     }
 
+    /// The ports of the host that `run -P` may choose: Linux's ephemeral ports that no container has.
+    var freePorts: some Sequence<Int> {
+        let taken = runtime.containers(ofPod: nil).compactMap(sandbox).flatMap {
+            $0.config.portMappings.map(\.frontend.port)
+        }
+        return (32_768...60_999).lazy.filter { !taken.contains($0) }
+    }
+
     /// Creates a container in a sandbox of its own. `ports` maps those of the host to the container's.
     func create(
         _ config: CRI.ContainerConfig, ports: [(host: Int, container: Int)], usesHostNetwork: Bool
@@ -134,14 +142,21 @@ package final class DockerEngine: Sendable {
 extension NodeRuntime {
     /// The image of this name, which is pulled if the runtime lacks it.
     func obtain(_ name: String) async throws -> Image {
-        if image(name) == nil { _ = try await pullImage(name) }
+        if named(name) == nil { _ = try await pullImage(name) }
         return try local(name)
+    }
+
+    /// The image with this name. Podman calls the images that it builds `localhost/NAME`.
+    ///
+    /// Differs: `podman` shares Docker's images, and lists one that it has built without `localhost/`.
+    private func named(_ name: String) -> Image? {
+        image(name) ?? image(String(name.trimmingPrefix("localhost/")))
     }
 
     /// The image with this name, or whose ID begins so.
     func local(_ name: String) throws -> Image {
         guard
-            let found = image(name)
+            let found = named(name)
                 ?? images().first(where: { name.count > 3 && $0.imageID.contains("sha256:" + name) }
                 ).flatMap({ image($0.image) })
         else { throw AppletFailure("No such image: \(name)") }

@@ -14,7 +14,7 @@ extension DockerProgram {
     {
         let syntax = [
             "run":
-                "d,detach i,interactive t,tty rm name= p,publish= e,env= v,volume= w,workdir= u,user= entrypoint= network=",
+                "d,detach i,interactive t,tty rm name= p,publish= e,env= v,volume= w,workdir= u,user= entrypoint= network= P,publish-all restart=",
             "ps": "a,all q,quiet format=", "logs": "f,follow n,tail=",
             "exec": "i,interactive t,tty", "stop": "", "kill": "", "rm": "f,force",
         ]
@@ -102,7 +102,10 @@ extension DockerProgram {
         if let network = options["network"], !["host", "bridge"].contains(network) {
             throw AppletFailure.unsupported("the network \(network)")
         }
-        let ports = try options.all("publish").map { text in
+        if let policy = options["restart"], policy != "no" {
+            try await call.warn("--restart=\(policy) has no effect: Kubarium does not restart it")
+        }
+        var ports = try options.all("publish").map { text in
             let numbers = text.prefix { $0 != "/" }.split(separator: ":").suffix(2).compactMap {
                 UInt16($0)
             }
@@ -111,8 +114,13 @@ extension DockerProgram {
             }
             return (Int(numbers[0]), Int(numbers[1]))
         }
+        let config = try await configuration(options, call)
+        if options.has("publish-all"), options["network"] != "host" {
+            let exposed = try engine.runtime.local(config.image).config.ports
+            ports += zip(engine.freePorts, exposed.filter { !ports.map(\.1).contains($0) })
+        }
         let container = try await engine.create(
-            configuration(options, call), ports: ports,
+            config, ports: ports,
             usesHostNetwork: options["network"] == "host")
         let (isDetached, removes) = (options.has("detach"), options.has("rm"))
         // Runs even if this process is killed.

@@ -9,10 +9,10 @@ package import Userland
 package struct DockerProgram: Applet {
     package static let usage = """
         COMMAND
-          build -t NAME [-f FILE] [--build-arg K=V] [--target STAGE] DIRECTORY
+          build [-q] -t NAME [-f FILE] [--build-arg K=V] [--target STAGE] DIRECTORY
           images | pull NAME | push NAME | tag NAME NEW | rmi NAME | inspect NAME
-          save [-o FILE] NAME | load [-i FILE] | login
-          run [-dit] [--rm] [--name NAME] [-p PORT:PORT] [-e K=V] [-v DIR:DIR] IMAGE [COMMAND]
+          save [-o FILE] NAME | load [-i FILE] | login | version
+          run [-ditP] [--rm] [--name NAME] [-p PORT:PORT] [-e K=V] [-v DIR:DIR] IMAGE [COMMAND]
           ps [-aq] | logs [-f] NAME | exec [-it] NAME COMMAND | stop NAME | rm [-f] NAME
         """
 
@@ -22,8 +22,12 @@ package struct DockerProgram: Applet {
     package init(_ engine: DockerEngine) { self.engine = engine }
 
     package func main(_ call: Call) async throws -> Int32 {
-        let global = try LongOptions(call.arguments, "n,namespace= h,help", stopsAtOperand: true)
+        let global = try LongOptions(
+            call.arguments, "n,namespace= h,help v,version", stopsAtOperand: true)
         var words = global.operands[...]
+        if global.has("version") || words.first == "version" {
+            return try await call.succeed("\(call.name) version 0.0.0, built into Kubarium")
+        }
         guard var command = words.popFirst() else {
             return try await call.succeed("Usage: \(call.name) \(help)")
         }
@@ -49,7 +53,7 @@ package struct DockerProgram: Applet {
         _ command: String, _ words: ArraySlice<String>, _ store: NodeRuntime, _ call: Call
     ) async throws {
         let syntax = [
-            "build": "t,tag= f,file= build-arg= target= no-cache platform=",
+            "build": "t,tag= f,file= build-arg= target= no-cache platform= q,quiet",
             "images": "q,quiet a,all format=", "pull": "", "push": "tls-verify", "tag": "",
             "rmi": "f,force", "inspect": "f,format=", "save": "o,output=", "load": "i,input=",
             "login": "u,username= p,password= password-stdin",
@@ -110,14 +114,16 @@ package struct DockerProgram: Applet {
         let files = ["Dockerfile", "Containerfile"].map { Path.join(context, $0) }
         var builder = ImageBuilder(
             call, store, context: context,
-            given: Environment(options.all("build-arg").compactMap { $0.halves(at: "=") }))
+            given: Environment(options.all("build-arg").compactMap { $0.halves(at: "=") }),
+            isQuiet: options.has("quiet"))
         let image = try await builder.build(
             call.text(of: options["file"] ?? files.first(where: call.files.exists) ?? files[0]),
             target: options["target"])
-        try await call.print("Successfully built " + image.shortID)
+        try await call.print(
+            options.has("quiet") ? image.digest : "Successfully built " + image.shortID)
         for tag in options.has("tag") ? options.all("tag") : ["untagged:" + image.shortID] {
             try store.store(image, as: tag)
-            try await call.print("Successfully tagged " + tag)
+            if !options.has("quiet") { try await call.print("Successfully tagged " + tag) }
         }
     }
 

@@ -15,9 +15,12 @@ struct Instruction {
     /// The instructions of a file, with continued lines joined and comments left out.
     static func parse(_ file: String) -> [Instruction] {
         var (found, pending) = ([Instruction](), "")
-        for (index, line) in SavedText.lines(file).map(\.trimmed).enumerated()
-        where !line.isEmpty && !line.hasPrefix("#") {
-            pending += line.hasSuffix("\\") ? line.dropLast() + " " : line[...]
+        for (index, whole) in SavedText.lines(file).enumerated() {
+            let line = whole.trimmed
+            if line.isEmpty || line.hasPrefix("#") { continue }
+            // A continuation keeps its indentation, and nothing else is put between the lines.
+            if !pending.isEmpty { pending += whole.prefix(while: \.isWhitespace) }
+            pending += line.hasSuffix("\\") ? line.dropLast() : line[...]
             if line.hasSuffix("\\") { continue }
             let name = pending.prefix { !$0.isWhitespace }
             var instruction = Instruction(
@@ -35,16 +38,24 @@ struct Instruction {
         return found
     }
 
-    private var list: [String]? { (try? JSONParser.parse(text))?.array?.compactMap(\.string) }
+    /// The words of the JSON form; nil if the text is not in that form.
+    var list: [String]? { (try? JSONParser.parse(text))?.array?.compactMap(\.string) }
 
-    /// The command of RUN, CMD or ENTRYPOINT: a JSON list, or a line for the shell.
-    var command: [String] { list ?? ["/bin/sh", "-c", text] }
+    /// The command of RUN, CMD or ENTRYPOINT: a JSON list, or a line for `shell`.
+    func command(shell: [String]) -> [String] { list ?? shell + [text] }
 
     /// The words, without quotes and with `$NAME` and `${NAME:-default}` replaced.
     func words(_ variables: Environment) throws -> [String] {
-        if let list { return list }
         let pattern = try LinearPattern(#"\$(?:(\w+)|\{(\w+)(?::-([^}]*))?\})"#)
         var (cursor, words, budget) = (TextCursor(text), [String](), WorkBudget())
+        func expanded(_ piece: String) throws -> String {
+            try pattern.replacing(in: piece) {
+                let value = variables[$0.expand("$1$2")] ?? $0.expand("$3")
+                try budget.charge(bytes: value.utf8.count, times: 1000)
+                return value
+            }
+        }
+        if let list { return try list.map(expanded) }
         while !cursor.isAtEnd {
             var word = ""
             while !cursor.isAtEnd, !cursor.peek().isWhitespace {
@@ -53,14 +64,7 @@ struct Instruction {
                     "\"'".contains(first)
                     ? cursor.quoted() ?? ""
                     : cursor.take { !$0.isWhitespace && !"\"'".contains($0) }
-                word +=
-                    first == "'"
-                    ? piece
-                    : try pattern.replacing(in: piece) {
-                        let value = variables[$0.expand("$1$2")] ?? $0.expand("$3")
-                        try budget.charge(bytes: value.utf8.count, times: 1000)
-                        return value
-                    }
+                word += first == "'" ? piece : try expanded(piece)
             }
             words.append(word)
             cursor.skipSpace()

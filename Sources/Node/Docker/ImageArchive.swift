@@ -23,6 +23,7 @@ enum ImageArchive {
                 "Entrypoint": Value(texts: config.entrypoint), "Cmd": Value(texts: config.command),
                 "WorkingDir": .string(config.workingDirectory),
                 "Labels": Value(stringMap: config.labels),
+                "StopSignal": .string(String(config.stopSignal.rawValue)),
             ],
         ]
     }
@@ -64,7 +65,8 @@ enum ImageArchive {
             environment: Environment(config.texts("Env").compactMap { $0.halves(at: "=") }),
             entrypoint: config.texts("Entrypoint"), command: config.texts("Cmd"),
             workingDirectory: config.text("WorkingDir"), user: config.text("User"),
-            labels: config["Labels"].stringMap ?? [:])
+            labels: config["Labels"].stringMap ?? [:],
+            stopSignal: Int(config.text("StopSignal")).flatMap(Signal.init) ?? .terminate)
         image.config.ports =
             config["ExposedPorts"].object?.compactMap { Int($0.name.dropLast(4)) } ?? []
         for member in members.dropFirst() {

@@ -13,9 +13,13 @@ struct ImageBuilder {
     /// The values of `--build-arg`, and of the ARGs so far.
     private let given: Environment
     private var arguments = Environment()
-    private var stages: [(name: String?, image: Image)] = []
+    /// Whether the steps and the output of RUN are hidden.
+    private let isQuiet: Bool
+    /// Names are in lower case. `shell` runs the commands that are not JSON lists.
+    private var stages: [(name: String?, image: Image, shell: [String])] = []
 
-    init(_ call: Call, _ runtime: NodeRuntime, context: String, given: Environment) {
+    init(_ call: Call, _ runtime: NodeRuntime, context: String, given: Environment, isQuiet: Bool) {
+        self.isQuiet = isQuiet
         (self.call, self.runtime, self.context, self.given) = (call, runtime, context, given)
     }
 
@@ -27,11 +31,13 @@ struct ImageBuilder {
 
     /// The image of the stage `target`, or of the last.
     mutating func build(_ dockerfile: String, target: String?) async throws -> Image {
-        let instructions = Instruction.parse(dockerfile)
+        let (instructions, target) = (Instruction.parse(dockerfile), target?.lowercased())
         for (index, instruction) in instructions.enumerated() {
             if instruction.name == "FROM", target != nil, stages.last?.name == target { break }
-            try await call.print(
-                "Step \(index + 1)/\(instructions.count) : \(instruction.name) \(instruction.text)")
+            let step = "Step \(index + 1)/\(instructions.count)"
+            if !isQuiet {
+                try await call.print("\(step) : \(instruction.name) \(instruction.text)")
+            }
             do { try await perform(instruction) } catch let error
                 where !(error is CancellationError)
             {
@@ -64,25 +70,37 @@ struct ImageBuilder {
             var image = try await source(first)
             image.files = FileSystem(copying: image.files)
             inheritsCommand = true
-            return stages.append((words.count == 3 ? words[2] : nil, image))
+            let shell = stage(first).map { stages[$0].shell } ?? ["/bin/sh", "-c"]
+            return stages.append((words.count == 3 ? words[2].lowercased() : nil, image, shell))
         }
-        guard var image = stages.last?.image else {
+        guard var image = stages.last?.image, let shell = stages.last?.shell else {
             throw AppletFailure("no build stage in current context; begin with FROM")
         }
         let pairs =
             first.contains("=")
             ? words.compactMap { $0.halves(at: "=") }
             : [(first, words.dropFirst().joined(separator: " "))]
+        let command = instruction.command(shell: shell)
         switch instruction.name {
-        case "RUN": try await run(instruction.command, in: image)
+        case "RUN": try await run(command, in: image)
         case "COPY", "ADD": try await copy(words, instruction.flags, into: image)
         case "ENV": image.config.environment.merge(Environment(pairs))
         case "LABEL": image.config.labels.merge(pairs) { $1 }
-        case "CMD": (image.config.command, inheritsCommand) = (instruction.command, false)
+        case "CMD": (image.config.command, inheritsCommand) = (command, false)
         case "ENTRYPOINT":
-            image.config.entrypoint = instruction.command
+            image.config.entrypoint = command
             if inheritsCommand { image.config.command = [] }
         case "EXPOSE": image.config.ports += words.compactMap { Int($0.prefix(while: \.isNumber)) }
+        case "STOPSIGNAL":
+            guard let signal = SignalName.canonical(first).flatMap(SignalName.signal) else {
+                throw AppletFailure("the signal \(first) is unknown or not supported by Kubarium")
+            }
+            image.config.stopSignal = signal
+        case "SHELL":
+            guard let list = instruction.list, !list.isEmpty else {
+                throw AppletFailure("SHELL requires the arguments to be in JSON form")
+            }
+            stages[stages.count - 1].shell = list
         case "USER": image.config.user = first
         case "WORKDIR", "VOLUME":
             for word in words {
@@ -103,12 +121,14 @@ struct ImageBuilder {
     /// Whether the stage's CMD is still that of its base, which an ENTRYPOINT clears.
     private var inheritsCommand = true
 
+    /// The index of the stage with this name or number.
+    private func stage(_ name: String) -> Int? {
+        stages.indices.first { stages[$0].name == name.lowercased() || String($0) == name }
+    }
+
     /// An earlier stage, or an image.
     private func source(_ name: String) async throws -> Image {
-        if let index = stages.indices.first(where: { stages[$0].name == name || String($0) == name }
-        ) {
-            return stages[index].image
-        }
+        if let index = stage(name) { return stages[index].image }
         if name == "scratch", let reference = ImageReference(name) {
             return Image(reference, sizeBytes: 0, files: FileSystem(call.simulation))
         }
@@ -138,11 +158,12 @@ struct ImageBuilder {
                 for: command, path: variables["PATH"] ?? "", workingDirectory: image.resolve(""))
         } catch { throw AppletFailure(error.runtimeText) }
         try await call.flush()
+        let output: any ByteSink = isQuiet ? DiscardingSink() : call.process.output
         let code = try await machine.processes.start(
             program.program, arguments: program.arguments, environment: variables,
             workingDirectory: image.resolve(""),
             streams: .init(
-                input: FixedSource(call.simulation), output: call.process.output,
+                input: FixedSource(call.simulation), output: output,
                 error: call.process.error), on: machine
         ).wait()
         guard code == 0 else {
@@ -160,10 +181,9 @@ struct ImageBuilder {
             if let stage = flags["from"] { (try await source(stage).files, "") } else {
                 (call.files, context)
             }
-        let ignored = SavedText.lines(files.text(root + "/.dockerignore") ?? "").filter {
-            !$0.isEmpty
-        }.flatMap { call.process.paths(matching: "\(root)/\($0)") }.map {
-            call.process.resolve($0) + "/"
+        let rules = try IgnoreFile(root.isEmpty ? "" : files.text(root + "/.dockerignore") ?? "")
+        func isKept(_ path: String) -> Bool {
+            !rules.excludes(String(path.dropFirst(root.count).trimmingPrefix("/")))
         }
         let (place, owner) = (
             image.resolve(target), flags["chown"].flatMap(UserDatabase(image.files).user)
@@ -171,9 +191,12 @@ struct ImageBuilder {
         for word in words.dropLast() {
             // Resolving from the root keeps `..` inside the context.
             let named = call.process.resolve(root + call.process.resolve("/" + word))
-            let found =
+            let matching =
                 files.exists(named)
                 ? [named] : root.isEmpty ? [] : call.process.paths(matching: named)
+            let found = matching.filter { path in
+                isKept(path) || files.descendants(of: path).contains { isKept(Path.join(path, $0)) }
+            }
             if found.isEmpty { throw AppletFailure("\"/\(word)\": not found in the build context") }
             for path in found {
                 let isInto = target.hasSuffix("/") || image.files.isDirectory(place)
@@ -182,7 +205,7 @@ struct ImageBuilder {
                     ? files.descendants(of: path).map {
                         (Path.join(path, $0), Path.join(place, $0))
                     } : [(path, isInto ? Path.join(place, Path.name(path)) : place)]
-                for (from, to) in copies where !ignored.contains(where: (from + "/").hasPrefix) {
+                for (from, to) in copies where isKept(from) {
                     try image.files.makeDirectory(
                         files.isDirectory(from) ? to : Path.parent(to), withParents: true)
                     if !files.isDirectory(from) { try image.files.write(to, files.read(from)) }
@@ -196,6 +219,11 @@ struct ImageBuilder {
             }
         }
     }
+}
+
+/// Takes the output of RUN in a quiet build.
+private struct DiscardingSink: ByteSink {
+    func write(_ bytes: [UInt8]) {}
 }
 
 extension Image {
