@@ -50,7 +50,10 @@ struct MongoCollection {
         case _ where link["arguments"] == nil: return result[name] ?? .null
         case "pretty", "toArray": return result
         case "count": return Value(count: items.count)
-        case "limit": return .array(Array(items.prefix(max(0, argument.int ?? 0))))
+        // Zero means no limit, and a negative limit counts as a positive one.
+        case "limit":
+            let count = Int(clamping: (argument.int ?? 0).magnitude)
+            return count == 0 ? result : .array(Array(items.prefix(count)))
         case "sort":
             return .array(
                 (argument.object ?? Object()).reversed().reduce(items) { items, key in

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Machine
 import PodNetwork
 import Simulation
@@ -9,11 +10,19 @@ struct MySQLClient: DataClient {
     static let usage = "[-h HOST] [-P PORT] [-u USER] [-pPASSWORD] [-BNt] [-e SQL] [DATABASE]"
 
     func converse(_ call: Call) async throws -> Int32 {
+        let own =
+            call.name.hasSuffix("dump")
+            ? "A,all-databases B,databases single-transaction no-tablespaces"
+            : "D,database= e,execute= N,skip-column-names B,batch s,silent t,table"
         let options = try LongOptions(
             call.arguments.map { ["-p", "--password"].contains($0) ? "--ask" : $0 },
-            "h,host= P,port= u,user= p,password= D,database= e,execute= N,skip-column-names B,batch s,silent t,table protocol= ask"
+            "h,host= P,port= u,user= p,password= protocol= ask V,version " + own
         )
         let environment = call.process.environment
+        if options.has("version") {
+            let version = environment["MYSQL_VERSION"] ?? "8.4.5"
+            return try await call.succeed("\(call.name)  Ver \(version) for Linux (Kubarium)")
+        }
         var address = DataAddress(
             host: options["host"] ?? environment["MYSQL_HOST"] ?? "localhost",
             port: Int(options["port"] ?? "") ?? 3306, user: options["user"] ?? "root",
@@ -38,16 +47,42 @@ struct MySQLClient: DataClient {
         try await connection.ask(address.login)
         let console = SQLConsole(connection, .mySQL, database: address.database)
         if call.name.hasSuffix("dump") {
-            try await console.dump(call)
+            try await dump(console, options, call)
         } else {
             try await read(console, options, call)
         }
         return 0
     }
 
+    private func dump(_ console: SQLConsole, _ options: LongOptions, _ call: Call) async throws {
+        var names = options.operands
+        if options.has("all-databases") {
+            names = try await console.run("SHOW DATABASES").cells(null: "").joined().filter {
+                !SQLDialect.mySQL.systemDatabases.contains($0)
+            }
+        } else if !options.has("databases") {
+            return try await console.dump(call, tables: Array(names.dropFirst()))
+        }
+        for name in names.map({ SQLStatement.Token(text: $0, quote: "`").sql }) {
+            _ = try await console.run("USE" + name)
+            try await call.print(["CREATE DATABASE IF NOT EXISTS\(name);", "USE\(name);"])
+            try await console.dump(call)
+        }
+    }
+
     private func read(_ console: SQLConsole, _ options: LongOptions, _ call: Call) async throws {
         let isTyped = call.process.streams.terminal != nil && !options.has("execute")
-        func take(_ line: String) async throws {
+        func take(_ line: String, isSourced: Bool = false) async throws {
+            if console.pending.isEmpty, line.lowercased().hasPrefix("source ") {
+                guard !isSourced else {
+                    throw SQLDialect.mySQL.unsupported("source in a sourced file")
+                }
+                let path = line.dropFirst("source ".count).prefix { $0 != ";" }.trimmed
+                for line in SavedText.lines(try await call.text(of: path)) + [";"] {
+                    try await take(String(line), isSourced: true)
+                }
+                return
+            }
             let isUse = console.pending.isEmpty && line.lowercased().hasPrefix("use ")
             for statement in console.statements(after: line + (isUse ? ";" : "")) {
                 let result = try await console.run(statement.source)
@@ -57,8 +92,11 @@ struct MySQLClient: DataClient {
                         && !options.has("silent")
                 if !result.rows.isEmpty {
                     try await call.print(
-                        lines(
-                            result, isTable: isTable, hasTitles: !options.has("skip-column-names")))
+                        statement.isVertical
+                            ? verticalLines(result)
+                            : lines(
+                                result, isTable: isTable,
+                                hasTitles: !options.has("skip-column-names")))
                 }
                 if isTyped {
                     try await call.print(
@@ -69,8 +107,10 @@ struct MySQLClient: DataClient {
         }
         try await call.eachLine(
             of: options["execute"], prompt: { console.pending.isEmpty ? "mysql> " : "    -> " },
-            take)
-        if !isTyped { try await take(";") }
+            { try await take($0) })
+        guard !isTyped else { return }
+        try await take(";")
+        try await console.finish()
     }
 
     private func summary(_ result: SQLResult) -> String {
@@ -78,6 +118,16 @@ struct MySQLClient: DataClient {
         return result.columns.isEmpty
             ? "Query OK, \(rows(result.changes)) affected"
             : result.rows.isEmpty ? "Empty set" : "\(rows(result.rows.count)) in set"
+    }
+
+    private func verticalLines(_ result: SQLResult) -> [String] {
+        let (stars, width) = (
+            String(repeating: "*", count: 27), result.columns.map(\.count).max() ?? 0
+        )
+        return result.cells(null: "NULL").enumerated().flatMap { index, row in
+            ["\(stars) \(index + 1). row \(stars)"]
+                + zip(result.columns, row).map { "\($0.rightAligned(width)): \($1)" }
+        }
     }
 
     private func lines(_ result: SQLResult, isTable: Bool, hasTitles: Bool) -> [String] {

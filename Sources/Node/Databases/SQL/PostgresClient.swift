@@ -8,18 +8,25 @@ import Userland
 /// `psql`, `pg_isready` and `pg_dump`.
 struct PostgresClient: DataClient {
     static let usage =
-        #"[-h HOST] [-p PORT] [-U USER] [-Atql] [-c SQL | -f FILE] [DATABASE | URL]; at the prompt \l \c \dt \d \q"#
+        #"[-h HOST] [-p PORT] [-U USER] [-Atql] [-c SQL | -f FILE] [DATABASE [USER] | URL]; at the prompt \l \c \dt \d \du \q"#
 
     func converse(_ call: Call) async throws -> Int32 {
         let options = try LongOptions(
             call.arguments,
-            "h,host= p,port= U,username= d,dbname= c,command= f,file= t,tuples-only A,no-align q,quiet l,list w,no-password W,password"
+            "h,host= p,port= U,username= d,dbname= c,command= f,file= t,tuples-only A,no-align q,quiet l,list w,no-password W,password v,set= inserts"
         )
+        // A script always stops at its first error.
+        if let variable = options.all("set").first(where: {
+            !["ON_ERROR_STOP=1", "ON_ERROR_STOP=on"].contains($0)
+        }) {
+            throw AppletFailure.unsupported("the variable " + variable)
+        }
         let environment = call.process.environment
         var address = DataAddress(
             host: options["host"] ?? environment["PGHOST"] ?? "localhost",
             port: Int(options["port"] ?? environment["PGPORT"] ?? "") ?? 5432,
-            user: options["username"] ?? environment["PGUSER"] ?? call.process.machine.user.name,
+            user: options["username"] ?? options.operands.dropFirst().first ?? environment["PGUSER"]
+                ?? call.process.machine.user.name,
             password: environment["PGPASSWORD"] ?? "")
         address.read(
             options["dbname"] ?? options.operands.first ?? environment["PGDATABASE"]
@@ -67,8 +74,11 @@ struct PostgresClient: DataClient {
 
     private func read(_ console: SQLConsole, _ options: LongOptions, _ call: Call) async throws {
         func take(_ line: String) async throws {
+            let isCommand =
+                line.hasPrefix("\\") && !console.isCopying
+                && !["\\restrict", "\\unrestrict"].contains(where: line.hasPrefix)
             for statement in console.statements(
-                after: line.hasPrefix("\\") ? try sql(forCommand: line) + ";" : line)
+                after: isCommand ? try sql(forCommand: line) + ";" : line)
             {
                 var result = try await console.run(statement.source)
                 if statement.begins("SHOW") { result.columns = ["Name"] }
@@ -85,6 +95,7 @@ struct PostgresClient: DataClient {
             of: commands.isEmpty ? nil : commands.joined(separator: "\n;\n"),
             prompt: { console.database + (console.pending.isEmpty ? "=# " : "-# ") }, take)
         try await take(";")
+        try await console.finish()
     }
 
     private func sql(forCommand line: String) throws -> String {
@@ -92,10 +103,12 @@ struct PostgresClient: DataClient {
         switch (words.first, words.count) {
         case ("l", 1), ("list", 1): return "SHOW DATABASES"
         case ("dt", 1), ("d", 1): return "SHOW TABLES"
+        case ("du", 1): return "SHOW ROLES"
         case ("d", 2): return "DESCRIBE \(words[1])"
         case ("c", 2), ("connect", 2): return "USE \"\(words[1])\""
         default:
-            throw DataError(line + #" is not supported by Kubarium; use \l, \c, \dt, \d or \q"#)
+            throw DataError(
+                line + #" is not supported by Kubarium; use \l, \c, \dt, \d, \du or \q"#)
         }
     }
 
@@ -105,7 +118,7 @@ struct PostgresClient: DataClient {
         let words = statement.keywords
         return switch words[0] {
         case "INSERT": "INSERT 0 \(result.changes)"
-        case "UPDATE", "DELETE": "\(words[0]) \(result.changes)"
+        case "UPDATE", "DELETE", "COPY": "\(words[0]) \(result.changes)"
         case "CREATE", "DROP", "ALTER":
             words.prefix(2).joined(separator: " ").replacing("USER", with: "ROLE")
         case "USE": "You are now connected to database \"\(console.database)\"."

@@ -10,6 +10,8 @@ final class SQLConsole {
     private(set) var database: String
     /// The start of a statement whose `;` has not come yet.
     private(set) var pending = ""
+    /// Whether the next line is data of a COPY.
+    private(set) var isCopying = false
 
     init(_ connection: Connection, _ dialect: SQLDialect, database: String) {
         (self.connection, self.dialect, self.database) = (connection, dialect, database)
@@ -23,20 +25,31 @@ final class SQLConsole {
 
     /// The statements that `line` completes.
     func statements(after line: String) -> [SQLStatement] {
-        guard pending.isEmpty || line.contains(";") else {
+        let mayEnd = isCopying ? line == "\\." : line.contains(";") || line.contains("\\G")
+        guard pending.isEmpty || mayEnd else {
             pending += line + "\n"
             return []
         }
         let parts = SQLStatement.split(pending + line + "\n", dialect)
-        pending = parts.rest
+        (pending, isCopying) = (parts.rest, parts.isCopying)
         return parts.statements
     }
 
-    /// Prints the statements that recreate the current database's tables.
-    func dump(_ call: Call) async throws {
-        for table in try await run("SELECT name, sql FROM sqlite_master WHERE type = 'table'")
-            .cells(null: "") where table.count == 2
-        {
+    /// Ends the input. **Throws** the server's error if a string, a comment or a COPY is still open.
+    func finish() async throws { if !pending.isEmpty { _ = try await run(pending) } }
+
+    /// Prints the statements that recreate these tables of the current database, or else all.
+    func dump(_ call: Call, tables chosen: [String] = []) async throws {
+        let tables = try await run("SELECT name, sql FROM sqlite_master WHERE type = 'table'")
+            .cells(null: "").filter { $0.count == 2 }
+        if let missing = chosen.first(where: { !tables.map(\.first).contains($0) }) {
+            throw DataError("\(call.name): Couldn't find table: \"\(missing)\"")
+        }
+        // A table may refer to one that comes later.
+        try await call.print(
+            dialect == .mySQL
+                ? "SET FOREIGN_KEY_CHECKS = 0;" : "SET session_replication_role = replica;")
+        for table in tables where chosen.isEmpty || chosen.contains(table[0]) {
             let name = SQLStatement.Token(text: table[0], quote: dialect == .mySQL ? "`" : "\"").sql
             try await call.print(["DROP TABLE IF EXISTS\(name);", table[1] + ";"])
             for row in try await run("SELECT * FROM" + name).rows {
@@ -44,6 +57,9 @@ final class SQLConsole {
                     "INSERT INTO\(name) VALUES (\(row.map(literal).joined(separator: ",")));")
             }
         }
+        try await call.print(
+            dialect == .mySQL
+                ? "SET FOREIGN_KEY_CHECKS = 1;" : "SET session_replication_role = origin;")
     }
 
     private func literal(_ value: Value) -> String {

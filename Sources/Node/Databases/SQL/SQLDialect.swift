@@ -63,7 +63,7 @@ enum SQLDialect: Sendable {
                     "syntax error at or near \"$1\"")
             ),
             ("no such function: (.*)", unsupported("the function $1")),
-            ("interrupted", unsupported("a statement of this size")),
+            ("interrupted|unable to open database file", unsupported("a statement of this size")),
         ]
         for (pattern, error) in rules {
             if let text = (try? LinearPattern(pattern))?.expand(

@@ -80,7 +80,9 @@ struct SQLServer: Applet {
 
     private func setUpPostgres(_ session: inout SQLSession) throws {
         let process = session.process
-        let password = process.setting("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")
+        // Bitnami's image has a variable of its own for the user `postgres`.
+        let adminPassword = process.setting("POSTGRES_POSTGRES_PASSWORD")
+        let password = process.setting("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD") ?? adminPassword
         guard password != nil || process.setting("POSTGRES_HOST_AUTH_METHOD") == "trust" else {
             throw DataError(
                 "Error: Database is uninitialized and superuser password is not specified.\nSet POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust."
@@ -90,6 +92,9 @@ struct SQLServer: Applet {
         try setUp(
             &session, owner: owner, password ?? "",
             database: process.setting("POSTGRES_DB") ?? owner)
+        guard let adminPassword else { return }
+        try session.setPassword(adminPassword, of: "postgres")
+        try session.grant("*", to: "postgres")
     }
 
     private func setUp(

@@ -6,7 +6,10 @@ extension SQLSession {
     func administer(_ statement: SQLStatement) throws {
         let words = statement.keywords + [""]
         let (name, isLenient) = (statement.name(after: words[1]) ?? "", words.contains("EXISTS"))
-        try require("*")
+        let isCreator =
+            statement.begins("CREATE DATABASE") && !databases.contains(name)
+            && users.value[user ?? ""]["createsDatabases"] == true
+        if !isCreator { try require("*") }
         switch (words[0], words[1]) {
         case ("CREATE", "DATABASE"):
             if databases.contains(name), !isLenient {
@@ -15,7 +18,11 @@ extension SQLSession {
                     "database \"\(name)\" already exists")
             }
             try create(database: name)
-            if let owner = statement.name(after: "OWNER") { try grant(name, to: owner) }
+            if let owner = statement.name(after: "OWNER") ?? (isCreator ? user : nil) {
+                try grant(name, to: owner)
+            }
+        case ("ALTER", "DATABASE") where words.contains("OWNER"):
+            try grant(usable(name), to: statement.name(after: "TO") ?? "")
         case ("DROP", "DATABASE"):
             if databases.contains(name) || !isLenient {
                 try process.files.remove(path(usable(name)))
@@ -26,8 +33,7 @@ extension SQLSession {
                 throw dialect.error(
                     "1396 (HY000)", "Operation \(words[0]) USER failed for '\(name)'")
             }
-            try setPassword(
-                statement.name(after: "BY") ?? statement.name(after: "PASSWORD") ?? "", of: name)
+            try change(user: name, statement)
         case ("DROP", "USER"), ("DROP", "ROLE"): try users.change { $0[name] = nil }
         case ("GRANT", _):
             try grant(
@@ -35,6 +41,19 @@ extension SQLSession {
                 to: statement.name(after: "TO") ?? "")
         default: throw dialect.unsupported(words.prefix(2).joined(separator: " "))
         }
+    }
+
+    /// Sets what a CREATE USER or ALTER USER names, and keeps the rest.
+    private func change(user name: String, _ statement: SQLStatement) throws {
+        let words = statement.keywords
+        let password = statement.name(after: "BY") ?? statement.name(after: "PASSWORD")
+        if password != nil || statement.begins("CREATE") {
+            try setPassword(password ?? "", of: name)
+        } else if !words.contains("CREATEDB"), !words.contains("SUPERUSER") {
+            throw dialect.unsupported("ALTER USER without a password, CREATEDB or SUPERUSER")
+        }
+        if words.contains("CREATEDB") { try users.change { $0[name]["createsDatabases"] = true } }
+        if words.contains("SUPERUSER") { try grant("*", to: name) }
     }
 
     func create(database name: String) throws {

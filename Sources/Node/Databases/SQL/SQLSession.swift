@@ -16,6 +16,7 @@ struct SQLSession: DataSession {
     var peer = "localhost"
     var user: String?
     var database = ""
+    var checksForeignKeys = true
     /// The databases that an open transaction has written, before and after.
     var transaction: [String: (old: [UInt8], new: [UInt8])]?
 
@@ -83,12 +84,19 @@ struct SQLSession: DataSession {
     @discardableResult
     mutating func run(_ script: String) throws -> SQLResult {
         var result = SQLResult()
-        for var statement in SQLStatement.split(script + "\n;", dialect).statements {
+        let parts = SQLStatement.split(script + "\n;", dialect)
+        for var statement in parts.statements {
             let named = statement.removeQualifiers(dialect == .mySQL ? databases : ["public"])
             guard named.count <= 1 else {
                 throw dialect.unsupported("a statement over several databases")
             }
             result = try run(statement, in: dialect == .mySQL ? named.first ?? database : database)
+        }
+        guard parts.rest.isEmpty else {
+            let what = parts.isCopying ? "COPY data" : "quoted string or comment"
+            throw dialect.error(
+                "1064 (42000)", "You have an error in your SQL syntax: unterminated " + what,
+                "unterminated " + what)
         }
         return result
     }
@@ -96,14 +104,28 @@ struct SQLSession: DataSession {
     private mutating func run(_ statement: SQLStatement, in target: String) throws -> SQLResult {
         let words = statement.keywords.prefix(2) + [""]
         switch (words[0], words[1]) {
+        case ("ALTER", "TABLE")
+        where statement.keywords.contains(["OWNER", "TO"]) && !statement.keywords.contains("RENAME"):
+            break
+        case ("ALTER", "TABLE"): return try alterTable(statement, in: target)
+        case ("COPY", _): return try copy(statement, in: target)
         case ("SELECT", _), ("INSERT", _), ("UPDATE", _), ("DELETE", _), ("REPLACE", _),
             ("WITH", _), ("TRUNCATE", _), ("CREATE", "TABLE"), ("CREATE", "INDEX"),
-            ("CREATE", "UNIQUE"), ("CREATE", "VIEW"), ("ALTER", "TABLE"), ("DROP", "TABLE"),
+            ("CREATE", "UNIQUE"), ("CREATE", "VIEW"), ("DROP", "TABLE"),
             ("DROP", "INDEX"), ("DROP", "VIEW"):
             return try query(
-                statement.translated,
+                statement.translated(from: dialect),
                 in: words[0] == "SELECT" && !statement.keywords.contains("FROM") ? nil : target)
         case ("SHOW", "DATABASES"): return SQLResult("Database", databases.filter(mayUse))
+        case ("SHOW", "ROLES"): return SQLResult("Name", (users.value.object?.names ?? []).sorted())
+        case ("SHOW", "VARIABLES"):
+            let rows = variables.map {
+                "(\([SQLStatement.Token.string($0), .init(text: ","), .string($1)].sql))"
+            }.sorted()
+            let pattern = SQLStatement.Token.string(statement.name(after: "LIKE") ?? "%").sql
+            return try query(
+                "SELECT column1 Variable_name, column2 Value FROM (VALUES \(rows.joined(separator: ","))) WHERE column1 LIKE"
+                    + pattern, in: nil)
         case ("SHOW", "TABLES"):
             let name = statement.name(after: "FROM") ?? target
             return try query(
@@ -119,8 +141,11 @@ struct SQLSession: DataSession {
         case ("BEGIN", _), ("START", "TRANSACTION"): transaction = transaction ?? [:]
         case ("ROLLBACK", ""): transaction = nil
         case ("COMMIT", _): try commit()
-        // Text is always UTF-8, and grants hold at once.
-        case ("SET", "NAMES"), ("FLUSH", "PRIVILEGES"): break
+        case ("SET", _): try set(statement)
+        // Grants hold at once. For the others see `SQLSession+Dumps.swift`.
+        case ("FLUSH", "PRIVILEGES"), ("LOCK", _), ("UNLOCK", _), ("CREATE", "SEQUENCE"),
+            ("ALTER", "SEQUENCE"):
+            break
         default: try administer(statement)
         }
         return SQLResult()
@@ -136,12 +161,21 @@ struct SQLSession: DataSession {
         for (name, images) in written { try process.files.write(path(name), images.new) }
     }
 
-    private mutating func query(_ sql: String, in name: String?) throws -> SQLResult {
+    /// Runs one statement in SQLite's dialect.
+    mutating func query(_ sql: String, in name: String?) throws -> SQLResult {
+        try withDatabase(name) { try $0.run(sql) }
+    }
+
+    /// Opens a database, or an empty one for nil, and keeps the changes unless `body` throws.
+    mutating func withDatabase(_ name: String?, _ body: (SQLite) throws -> SQLResult) throws
+        -> SQLResult
+    {
         let old =
             try name.map { try transaction?[$0]?.new ?? process.files.read(path(usable($0))) } ?? []
         do {
             let sqlite = try SQLite(old, functions: functions)
-            var result = try sqlite.run(sql)
+            if checksForeignKeys { _ = try sqlite.run("PRAGMA foreign_keys=ON") }
+            var result = try body(sqlite)
             result.columns = result.columns.map(title)
             guard let name, case let new = sqlite.image, new != old else { return result }
             if transaction == nil {
@@ -179,11 +213,19 @@ struct SQLSession: DataSession {
         for name in ["rand", "random"] { all[name] = { _ in .double(random.double(in: 0..<1)) } }
         for name in ["uuid", "gen_random_uuid"] { all[name] = { _ in .string(random.uuid()) } }
         all["concat"] = { .string($0.compactMap(\.self).joined()) }
-        let variables: [String?: String] = [
+        for name in ["set_config", "setval"] {
+            all[name] = { $0.dropFirst().first?.map(Value.string) }
+        }
+        all["variable"] = { [variables] in $0.first?.flatMap { variables[$0] }.map(Value.string) }
+        return all
+    }
+
+    /// What MySQL's `@@NAME` can read.
+    private var variables: [String: String] {
+        [
             "hostname": process.machine.hostname, "version": version, "datadir": directory + "/",
             "server_id": process.flag("server-id").last ?? "1",
+            "port": process.flag("port").last ?? "\(dialect.port)",
         ]
-        all["variable"] = { $0.first.flatMap { variables[$0] }.map(Value.string) }
-        return all
     }
 }

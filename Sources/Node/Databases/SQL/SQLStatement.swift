@@ -14,6 +14,9 @@ struct SQLStatement {
         /// In capitals; empty for what was quoted.
         var keyword: String { quote == nil ? text.uppercased() : "" }
 
+        /// A string literal.
+        static func string(_ text: String) -> Token { Token(text: text, quote: "'") }
+
         var sql: String {
             (followsSpace ? " " : "")
                 + (quote.map { "\($0)\(text.replacing("\($0)", with: "\($0)\($0)"))\($0)" } ?? text)
@@ -23,32 +26,48 @@ struct SQLStatement {
     var tokens: [Token] = []
     /// As it was typed, without the `;`.
     var source = ""
+    /// Whether it ended with MySQL's `\G`, which asks for one line for each column.
+    var isVertical = false
+    /// The lines of data after `COPY ... FROM stdin`.
+    var copiedLines: [Substring] = []
+
+    var isCopy: Bool { begins("COPY") && tokens.suffix(2).map(\.keyword) == ["FROM", "STDIN"] }
 
     var keywords: [String] { tokens.map(\.keyword) }
 
     /// The statements of `text` that end with `;`, and the unfinished rest.
+    ///
+    /// `isCopying` says that the rest is a COPY whose data has not ended yet.
     static func split(_ text: String, _ dialect: SQLDialect) -> (
-        statements: [SQLStatement], rest: String
+        statements: [SQLStatement], rest: String, isCopying: Bool
     ) {
         var (cursor, statements, tokens, start, end) = (
             TextCursor(text), [SQLStatement](), [Token](), 0, 0
         )
+        // The last two are the lines that `pg_dump` puts around a dump.
+        let lineComments = dialect == .mySQL ? ["--", "#"] : ["--", "\\restrict", "\\unrestrict"]
         while true {
             cursor.skipSpace()
             if cursor.isAtEnd {
-                return (statements, tokens.isEmpty ? "" : cursor.text(from: start))
+                return (statements, tokens.isEmpty ? "" : cursor.text(from: start), false)
             }
-            if cursor.take("--") || dialect == .mySQL && cursor.take("#") {
+            if lineComments.contains(where: cursor.sees) {
                 cursor.take(upTo: "\n")
             } else if cursor.take("/*") {
-                cursor.take(upTo: "*/")
-                if !cursor.take("*/") { return (statements, cursor.text(from: start)) }
-            } else if cursor.sees(";") {
-                if !tokens.isEmpty {
-                    statements.append(
-                        SQLStatement(tokens: tokens, source: cursor.text(from: start)))
+                let comment = cursor.take(upTo: "*/")
+                if !cursor.take("*/") { return (statements, cursor.text(from: start), false) }
+                if dialect == .mySQL { tokens += code(inComment: comment) }
+            } else if cursor.sees(";") || dialect == .mySQL && cursor.sees("\\G") {
+                var statement = SQLStatement(
+                    tokens: tokens, source: cursor.text(from: start), isVertical: !cursor.sees(";"))
+                cursor.advance(statement.isVertical ? 2 : 1)
+                if dialect == .postgres, statement.isCopy {
+                    let data = cursor.take(upTo: "\n\\.")
+                    if !cursor.take("\n\\.") { return (statements, cursor.text(from: start), true) }
+                    statement.copiedLines = Array(SavedText.lines(data + "\n").dropFirst())
+                    statement.source = cursor.text(from: start)
                 }
-                cursor.advance()
+                if !tokens.isEmpty { statements.append(statement) }
                 (tokens, start) = ([], cursor.position)
             } else {
                 let followsSpace = cursor.position > end
@@ -56,6 +75,15 @@ struct SQLStatement {
                 (tokens[tokens.count - 1].followsSpace, end) = (followsSpace, cursor.position)
             }
         }
+    }
+
+    /// MySQL runs what stands in `/*!VERSION ... */`. Dumps need two of these; the rest tune the server.
+    private static func code(inComment text: String) -> [Token] {
+        guard text.hasPrefix("!"),
+            ["FOREIGN_KEY_CHECKS", "IF NOT EXISTS"].contains(where: { text.contains($0) })
+        else { return [] }
+        return split(text.dropFirst().drop(while: \.isNumber) + ";", .mySQL).statements.flatMap(
+            \.tokens)
     }
 
     private static func token(_ cursor: inout TextCursor, _ dialect: SQLDialect) -> Token {
@@ -96,9 +124,13 @@ struct SQLStatement {
         where index + 2 < tokens.count && tokens[index + 1].text == "." {
             let before = [
                 "FROM", "JOIN", "INTO", "UPDATE", "TABLE", "EXISTS", "DESCRIBE", "DESC",
-                "REFERENCES", "TRUNCATE",
+                "REFERENCES", "TRUNCATE", "ONLY", "COPY", "VIEW",
             ]
-            guard before.contains(tokens[index - 1].keyword), databases.contains(tokens[index].text)
+            let isIndexed =
+                tokens[index - 1].keyword == "ON"
+                && (begins("CREATE INDEX") || begins("CREATE UNIQUE"))
+            guard isIndexed || before.contains(tokens[index - 1].keyword),
+                databases.contains(tokens[index].text)
             else { continue }
             found.insert(tokens[index].text)
             tokens.removeSubrange(index...index + 1)
@@ -108,40 +140,66 @@ struct SQLStatement {
     }
 
     /// The same statement in SQLite's dialect.
-    var translated: String {
-        var statement = self
-        statement.replace([
+    func translated(from dialect: SQLDialect) -> String {
+        let tokens = tokens.applying([
             "TRUNCATE TABLE": "DELETE FROM", "TRUNCATE": "DELETE FROM",
-            "INSERT IGNORE": "INSERT OR IGNORE", "ILIKE": "LIKE", ":: ?": "", "FOR UPDATE": "",
+            "INSERT IGNORE": "INSERT OR IGNORE", "ILIKE": "LIKE", ":: CHARACTER VARYING": "",
+            ":: ?": "", "FOR UPDATE": "",
             "FROM DUAL": "", "ON DUPLICATE KEY UPDATE": "ON CONFLICT DO UPDATE SET",
             "CURRENT_USER ( )": "user()", "CURRENT_USER": "user()", "@@ ?": "variable('?')",
+            "PG_CATALOG .": "", "USING BTREE": "", "TABLE ONLY": "TABLE",
         ])
-        if begins("CREATE TABLE") || begins("ALTER TABLE") {
-            // Only a primary key of the type INTEGER counts up by itself.
-            statement.replace([
-                "INT ( ? )": "integer", "INT": "integer", "BIGINT": "integer", "SERIAL": "integer",
-                "BIGSERIAL": "integer", "UNSIGNED": "", "AUTO_INCREMENT = ?": "",
-                "AUTO_INCREMENT": "", "GENERATED ALWAYS AS IDENTITY": "",
-                "DEFAULT NOW ( )": "DEFAULT CURRENT_TIMESTAMP", "WITH TIME ZONE": "",
-                "ON UPDATE CURRENT_TIMESTAMP": "", "ENGINE = ?": "", "DEFAULT CHARSET = ?": "",
-                "COLLATE = ?": "", "UNIQUE KEY ? (": "UNIQUE (", ", KEY ? ( ? )": "",
-                ", INDEX ? ( ? )": "",
-            ])
+        if begins("CREATE TABLE"), let table = SQLTable(tokens) {
+            return table.translated(from: dialect).sql
         }
-        return statement.tokens.map(\.sql).joined()
+        return (begins("ALTER TABLE") ? tokens.applying(SQLTable.columnRules) : tokens).sql
+    }
+}
+
+extension [SQLStatement.Token] {
+    var sql: String { map(\.sql).joined() }
+
+    /// The parts between the commas that are outside of brackets.
+    var commaSeparated: [Self] {
+        var (parts, depth): ([Self], Int) = ([[]], 0)
+        for token in self {
+            depth += ["(": 1, ")": -1][token.keyword] ?? 0
+            if depth == 0, token.keyword == "," {
+                parts.append([])
+            } else {
+                parts[parts.count - 1].append(token)
+            }
+        }
+        return parts
     }
 
-    /// Replaces runs of keywords. `?` matches any token, and in a replacement is the run's last keyword.
-    private mutating func replace(_ rules: KeyValuePairs<String, String>) {
-        let (rules, words) = (rules.map { ($0.split(separator: " "), $1) }, keywords)
-        var (result, index) = ([Token](), 0)
-        while index < tokens.count {
+    /// The positions of the first opening bracket and of the one that closes it.
+    var brackets: (open: Int, close: Int)? {
+        guard let open = firstIndex(where: { $0.keyword == "(" }) else { return nil }
+        var depth = 0
+        for index in open..<count {
+            depth += ["(": 1, ")": -1][self[index].keyword] ?? 0
+            if depth == 0 { return (open, index) }
+        }
+        return nil
+    }
+
+    /// Replaces runs of keywords. `'` matches any quoted token. `?` matches any token, and in a
+    /// replacement is the run's last keyword.
+    func applying(_ rules: KeyValuePairs<String, String>) -> Self {
+        let (rules, words) = (
+            rules.map { ($0.split(separator: " "), $1) }, map { $0.quote == nil ? $0.keyword : "'" }
+        )
+        var (result, index) = (Self(), 0)
+        while index < count {
             let rule = rules.first { words[index...].starts(with: $0.0) { $1 == "?" || $0 == $1 } }
             index += rule?.0.count ?? 1
             result.append(
-                rule.map { Token(text: $1.replacing("?", with: words[index - 1].lowercased())) }
-                    ?? tokens[index - 1])
+                rule.map {
+                    Element(text: $1.replacing("?", with: self[index - 1].keyword.lowercased()))
+                }
+                    ?? self[index - 1])
         }
-        tokens = result
+        return result
     }
 }

@@ -7,15 +7,24 @@ import Simulation
 /// An SQLite database in memory, opened from bytes for one statement.
 ///
 /// **Invariants**
-/// 1. No statement reaches a file: attaching is off, and temporary data stays in memory.
+/// 1. No statement reaches a file: attaching is off, and the connection cannot open files.
 /// 2. No result depends on the real clock or on real randomness: those functions are replaced.
-/// 3. A statement is stopped after a fixed number of steps.
+///    The largest row id is refused, because SQLite would choose the next one at random.
+/// 3. A statement is stopped after a fixed number of steps. `SQLTextSearch` bounds the functions
+///    that can do much work in one step.
+/// 4. Temporary data is bounded for each connection. SQLite moves a temporary table to a file when
+///    it outgrows its cache (2 MB; 8 MB for sorting), and by 1 that fails.
 final class SQLite {
     /// SQLite's own message.
-    struct Failure: Error { let message: String }
+    struct Failure: Error {
+        let message: String
+
+        /// What SQLite says of a statement that was stopped at a limit.
+        static let tooLarge = Failure(message: "interrupted")
+    }
 
     /// Takes its arguments as text; returns nil if it is not supported.
-    typealias Function = ([String?]) -> Value?
+    typealias Function = ([String?]) throws -> Value?
 
     private final class Box {
         let name: String
@@ -26,11 +35,33 @@ final class SQLite {
         }
     }
 
+    /// The name of a file system for SQLite that opens no file. Other connections do not use it.
+    private static let noFiles: String = {
+        let name: StaticString = "kubarium-no-files"
+        guard var system = sqlite3_vfs_find(nil)?.pointee else { return "\(name)" }
+        system.zName = UnsafeRawPointer(name.utf8Start).assumingMemoryBound(to: CChar.self)
+        system.xOpen = { _, _, file, _, _ in
+            file?.pointee.pMethods = nil
+            return SQLITE_CANTOPEN
+        }
+        let lasting = UnsafeMutablePointer<sqlite3_vfs>.allocate(capacity: 1)
+        lasting.initialize(to: system)
+        sqlite3_vfs_register(lasting, 0)
+        return "\(name)"
+    }()
+
+    /// The most temporary tables and sorts in one statement.
+    private static let temporaryTables = 32
+
     private var handle: OpaquePointer?
     private var boxes: [Box] = []
+    private var hasLargestRowID = false
+    /// The last number that `nextval` gave, by table and column.
+    private var counters: [[String?]: Int] = [:]
 
     init(_ image: [UInt8], functions: [String: Function]) throws {
-        guard sqlite3_open(":memory:", &handle) == SQLITE_OK,
+        guard
+            sqlite3_open_v2(":memory:", &handle, SQLITE_OPEN_READWRITE, Self.noFiles) == SQLITE_OK,
             let copy = sqlite3_malloc64(UInt64(image.count + 1))
         else { throw failure }
         copy.copyMemory(from: image, byteCount: image.count)
@@ -42,15 +73,25 @@ final class SQLite {
             handle, "main", copy.assumingMemoryBound(to: UInt8.self), size, size, flags)
         sqlite3_exec(
             handle,
-            "PRAGMA temp_store=MEMORY; PRAGMA foreign_keys=ON; PRAGMA max_page_count=\(DataServer.limit / 4096)",
+            "PRAGMA temp_store=FILE; PRAGMA cache_size=-\(DataServer.limit / 1024); PRAGMA max_page_count=\(DataServer.limit / 4096)",
             nil, nil, nil)
         sqlite3_limit(handle, SQLITE_LIMIT_ATTACHED, 0)
         sqlite3_limit(handle, SQLITE_LIMIT_LENGTH, 1 << 16)
         sqlite3_progress_handler(handle, 2_000_000, { _ in 1 }, nil)
+        sqlite3_update_hook(
+            handle,
+            { owner, _, _, _, rowID in
+                guard rowID == .max, let owner else { return }
+                Unmanaged<SQLite>.fromOpaque(owner).takeUnretainedValue().hasLargestRowID = true
+            }, Unmanaged.passUnretained(self).toOpaque())
         let unsafe =
-            "date time datetime julianday strftime unixepoch timediff current_date current_time current_timestamp random randomblob zeroblob load_extension fts3_tokenizer sqlite_version"
+            "date time datetime julianday strftime unixepoch timediff current_date current_time current_timestamp random randomblob zeroblob load_extension fts3_tokenizer sqlite_version printf format glob"
         for name in unsafe.split(separator: " ") { define(String(name)) { _ in nil } }
         for (name, function) in functions { define(name, function) }
+        for (name, count, function) in SQLTextSearch().functions {
+            define(name, count: count, function)
+        }
+        define("nextval") { [unowned self] in try nextValue($0) }
     }
 
     deinit { sqlite3_close(handle) }
@@ -65,6 +106,37 @@ final class SQLite {
 
     /// Runs the first statement of `sql`.
     func run(_ sql: String) throws -> SQLResult {
+        guard countTemporaryTables(sql) <= Self.temporaryTables else { throw Failure.tooLarge }
+        let result = Result { try rows(sql) }
+        if hasLargestRowID { throw Failure(message: "the key \(Int64.max) is out of range") }
+        return try result.get()
+    }
+
+    /// Reads the program that SQLite makes of `sql`, without running it.
+    private func countTemporaryTables(_ sql: String) -> Int {
+        var (statement, count): (OpaquePointer?, Int) = (nil, 0)
+        defer { sqlite3_finalize(statement) }
+        sqlite3_prepare_v2(handle, "EXPLAIN " + sql, -1, &statement, nil)
+        while sqlite3_step(statement) == SQLITE_ROW {
+            let operation = sqlite3_column_text(statement, 1).map { String(cString: $0) }
+            if ["OpenEphemeral", "OpenAutoindex", "SorterOpen"].contains(operation) { count += 1 }
+        }
+        return count
+    }
+
+    /// `nextval(TABLE, COLUMN)`: the default of a column that counts up but is not the primary key.
+    private func nextValue(_ arguments: [String?]) throws -> Value? {
+        guard arguments.count == 2 else { return nil }
+        let names = arguments.map { SQLStatement.Token(text: $0 ?? "", quote: "`").sql }
+        let last =
+            try counters[arguments] ?? rows("SELECT max(\(names[1])) FROM\(names[0])").rows.first?
+            .first?.int ?? 0
+        guard last < .max else { throw Failure(message: "the key \(last) is out of range") }
+        counters[arguments] = last + 1
+        return Value(count: last + 1)
+    }
+
+    private func rows(_ sql: String) throws -> SQLResult {
         var statement: OpaquePointer?
         defer { sqlite3_finalize(statement) }
         guard sqlite3_prepare_v2(handle, sql, -1, &statement, nil) == SQLITE_OK else {
@@ -87,7 +159,7 @@ final class SQLite {
                     }
                 })
             size += columns.reduce(0) { $0 + 32 + Int(sqlite3_column_bytes(statement, $1)) }
-            guard size < DataServer.limit else { throw Failure(message: "interrupted") }
+            guard size < DataServer.limit else { throw Failure.tooLarge }
         }
         guard sqlite3_errcode(handle) == SQLITE_DONE else { throw failure }
         result.changes = Int(sqlite3_changes(handle))
@@ -96,23 +168,29 @@ final class SQLite {
 
     private var failure: Failure { Failure(message: String(cString: sqlite3_errmsg(handle))) }
 
-    private func define(_ name: String, _ function: @escaping Function) {
+    /// A `count` of -1 stands for any number of arguments.
+    private func define(_ name: String, count: Int32 = -1, _ function: @escaping Function) {
         let box = Box(name, function)
         boxes.append(box)
         sqlite3_create_function(
-            handle, name, -1, SQLITE_UTF8, Unmanaged.passUnretained(box).toOpaque(),
+            handle, name, count, SQLITE_UTF8, Unmanaged.passUnretained(box).toOpaque(),
             { context, count, values in
                 let box = Unmanaged<Box>.fromOpaque(sqlite3_user_data(context))
                     .takeUnretainedValue()
-                switch box.function(
-                    (0..<Int(count)).map {
-                        sqlite3_value_text(values?[$0]).map { String(cString: $0) }
-                    })
-                {
+                let arguments = (0..<Int(count)).map {
+                    sqlite3_value_text(values?[$0]).map { String(cString: $0) }
+                }
+                let result: Value?
+                do { result = try box.function(arguments) } catch {
+                    return sqlite3_result_error(
+                        context, (error as? Failure)?.message ?? "\(error)", -1)
+                }
+                switch result {
                 case nil: sqlite3_result_error(context, "no such function: \(box.name)", -1)
                 case .string(let text):
                     sqlite3_result_text(
                         context, text, -1, unsafeBitCast(-1, to: sqlite3_destructor_type.self))
+                case .int(let number): sqlite3_result_int64(context, number)
                 case .double(let number): sqlite3_result_double(context, number)
                 default: sqlite3_result_null(context)
                 }
