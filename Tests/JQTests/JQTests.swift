@@ -30,7 +30,8 @@ struct JQTests {
         "a program without bounds is stopped",
         arguments: [
             "def f: f; f", "reduce range(999) as $i (0; [.])", "reduce range(99) as $i (0; [., .])",
-            ".[999999999] = 1", String(repeating: "(", count: 9999),
+            ".[999999999] = 1", "[range(30000)] | contains(.)", ".[range(999)][999999] = 1",
+            String(repeating: "(", count: 9999),
             String(repeating: "1+", count: 9999) + "1",
         ])
     func bounded(source: String) { #expect(throws: (any Error).self) { try run(source, .null) } }

@@ -9,6 +9,9 @@ struct Builtins {
     /// By signature.
     static let all = Builtins().table
 
+    /// The functions that do not read the values inside their input.
+    static let shallow: Set = ["type/0", "length/0", "has/1", "keys_unsorted/0"]
+
     private var table: [String: Builtin] = [:]
 
     private init() {
@@ -28,20 +31,30 @@ struct Builtins {
             if let number = $0.real { return Value(real: abs(number)) }
             return Value(
                 count: try $0.isNull
-                    ? 0 : $0.string?.unicodeScalars.count ?? $0.array?.count ?? $0.entries().count)
+                    ? 0
+                    : $0.string?.unicodeScalars.count ?? $0.array?.count ?? $0.object?.count
+                        ?? $0.entries().count)
         }
         add("keys_unsorted") { .array(try $0.entries().map(\.key)) }
         add("sort") { .array(try $0.asList().sorted { $0.precedes($1) }) }
         add("reverse") {
-            try $0.string.map { .string(String($0.reversed())) } ?? .array($0.asList().reversed())
+            try $0.string.map {
+                .string(String(String.UnicodeScalarView($0.unicodeScalars.reversed())))
+            } ?? .array($0.asList().reversed())
         }
         add("add") { try Self.sum($0.entries().map(\.value)[...]) }
         table["has/1"] = { input, keys in
-            .bool(try !input.isNull && input.entries().contains { $0.key == keys[0] })
+            if let items = input.array {
+                return .bool(keys[0].int.map(items.indices.contains) ?? false)
+            }
+            if let object = input.object {
+                return .bool(keys[0].string.flatMap { object[$0] } != nil)
+            }
+            guard input.isNull else {
+                throw JQError("Cannot check whether \(input.jqType) has a key")
+            }
+            return false
         }
-        table["contains/1"] = { .bool(Self.contains($0, $1[0])) }
-        table["setpath/2"] = { try $0.setting($1[0].asList()[...], to: $1[1]) }
-        table["delpaths/1"] = { try $0.removing($1[0].asList()) }
         table["_grouped/1"] = {
             let groups = try Dictionary(grouping: zip($1[0].asList(), $0.asList()), by: \.0)
             return .array(
@@ -54,17 +67,6 @@ struct Builtins {
         guard values.count > 1 else { return values.first ?? .null }
         return try sum(values.prefix(values.count / 2)).combined(
             "+", sum(values.dropFirst(values.count / 2)))
-    }
-
-    private static func contains(_ whole: Value, _ part: Value) -> Bool {
-        switch (whole, part) {
-        case (.string(let whole), .string(let part)): whole.contains(part)
-        case (.array(let whole), .array(let parts)):
-            parts.allSatisfy { part in whole.contains { contains($0, part) } }
-        case (.object, .object(let parts)):
-            parts.allSatisfy { part in whole[part.name].map { contains($0, part.value) } ?? false }
-        default: whole == part
-        }
     }
 
     private mutating func addConversions() {
@@ -83,8 +85,9 @@ struct Builtins {
         add("@uri") { .string(URLQuery.encode($0.jqText)) }
         addRow("@csv", separator: ",") { "\"" + $0.replacing("\"", with: "\"\"") + "\"" }
         addRow("@tsv", separator: "\t") {
-            $0.replacing("\\", with: "\\\\").replacing("\t", with: "\\t").replacing(
-                "\n", with: "\\n")
+            $0.unicodeScalars.map {
+                ["\\": "\\\\", "\t": "\\t", "\n": "\\n", "\r": "\\r"][$0] ?? String($0)
+            }.joined()
         }
         addRow("@sh", separator: " ") { "'" + $0.replacing("'", with: "'\\''") + "'" }
         add("fromdate") {
@@ -127,8 +130,10 @@ struct Builtins {
         add("ascii_upcase") {
             .string(try $0.asText().map { $0.isASCII ? $0.uppercased() : String($0) }.joined())
         }
-        table["startswith/1"] = { .bool(try $0.asText().hasPrefix($1[0].asText())) }
-        table["endswith/1"] = { .bool(try $0.asText().hasSuffix($1[0].asText())) }
+        table["startswith/1"] = { .bool(try $0.asText().utf8.starts(with: $1[0].asText().utf8)) }
+        table["endswith/1"] = {
+            .bool(try $0.asText().utf8.reversed().starts(with: $1[0].asText().utf8.reversed()))
+        }
         table["_between/2"] = {
             Value(texts: try LinearPattern.split($0.asText(), at: Self.matches($0, $1)))
         }

@@ -45,7 +45,8 @@ final class Evaluator {
     init(globals: [String: Value]) { self.globals = globals }
 
     static func knows(_ signature: String) -> Bool {
-        ["path/1", "limit/2", "range/3"].contains(signature) || Builtins.all[signature] != nil
+        ["path/1", "limit/2", "range/3", "contains/1"].contains(signature)
+            || Builtins.all[signature] != nil
             || Prelude.definitions[signature] != nil
     }
 
@@ -61,10 +62,13 @@ final class Evaluator {
         case .variable(let name): try emit(Item(variable(name, scope)))
         case .index(let subject, let keys):
             for key in try values(keys) {
-                try run(subject, input, scope) { try emit($0.child(key, $0.value.element(key))) }
+                try run(subject, input, scope) {
+                    try emit($0.child(key, budget.element(key, of: $0.value)))
+                }
             }
         case .iterate(let subject):
             try run(subject, input, scope) { item in
+                try budget.charge(items: item.value.array?.count ?? item.value.object?.count ?? 0)
                 for (key, value) in try item.value.entries() { try emit(item.child(key, value)) }
             }
         case .pipe(let left, let right):
@@ -75,11 +79,11 @@ final class Evaluator {
         case .array(let inner): try emit(built(.array(values(inner))))
         case .object(let members):
             for row in try combinations(members.flatMap { [$0.key, $0.value] }.map(values)) {
-                try emit(
-                    built(
-                        members.indices.reduce([:]) {
-                            try $0.setting([row[2 * $1]], to: row[2 * $1 + 1])
-                        }))
+                var object: Value = [:]
+                for index in members.indices {
+                    try object.set([row[2 * index]], to: row[2 * index + 1], &budget)
+                }
+                try emit(built(object))
             }
         case .choice(let condition, let yes, let no):
             for value in try values(condition) {
@@ -168,8 +172,22 @@ final class Evaluator {
             }
         default:
             return try combinations([right, left].map { try all($0, input, scope).map(\.value) })
-                .map { try built($0[1].combined(sign, $0[0])) }
+                .map { try combine($0[1], sign, $0[0]) }
         }
+    }
+
+    private func combine(_ left: Value, _ sign: String, _ right: Value) throws -> Item {
+        // Comparing or subtracting may read both sides whole, however small the result is.
+        if sign != "+", left.jqType == right.jqType { _ = try (built(left), built(right)) }
+        if sign == "/", let text = left.string, let separator = right.string {
+            try budget.charge(items: text.utf8.count * separator.utf8.count / 16)
+        }
+        if let names = left.object?.count, let others = right.object?.count,
+            sign == "+" || sign == "*"
+        {
+            try budget.charge(items: (names + others) * others / 4)
+        }
+        return try built(left.combined(sign, right))
     }
 
     private func paths(_ filter: Filter, _ input: Item, _ scope: Scope?) throws -> [[Value]] {
@@ -186,14 +204,18 @@ final class Evaluator {
     {
         var (result, removed) = (input.value, [Value]())
         for path in try paths(places, input, scope) {
-            let old = try path.reduce(result) { try $0.element($1) }
+            let old = try path.reduce(result) { try budget.element($1, of: $0) }
             if let new = try all(change, Item(old), scope).first {
-                result = try result.setting(path[...], to: new.value)
+                try result.set(path[...], to: new.value, &budget)
             } else {
                 removed.append(.array(path))
             }
         }
-        return try built(result.removing(removed))
+        // The later places go first, so that the earlier ones keep their positions.
+        for path in Set(removed).sorted(by: { $1.precedes($0) }) {
+            try result.set(path.asList()[...], to: nil, &budget)
+        }
+        return try built(result)
     }
 
     private func call(
@@ -230,6 +252,8 @@ final class Evaluator {
                     if left == 0 { throw stop }
                 }
             } catch let caught as Stop where caught === stop {}
+        case "contains/1":
+            for row in try rows() { try emit(Item(.bool(budget.contains(input.value, row[0])))) }
         case "range/3":
             for row in try rows() where row[2].real != 0 {
                 for number in try stride(
@@ -240,7 +264,14 @@ final class Evaluator {
             guard let builtin = Builtins.all[signature] else {
                 throw JQError("\(signature) is not defined")
             }
-            for row in try rows() { try emit(built(builtin(input.value, row))) }
+            for row in try rows() {
+                if Builtins.shallow.contains(signature) {
+                    try budget.charge(scanning: input.value)
+                } else {
+                    _ = try (built(input.value), row.map(built))
+                }
+                try emit(built(builtin(input.value, row)))
+            }
         }
     }
 }

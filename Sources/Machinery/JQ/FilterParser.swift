@@ -117,9 +117,11 @@ struct FilterParser {
         if take("{") { return try object() }
         if cursor.sees("\"") { return try string() }
         if cursor.peek().isNumber {
-            guard let number = Double(cursor.take { $0.isNumber || ".e".contains($0) }) else {
-                throw unexpected
+            var text = cursor.take { $0.isNumber || $0 == "." }
+            for mark in ["e-", "e+", "e", "E-", "E+", "E"] where cursor.take(mark) {
+                text += mark + cursor.take(while: \.isNumber)
             }
+            guard let number = Double(text) else { throw unexpected }
             return .literal(Value(real: number))
         }
         let name = try (take("@") ? "@" : "") + name()

@@ -47,7 +47,8 @@ extension Value {
             return items.indices.contains(index) ? items[index] : .null
         case (.array(let items), .object): return .array(Array(items[key.range(in: items.count)]))
         case (.string(let text), .object):
-            return .string(String(Array(text)[key.range(in: text.count)]))
+            let scalars = Array(text.unicodeScalars)
+            return .string(String(String.UnicodeScalarView(scalars[key.range(in: scalars.count)])))
         default:
             throw JQError(
                 "Cannot index \(jqType) with \(key.jqType)"
@@ -62,34 +63,40 @@ extension Value {
         return ends[0]..<Swift.max(ends[0], ends[1])
     }
 
-    /// A copy with `new` at `path`; nil removes what is there.
-    func setting(_ path: ArraySlice<Value>, to new: Value?) throws -> Value {
-        guard let key = path.first, !isNull || new != nil else { return new ?? .null }
+    /// Puts `new` at `path`; nil removes what is there. A container with one owner is not copied.
+    mutating func set(_ path: ArraySlice<Value>, to new: Value?, _ budget: inout WorkBudget) throws
+    {
+        guard let key = path.first, !isNull || new != nil else { return self = new ?? .null }
         guard path.count < 200 else { throw JQError("Path too deep") }
-        let old = try element(key)
-        if new == nil, old.isNull, path.count > 1 { return self }
-        let inner = path.count == 1 ? new : try old.setting(path.dropFirst(), to: new)
-        var (result, items) = (self, array ?? [])
-        if let name = key.string {
-            result[name] = inner
-            return result
-        }
-        if let number = key.int {
-            let index = number < 0 ? number + items.count : number
-            guard (0..<1 << 20).contains(index) else { throw JQError("Out of bounds array index") }
-            if inner == nil, index >= items.count { return self }
-            items += repeatElement(.null, count: Swift.max(0, index + 1 - items.count))
-            items.replaceSubrange(index...index, with: inner.map { [$0] } ?? [])
-        } else {
-            items.replaceSubrange(key.range(in: items.count), with: try inner?.asList() ?? [])
-        }
-        return .array(items)
+        var inner = try budget.element(key, of: self)
+        guard path.count > 1 else { return try put(new, at: key, &budget) }
+        if new == nil, inner.isNull { return }
+        // This leaves `inner` with one owner while it changes.
+        if key.object == nil { try put(.null, at: key, &budget) }
+        try inner.set(path.dropFirst(), to: new, &budget)
+        try put(inner, at: key, &budget)
     }
 
-    /// Removes the later places first, so that the earlier ones keep their positions.
-    func removing(_ paths: [Value]) throws -> Value {
-        try Set(paths).sorted { $1.precedes($0) }.reduce(self) {
-            try $0.setting($1.asList()[...], to: nil)
+    private mutating func put(_ new: Value?, at key: Value, _ budget: inout WorkBudget) throws {
+        if let name = key.string { return self[name] = new }
+        var items = array ?? []
+        self = .null
+        defer { self = .array(items) }
+        guard let number = key.int else {
+            let added = try new?.asList() ?? []
+            try budget.charge(items: items.count + added.count)
+            return items.replaceSubrange(key.range(in: items.count), with: added)
+        }
+        let index = number < 0 ? number + items.count : number
+        guard (0..<1 << 20).contains(index) else { throw JQError("Out of bounds array index") }
+        if let new {
+            let missing = Swift.max(0, index + 1 - items.count)
+            try budget.charge(bytes: 256, times: missing)
+            items += repeatElement(.null, count: missing)
+            items[index] = new
+        } else if index < items.count {
+            try budget.charge(bytes: items.count - index)
+            items.remove(at: index)
         }
     }
 
@@ -112,10 +119,7 @@ extension Value {
         where (0...WorkBudget.valueBytes / (text.utf8.count + 1)).contains(Int(count)):
             return .string(String(repeating: text, count: Int(count)))
         case ("/", .string(let text), .string(let separator)):
-            return Value(
-                texts: text.split(
-                    separator: separator,
-                    omittingEmptySubsequences: text.isEmpty || separator.isEmpty))
+            return Value(texts: text.isEmpty ? [] : text.parts(between: separator))
         default: return try calculated(sign, other)
         }
     }
@@ -137,5 +141,16 @@ extension Value {
                 real: left.rounded(.towardZero).truncatingRemainder(
                     dividingBy: right.rounded(.towardZero)))
         }
+    }
+}
+
+extension String {
+    /// The parts between `separator`s, or each code point if it is empty.
+    ///
+    /// It compares bytes: to Swift CR LF is one `Character`, in which `split` finds no `"\n"`.
+    func parts(between separator: String) -> [String] {
+        guard !separator.isEmpty else { return unicodeScalars.map(String.init) }
+        return Array(utf8).split(separator: Array(separator.utf8), omittingEmptySubsequences: false)
+            .map { String(decoding: $0, as: UTF8.self) }
     }
 }

@@ -65,6 +65,8 @@ enum Prelude {
         def with_entries(change): [to_entries[] | change] | from_entries;
         def del(places): places |= empty;
         def getpath($path): reduce $path[] as $key (.; .[$key]);
+        def setpath($path; $value): getpath($path) = $value;
+        def delpaths($paths): del(getpath($paths[]));
         def paths(condition): path(iterables[] | .. | select(condition));
         def paths: paths(true);
         def split($separator): . / $separator;
