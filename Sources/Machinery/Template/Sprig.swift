@@ -26,10 +26,10 @@ package struct Sprig {
     }
 
     private mutating func addControl() {
-        all["include"] = .text(2) { try $0.run.include($0.text(0), $0[1]) }
+        all["include"] = .text(2) { try $0.run.include($0.text(0), $0.cell ?? Cell($0[1])) }
         all["tpl"] = .text(2) {
             try $0.run.set.add($0.text(0), as: "tpl")
-            return try $0.run.include("tpl", $0[1]).replacing("<no value>", with: "")
+            return try $0.run.include("tpl", Cell($0[1])).replacing("<no value>", with: "")
         }
         all["required"] = Function(2) {
             if $0[1].isNull || $0[1] == "" { throw TemplateError(try $0.text(0)) }
@@ -64,13 +64,20 @@ package struct Sprig {
     private static func replace(
         _ old: String, with new: String, in text: String, _ call: Function.Arguments
     ) throws -> String {
-        try join(split(text, at: old), new, call)
+        try join(text.parts(between: old), new, call)
     }
 
-    private static func split(_ text: String, at separator: String) -> [String] {
-        separator.isEmpty
-            ? text.map(String.init)
-            : text.split(separator: separator, omittingEmptySubsequences: false).map(String.init)
+    /// `fooBar baz` as `foo_bar_baz`, with `separator` between the words.
+    private static func lowerWords(_ text: String, separator: String) -> String {
+        let letters = Array(text)
+        return letters.indices.map { index in
+            if " _-".contains(letters[index]) { return separator }
+            let before = index > 0 ? letters[index - 1] : " "
+            let endsAcronym =
+                before.isUppercase && letters.dropFirst(index + 1).first?.isLowercase == true
+            let startsWord = letters[index].isUppercase && (before.isLowercase || endsAcronym)
+            return (startsWord ? separator : "") + letters[index].lowercased()
+        }.joined()
     }
 
     private static func join(_ parts: [String], _ separator: String, _ call: Function.Arguments)
@@ -100,6 +107,8 @@ package struct Sprig {
             try zip(" " + $0.text(0), $0.text(0)).map { $0.isLetter ? String($1) : $1.uppercased() }
                 .joined()
         }
+        all["snakecase"] = .text(1) { Self.lowerWords(try $0.text(0), separator: "_") }
+        all["kebabcase"] = .text(1) { Self.lowerWords(try $0.text(0), separator: "-") }
         all["nospace"] = .text(1) { try $0.text(0).filter { !$0.isWhitespace } }
         all["repeat"] = .text(2) { try Self.repeated($0.text(1), $0) }
         all["replace"] = .text(3) {
@@ -112,45 +121,60 @@ package struct Sprig {
                     + Self.replace("\n", with: "\n" + blanks, in: $0.text(1), $0)
             }
         }
-        all["contains"] = Function(2) { .bool(try $0.text(1).contains($0.text(0))) }
-        all["hasPrefix"] = Function(2) { .bool(try $0.text(1).hasPrefix($0.text(0))) }
-        all["hasSuffix"] = Function(2) { .bool(try $0.text(1).hasSuffix($0.text(0))) }
+        all["contains"] = Function(2) {
+            .bool(try $0.text(0).isEmpty || $0.text(1).parts(between: $0.text(0)).count > 1)
+        }
+        all["hasPrefix"] = Function(2) { .bool(try $0.text(1).utf8.starts(with: $0.text(0).utf8)) }
+        all["hasSuffix"] = Function(2) {
+            .bool(try $0.text(1).utf8.reversed().starts(with: $0.text(0).utf8.reversed()))
+        }
         all["regexMatch"] = Function(2) { .bool(try $0.pattern().matches($0.text(1))) }
         all["regexFind"] = .text(2) { try $0.pattern().finds(in: $0.text(1), limit: 1).first ?? "" }
-        all["regexReplaceAll"] = .text(3) { call in
-            try call.run.budget.charge(
-                bytes: call.text(2).utf8.count, times: call.text(1).utf8.count)
-            return try call.pattern().replacing(in: call.text(1)) { $0.expand(try call.text(2)) }
+        for (name, expands) in [("regexReplaceAll", true), ("regexReplaceAllLiteral", false)] {
+            all[name] = .text(3) { call in
+                let (text, new) = try (call.text(1), call.text(2))
+                try call.run.budget.charge(bytes: new.utf8.count, times: text.utf8.count)
+                return try call.pattern().replacing(in: text) { expands ? $0.expand(new) : new }
+            }
         }
     }
 
+    /// These count code points, because to Swift CR LF is one `Character`.
     private mutating func addCutting() {
-        @Sendable func trim(_ text: String, _ isCut: (Character) -> Bool) -> String {
-            String(text.drop(while: isCut).reversed().drop(while: isCut).reversed())
+        @Sendable func trim(_ text: String, _ isCut: (Unicode.Scalar) -> Bool) -> String {
+            String(
+                String.UnicodeScalarView(
+                    text.unicodeScalars.drop(while: isCut).reversed().drop(while: isCut).reversed())
+            )
         }
-        all["trim"] = .text(1) { trim(try $0.text(0), \.isWhitespace) }
-        all["trimAll"] = .text(2) { try trim($0.text(1), $0.text(0).contains) }
-        all["trimPrefix"] = .text(2) { String(try $0.text(1).trimmingPrefix($0.text(0))) }
+        all["trim"] = .text(1) { trim(try $0.text(0), \.properties.isWhitespace) }
+        all["trimAll"] = .text(2) { try trim($0.text(1), Set($0.text(0).unicodeScalars).contains) }
+        all["trimPrefix"] = .text(2) {
+            let (start, text) = try ($0.text(0).unicodeScalars, $0.text(1).unicodeScalars)
+            return String(text.dropFirst(text.starts(with: start) ? start.count : 0))
+        }
         all["trimSuffix"] = .text(2) {
-            let (end, text) = try ($0.text(0), $0.text(1))
-            return text.hasSuffix(end) ? String(text.dropLast(end.count)) : text
+            let (end, text) = try ($0.text(0).unicodeScalars, $0.text(1).unicodeScalars)
+            return String(
+                text.dropLast(text.reversed().starts(with: end.reversed()) ? end.count : 0))
         }
         all["trunc"] = .text(2) {
-            let (count, text) = try ($0.int(0), $0.text(1))
+            let (count, text) = try ($0.int(0), $0.text(1).unicodeScalars)
             return String(
                 count < 0 ? text.suffix(Int(clamping: count.magnitude)) : text.prefix(count))
         }
         all["substr"] = .text(3) {
             let (start, end) = try ($0.int(0), $0.int(1))
-            return String(try $0.text(2).prefix(end < 0 ? .max : end).dropFirst(max(0, start)))
+            return String(
+                try $0.text(2).unicodeScalars.prefix(end < 0 ? .max : end).dropFirst(max(0, start)))
         }
         all["base"] = .text(1) { String(try $0.text(0).split(separator: "/").last ?? ".") }
         all["join"] = .text(2) { try Self.join(Self.words($0[1].array ?? [$0[1]]), $0.text(0), $0) }
-        all["splitList"] = Function(2) { Value(texts: try Self.split($0.text(1), at: $0.text(0))) }
+        all["splitList"] = Function(2) { Value(texts: try $0.text(1).parts(between: $0.text(0))) }
         all["split"] = Function(2) {
             .object(
                 Object(
-                    uniqueMembers: try Self.split($0.text(1), at: $0.text(0)).enumerated().map {
+                    uniqueMembers: try $0.text(1).parts(between: $0.text(0)).enumerated().map {
                         ("_\($0)", .string($1))
                     }))
         }
@@ -159,6 +183,7 @@ package struct Sprig {
     private mutating func addEncodings() {
         all["toYaml"] = .text(1) { String(YAMLWriter.write($0[0]).dropLast()) }
         all["toJson"] = .text(1) { JSONWriter.text($0[0], sortedKeys: true) }
+        all["toRawJson"] = .text(1) { JSONWriter.text($0[0], sortedKeys: true, escapesHTML: false) }
         all["toPrettyJson"] = .text(1) {
             String(decoding: JSONWriter.pretty($0[0], sortedKeys: true), as: UTF8.self)
         }
@@ -208,6 +233,13 @@ package struct Sprig {
             try $0.run.budget.charge(bytes: 32, times: $0.int(0))
             return .array((0..<max(0, try $0.int(0))).map(Value.init(count:)))
         }
+        all["untilStep"] = Function(3) { call in
+            guard try call.int(2) != 0 else { return [] }
+            let (start, end, step) = try (call.int(0), call.int(1), call.int(2))
+            let count = (Double(end) - Double(start)) / Double(step)
+            try call.run.budget.charge(bytes: 32, times: Int(max(0, min(count, 1e9))))
+            return .array(stride(from: start, to: end, by: step).map(Value.init(count:)))
+        }
     }
 
     private mutating func addLists() {
@@ -227,6 +259,7 @@ package struct Sprig {
             .array(try call.list(0).filter { !call.values.contains($0) })
         }
         all["sortAlpha"] = Function(1) { Value(texts: Self.words(try $0.list(0)).sorted()) }
+        all["toStrings"] = Function(1) { Value(texts: Self.words($0[0].array ?? [$0[0]])) }
         all["uniq"] = Function(1) {
             var seen: Set<Value> = []
             return .array(try $0.list(0).filter { seen.insert($0).inserted })
@@ -248,6 +281,9 @@ package struct Sprig {
                 map[try $0.text(1)] = $0.values.dropFirst(2).first
                 return .object(map)
             }
+        }
+        all["pluck"] = Function(1, orMore: true) { call in
+            .array(try call.values.dropFirst().compactMap { $0[try call.text(0)] })
         }
         all["hasKey"] = Function(2) { .bool(try $0.map(0)[$0.text(1)] != nil) }
         all["keys"] = Function(1) { Value(texts: try $0.map(0).sorted.names) }
@@ -301,5 +337,16 @@ package struct Sprig {
                 padded(parts[$0.expand("$0")] ?? 0, 2)
             }
         }
+    }
+}
+
+extension String {
+    /// The parts between `separator`s, or each code point if it is empty.
+    ///
+    /// It compares bytes: to Swift CR LF is one `Character`, in which `split` finds no `"\n"`.
+    fileprivate func parts(between separator: String) -> [String] {
+        guard !separator.isEmpty else { return unicodeScalars.map(String.init) }
+        return Array(utf8).split(separator: Array(separator.utf8), omittingEmptySubsequences: false)
+            .map { String(decoding: $0, as: UTF8.self) }
     }
 }

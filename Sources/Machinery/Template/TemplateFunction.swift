@@ -7,6 +7,8 @@ package struct TemplateFunction: Sendable {
     package struct Arguments {
         let values: [Value]
         let run: TemplateRun
+        /// The cell of the map that the function may change, if it has one.
+        let cell: Cell?
 
         /// The argument at `index`, of any type.
         package subscript(index: Int) -> Value { values[index] }
@@ -107,14 +109,16 @@ package struct TemplateFunction: Sendable {
     }
 
     @Sendable private static func slice(_ call: Arguments) throws -> Value {
-        let count = try call[0].string?.count ?? call.list(0).count
+        let count = try call[0].string?.unicodeScalars.count ?? call.list(0).count
         let (start, end) = try (
             call.values.count > 1 ? call.int(1) : 0, call.values.count > 2 ? call.int(2) : count
         )
         guard 0 <= start, start <= end, end <= count else {
             throw TemplateError("slice index out of range")
         }
-        return try call[0].string.map { .string(String($0.prefix(end).dropFirst(start))) }
+        return try call[0].string.map {
+            .string(String($0.unicodeScalars.prefix(end).dropFirst(start)))
+        }
             ?? .array(Array(call.list(0)[start..<end]))
     }
 

@@ -3,8 +3,8 @@ package import API
 /// Named templates that can call each other, and the functions that they may use.
 ///
 /// Upstream: Go text/template.
-/// Differs: errors of Go templates name the line but no column. Maps are values, so `set` changes
-/// only the variable that it is given.
+/// Differs: errors of Go templates name the line but no column. A map is copied when it goes into
+/// a list, a `dict` or another file of a chart, so `set` on the copy does not change the original.
 package struct TemplateSet: Sendable {
     let functions: [String: TemplateFunction]
     /// Whether a field of a missing value is an error, as it is in Helm.
@@ -27,7 +27,7 @@ package struct TemplateSet: Sendable {
 
     /// The output of the template `name` for `data`.
     package func render(_ name: String, _ data: Value) throws(TemplateError) -> String {
-        do { return try TemplateRun(self).include(name, data) } catch {
+        do { return try TemplateRun(self).include(name, Cell(data)) } catch {
             throw error as? TemplateError ?? TemplateError("\(error)")
         }
     }

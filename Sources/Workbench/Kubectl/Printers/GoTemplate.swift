@@ -2,6 +2,8 @@ import API
 import Template
 
 /// `-o go-template`: Go's templates with kubectl's two functions.
+///
+/// Differs: the template function `exists` takes one key; upstream takes a path of any length.
 struct GoTemplate: Sendable {
     private var set = TemplateSet(functions: [
         "base64decode": .base64Decoding,
