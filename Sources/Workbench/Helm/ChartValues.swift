@@ -2,7 +2,7 @@ import API
 import Encoding
 import Userland
 
-/// The values that `-f`, `--set` and `--set-string` give.
+/// The values that `-f`, `--set` and its variants give.
 enum ChartValues {
     static func parse(_ bytes: [UInt8], name: String) throws -> Value {
         let value: Value
@@ -20,41 +20,63 @@ enum ChartValues {
         for path in options.all("values") {
             values = values.overlaid(with: try parse(await call.content(path), name: path))
         }
+        for text in options.all("set-json") {
+            var cursor = TextCursor(text)
+            values = try assign(&cursor, in: values) {
+                guard let value = try? JSONParser.parse($0.take { _ in true }) else {
+                    throw HelmError(
+                        "failed parsing --set-json data \(text); give one KEY=JSON for each flag")
+                }
+                return value
+            }
+        }
         for flag in ["set", "set-string"] {
             for text in options.all(flag) {
                 var cursor = TextCursor(text)
                 repeat {
-                    values = try assign(&cursor, in: values, isTyped: flag == "set", depth: 0)
+                    values = try assign(&cursor, in: values) {
+                        plainValue(&$0, isTyped: flag == "set")
+                    }
                 } while cursor.take(",")
             }
+        }
+        for text in options.all("set-file").flatMap({ $0.split(separator: ",") }) {
+            guard let (_, path) = text.halves(at: "=") else {
+                throw HelmError("failed parsing --set-file data: key \"\(text)\" has no value")
+            }
+            let content = Manifest.text(of: try await call.content(path))
+            var cursor = TextCursor(String(text))
+            values = try assign(&cursor, in: values) { _ in .string(content) }
         }
         return values
     }
 
-    /// Reads `a.b[0]=value` or `a={x,y}`, and returns `old` with that change.
+    /// Reads `value` or `{x,y}`.
+    private static func plainValue(_ cursor: inout TextCursor, isTyped: Bool) -> Value {
+        guard cursor.take("{") else { return scalar(word(&cursor, upTo: ","), isTyped: isTyped) }
+        defer { cursor.advance() }
+        return .array(
+            word(&cursor, upTo: "}").split(separator: ",").map {
+                scalar(String($0), isTyped: isTyped)
+            })
+    }
+
+    /// Reads `a.b[0]=`, and returns `old` with what `read` gives at that place.
     private static func assign(
-        _ cursor: inout TextCursor, in old: Value?, isTyped: Bool, depth: Int
+        _ cursor: inout TextCursor, in old: Value?, depth: Int = 0,
+        read: (inout TextCursor) throws -> Value
     ) throws -> Value {
         guard depth < 30 else {
             throw HelmError("failed parsing --set data: the key is nested too deeply")
         }
-        if depth > 0, cursor.take("=") {
-            guard cursor.take("{") else {
-                return scalar(word(&cursor, upTo: ","), isTyped: isTyped)
-            }
-            defer { cursor.advance() }
-            return .array(
-                word(&cursor, upTo: "}").split(separator: ",").map {
-                    scalar(String($0), isTyped: isTyped)
-                })
-        }
+        if depth > 0, cursor.take("=") { return try read(&cursor) }
         if depth > 0, cursor.take("[") {
             guard let index = UInt16(cursor.name()).map(Int.init), cursor.take("]") else {
                 throw HelmError("failed parsing --set data: error parsing index")
             }
             var items = old.array ?? []
             items += repeatElement(.null, count: max(0, index + 1 - items.count))
-            items[index] = try assign(&cursor, in: items[index], isTyped: isTyped, depth: depth + 1)
+            items[index] = try assign(&cursor, in: items[index], depth: depth + 1, read: read)
             return .array(items)
         }
         _ = cursor.take(".")
@@ -62,7 +84,7 @@ enum ChartValues {
         guard !cursor.isAtEnd, !cursor.sees(",") else {
             throw HelmError("failed parsing --set data: key \"\(key)\" has no value")
         }
-        result[key] = try assign(&cursor, in: old[key], isTyped: isTyped, depth: depth + 1)
+        result[key] = try assign(&cursor, in: old[key], depth: depth + 1, read: read)
         return result
     }
 

@@ -153,6 +153,13 @@ extension HelmCommand {
 
     private func get(_ release: Release) async throws {
         switch options.operands[0] {
+        case "all":
+            let own = release.value["config"] ?? [:]
+            try await call.print(
+                release.summary + [
+                    "USER-SUPPLIED VALUES:", YAMLWriter.write(own == [:] ? .null : own), "HOOKS:",
+                    release.hooksYAML + "MANIFEST:", release.value.text("manifest"),
+                ])
         case "manifest": try await call.print(release.value.text("manifest"))
         case "hooks": try await call.print(release.hooksYAML)
         case "notes": try await call.print(["NOTES:", release.info.text("notes")])

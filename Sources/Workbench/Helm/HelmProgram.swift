@@ -9,13 +9,13 @@ package struct HelmProgram: Applet {
         COMMAND [-n NAMESPACE]
           install | upgrade [--install] | template   NAME CHART [-f FILE] [--set KEY=VALUE]
               [--version V] [--create-namespace] [--wait] [--atomic] [--dry-run] [--reuse-values]
-          list [-A] | status NAME | history NAME | get values|manifest|notes|hooks NAME
+          list [-A] | status NAME | history NAME | get all|values|manifest|notes|hooks NAME
           rollback NAME [REVISION] | test NAME | uninstall NAME
           repo add NAME URL | repo list|update|remove | search repo [WORD] [--versions]
           create NAME | lint | package | pull [--untar] | show chart|values | dependency update
         """
 
-    private static let rendering = "f,values= set= set-string= version= repo= "
+    private static let rendering = "f,values= set= set-string= set-file= set-json= version= repo= "
     private static let deploying = "wait timeout= no-hooks "
     private static let installing =
         rendering + deploying
@@ -25,7 +25,7 @@ package struct HelmProgram: Applet {
     private static let syntax = [
         "install": installing + "g,generate-name",
         "upgrade": installing + "i,install reuse-values reset-values",
-        "template": rendering + "s,show-only=", "lint": rendering,
+        "template": rendering + "s,show-only=", "lint": rendering + "strict",
         "rollback": deploying, "uninstall": deploying + "keep-history", "test": deploying,
         "list": "A,all-namespaces a,all q,short pending failed deployed o,output=",
         "status": "revision=", "history": "o,output=",

@@ -38,8 +38,7 @@ struct Rendering {
 
     /// `release` is what templates see as `.Release`.
     init(_ chart: Chart, values: Value, release: Value, _ simulation: Simulation) throws {
-        var functions = Sprig(simulation).all
-        functions[".Get"] = TemplateFunction(2) { $0[0][try $0.text(1)] ?? "" }
+        var functions = Sprig(simulation).all.merging(ChartFiles.methods) { $1 }
         functions[".Has"] = TemplateFunction(2) { .bool($0[0].array?.contains($0[1]) == true) }
         set = TemplateSet(functions: functions, isStrict: true)
         try load(
