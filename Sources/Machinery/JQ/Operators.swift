@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Indexing, assignment and arithmetic, with jq's errors.
 extension Value {
@@ -141,16 +142,5 @@ extension Value {
                 real: left.rounded(.towardZero).truncatingRemainder(
                     dividingBy: right.rounded(.towardZero)))
         }
-    }
-}
-
-extension String {
-    /// The parts between `separator`s, or each code point if it is empty.
-    ///
-    /// It compares bytes: to Swift CR LF is one `Character`, in which `split` finds no `"\n"`.
-    func parts(between separator: String) -> [String] {
-        guard !separator.isEmpty else { return unicodeScalars.map(String.init) }
-        return Array(utf8).split(separator: Array(separator.utf8), omittingEmptySubsequences: false)
-            .map { String(decoding: $0, as: UTF8.self) }
     }
 }

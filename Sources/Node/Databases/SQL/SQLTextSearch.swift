@@ -1,5 +1,6 @@
 import API
 import CSQLite
+import Encoding
 
 /// Replacements for SQLite's functions that search one text for another.
 ///
@@ -45,13 +46,11 @@ final class SQLTextSearch {
 
     private static func replace(_ texts: [String]) throws -> Value {
         guard !texts[1].isEmpty else { return .string(texts[0]) }
-        let parts = Array(texts[0].utf8).split(
-            separator: Array(texts[1].utf8), omittingEmptySubsequences: false)
+        let parts = texts[0].parts(between: texts[1])
         guard parts.count * texts[2].utf8.count <= DataServer.limit else {
             throw SQLite.Failure.tooLarge
         }
-        return .string(
-            parts.map { String(decoding: $0, as: UTF8.self) }.joined(separator: texts[2]))
+        return .string(parts.joined(separator: texts[2]))
     }
 
     private static func trim(_ texts: [String], start: Bool, end: Bool) -> Value {
