@@ -75,12 +75,12 @@ struct ExplanationTests {
         Try(
             "kubectl get po downward", typed: "kubectl get po downwrd",
             ["Error from server (NotFound): pods \"downwrd\" not found"],
-            says: ["pods downwrd is not there; the step is about downward"]),
+            says: ["the pod downwrd is not there; the step is about downward"]),
         Try(
             "kubectl get po downward",
             ["Error from server (NotFound): pods \"downward\" not found"],
             says: [
-                "pods downward is not there (yet), or is in another namespace: kubectl get pods -A"
+                "the pod downward is not there (yet), or is in another namespace: kubectl get pod -A"
             ]),
         Try(
             "kubectl run x -n shop",
@@ -91,7 +91,31 @@ struct ExplanationTests {
             [
                 "Error from server (AlreadyExists): error when creating \"dow.yaml\": pods \"downward\" already exists"
             ],
-            says: ["pods downward is there already: go on with it, or delete it first"]),
+            says: [
+                "the pod downward is there already; if it is wrong, delete it first and create it again: kubectl delete pod downward"
+            ]),
+        Try(
+            "kubectl create deployment web --image=nginx -n shop",
+            ["error: failed to create deployment: deployments.apps \"web\" already exists"],
+            says: [
+                "the deployment web is there already; if it is wrong, delete it first and create it again: kubectl delete deployment web -n shop"
+            ]),
+        Try(
+            "kubectl describe hello", ["error: the server doesn't have a resource type \"hello\""],
+            says: [
+                "the cluster has no kind of object called hello",
+                "if hello is a pod, put the kind before the name: kubectl describe pod hello",
+            ]),
+        Try(
+            "kubectl logs helo",
+            [
+                "error: error from server (NotFound): pods \"helo\" not found in namespace \"default\""
+            ],
+            says: [
+                "the pod helo is not there (yet), or is in another namespace: kubectl get pod -A"
+            ]),
+        Try("kubectl exec web -- curl db", ["curl: (6) Could not resolve host: db"], says: []),
+        Try("CURL_CA_BUNDLE=ca.crt curl https://kubernetes", ["{}"], says: []),
         Try(
             "kubectl create -f dow.yaml", typed: "kubectl create -f dwo.yaml",
             ["error: the path \"dwo.yaml\" does not exist"],
@@ -235,6 +259,30 @@ struct ExplanationTests {
                 prompt: Prompt(terminal: "", text: "/ # "), input: ["hint"]),
             output: ["sh: hint: not found"])
         #expect(Explainer.explain(attempt) == [.wordOfHost("hint")])
+    }
+
+    @Test("a hint is wrapped unless it is a command", arguments: Language.allCases)
+    func wrapping(_ language: Language) {
+        func isWrapped(_ hint: String) -> Bool {
+            OwnLines.wrapped("## " + Texts(language).hint(hint), to: 30).contains("\n")
+        }
+        #expect(!isWrapped("curl -k -X PUT https://kubernetes/api"))
+        #expect(isWrapped("curl needs -X PUT, a header, and the object."))
+        #expect(isWrapped("curl 需要 -X PUT、一个请求头，以及 -d 后面的对象。"))
+    }
+
+    @Test("a Chinese title has full-width punctuation")
+    func title() throws {
+        let lab = try LabLibrary(root: RealLab.root, language: .chinese).lab("3")
+        #expect(Texts(.chinese).title(lab, step: 2) == "\(lab.name)：\(lab.title)（第 2 步，共 5 步）")
+    }
+
+    @Test("a pod that does not run is the only thing said about it")
+    func stoppedPod() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let step = try #require(lab.steps.last)
+        let goals = OpenGoals(step, facts: [], in: try RealLab.console(lab), Texts(.english))
+        #expect(goals.sentences.count == 1 && goals.reached == 0, "\(goals.sentences)")
     }
 
     @Test("a manifest is explained by its lines", arguments: changes)

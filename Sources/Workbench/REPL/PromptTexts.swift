@@ -53,8 +53,7 @@ struct PromptTexts: Sendable {
 
     func notInstalled(_ program: String) -> String {
         choose(
-            "\(program) is not installed on this computer; this editor is a small one: Ctrl-O saves, "
-                + "Ctrl-X leaves",
+            "Ctrl-O saves, Ctrl-X leaves (a small editor; \(program) is not installed)",
             "本机没有安装 \(program)；这是一个小编辑器：Ctrl-O 保存，Ctrl-X 离开")
     }
 

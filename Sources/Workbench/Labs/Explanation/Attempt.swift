@@ -32,6 +32,12 @@ package struct Attempt {
         return lists.flatMap { $0.flatMap { $0 } }
     }
 
+    /// The namespace that the typed command names in a flag.
+    var namespace: String? {
+        let words = typedWords.flatMap { $0.split(separator: "=").map(String.init) }
+        return zip(words, words.dropFirst()).first { ["-n", "--namespace"].contains($0.0) }?.1
+    }
+
     /// The manifests that the typed command names after `-f`.
     var manifests: [String] {
         var names: [String] = []

@@ -10,12 +10,54 @@ struct ErrorReader {
 
     init(_ attempt: Attempt) { self.attempt = attempt }
 
-    /// The reasons that the output names itself.
-    var reasons: [Reason] { attempt.output.flatMap(read) }
+    /// The reasons that the command and its output name themselves.
+    var reasons: [Reason] {
+        if let reason = aboutPrompt ?? placeholder ?? notExported { return [reason] }
+        return attempt.output.flatMap(read)
+    }
 
     private func read(_ line: String) -> [Reason] {
-        if let reason = shell(line) ?? kubectl(line) ?? server(line) { return [reason] }
-        return manifest(line)
+        guard let reason = shell(line) ?? container(line) ?? kubectl(line) ?? server(line) else {
+            return manifest(line)
+        }
+        return [reason] + missingKind(after: reason)
+    }
+
+    // MARK: - The typed line
+
+    /// A mistake about Kubarium's prompt itself; it is explained even if no lab is open.
+    var aboutPrompt: Reason? {
+        guard attempt.output.contains(where: { $0.hasSuffix("not found") }) else { return nil }
+        let words = attempt.typed.input.first?.split(separator: " ").map(String.init) ?? []
+        if words == ["?"] || words == ["？"] { return .questionMark }
+        guard words.first == "kubarium" else { return nil }
+        return .insideKubarium(lab: words.count > 2 && words[1] == "run" ? words[2] : nil)
+    }
+
+    private static let placeholders: Set<String> = [
+        "ADDRESS", "FILE", "NAME", "POD", "名称", "地址", "文件",
+    ]
+
+    /// A placeholder that was typed as it is, and that an error repeats.
+    private var placeholder: Reason? {
+        let starts = ["error", "Error", "The ", "curl: "]
+        let errors = attempt.output.filter { line in starts.contains { line.hasPrefix($0) } }
+        let word = attempt.typedWords.first { word in
+            Self.placeholders.contains(word)
+                && errors.contains { $0.contains("\"\(word)\"") || $0.hasSuffix(": \(word)") }
+        }
+        return word.map { .placeholder($0) }
+    }
+
+    /// Variables that a program reads from its environment, and that no shell exports by itself.
+    private static let variablesOfPrograms: Set<String> = ["CURL_CA_BUNDLE", "SSL_CERT_FILE"]
+
+    /// A line that only assigns such a variable.
+    private var notExported: Reason? {
+        guard let line = attempt.typed.input.first?.trimmingBlanks, !line.contains(" "),
+            let (name, _) = line.splitOnce("="), Self.variablesOfPrograms.contains(name)
+        else { return nil }
+        return .notExported(name)
     }
 
     // MARK: - The shell and its tools
@@ -35,6 +77,7 @@ struct ErrorReader {
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
             if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
+            if isInside, word == "bash" { return .notInImage(word) }
             return .unknownCommand(word, near: nearest(word, Self.programs))
         }
         let missing = ": No such file or directory"
@@ -46,7 +89,31 @@ struct ErrorReader {
         return name.map { .noSuchFile($0, near: nearest($0, Array(attempt.labFiles.keys))) }
     }
 
+    /// What is different inside and outside of a container.
+    private func container(_ line: String) -> Reason? {
+        if line.hasPrefix("error: exec [POD] [COMMAND]") { return .execWithoutDashes }
+        if line.hasPrefix("error: "),
+            let program = between(line, "process: exec: \"", "\": executable file not found")
+        {
+            return .notInImage(program)
+        }
+        guard attempt.typed.prompt.isHost, attempt.typedWords.first == "curl",
+            let name = between(line, "Could not resolve host: ", ""),
+            !name.contains(".") || name.contains(".svc")
+        else { return nil }
+        return .nameOutsidePod(name)
+    }
+
     // MARK: - kubectl
+
+    /// An unknown kind that no name follows may itself be the name.
+    private func missingKind(after reason: Reason) -> [Reason] {
+        let words = attempt.typedWords
+        guard case .unknownResource(let word, let near) = reason, words.count == 3, words[2] == word
+        else { return [] }
+        // `get` is usually typed without a name, so a similar kind is the better guess.
+        return words[1] == "get" && !near.isEmpty ? [] : [.missingKind(verb: words[1], name: word)]
+    }
 
     private func kubectl(_ line: String) -> Reason? {
         if let word = between(line, "unknown command \"", "\"") {
@@ -74,16 +141,25 @@ struct ErrorReader {
     // MARK: - The server
 
     private func server(_ line: String) -> Reason? {
-        if let rest = between(line, "Error from server (NotFound): ", "") {
+        if line.contains("pod updates may not change fields"),
+            let name = between(line, "Pod \"", "\" is invalid")
+        {
+            return .immutablePod(name, namespace: attempt.namespace)
+        }
+        if let rest = between(line, "Error from server (NotFound): ", "")
+            ?? between(line, "error: error from server (NotFound): ", "")
+        {
             let text = rest.splitOnce("\": ").map(\.1) ?? rest
             guard let (kind, name) = object(text, ending: " not found") else { return nil }
-            if kind == "namespaces" { return .noSuchNamespace(name) }
+            if kind == "namespace" { return .noSuchNamespace(name) }
             return .noSuchObject(kind: kind, name: name, wanted: wanted(insteadOf: name))
         }
-        if let rest = between(line, "Error from server (AlreadyExists): ", "") {
+        if let rest = between(line, "Error from server (AlreadyExists): ", "")
+            ?? between(line, "error: failed to create ", "")
+        {
             let text = rest.splitOnce("\": ").map(\.1) ?? rest
             guard let (kind, name) = object(text, ending: " already exists") else { return nil }
-            return .alreadyExists(kind: kind, name: name)
+            return .alreadyExists(kind: kind, name: name, namespace: attempt.namespace)
         }
         if line.contains("(Forbidden)"), let user = between(line, "User \"", "\""),
             let action = between(line, "cannot ", " in API group")
@@ -98,7 +174,14 @@ struct ErrorReader {
         guard let (head, _) = text.splitOnce("\"" + ending),
             let (kind, name) = head.splitOnce(" \"")
         else { return nil }
-        return (kind.split(separator: " ").last.map(String.init) ?? kind, name)
+        return (singular(kind.split(separator: " ").last.map(String.init) ?? kind), name)
+    }
+
+    /// `deployment` for `deployments.apps`; a resource that is not built in keeps its name.
+    private func singular(_ resource: String) -> String {
+        let (name, group) = resource.splitOnce(".") ?? (resource, "")
+        let known = ResourceCatalog.shared.resources.first { $0.name == name && $0.group == group }
+        return known?.kind.lowercased() ?? resource
     }
 
     /// The name in the lab's command at the place where the learner's has `name`.

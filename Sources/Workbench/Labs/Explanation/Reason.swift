@@ -6,14 +6,33 @@ package enum Reason: Hashable, Sendable {
     case unknownCommand(String, near: [String])
     /// One of Kubarium's own words, typed inside a container.
     case wordOfHost(String)
+    /// `?`, typed in the hope of help.
+    case questionMark
+    /// `kubarium`, typed at Kubarium's own prompt; `lab` is the lab that it was to open.
+    case insideKubarium(lab: String?)
+    /// A word such as `NAME`, copied from the pattern of a command.
+    case placeholder(String)
+    /// A variable that programs read, set without `export`.
+    case notExported(String)
+    /// A program that the container's image does not have.
+    case notInImage(String)
+    /// A name that only the cluster's DNS could know, used outside of a pod.
+    case nameOutsidePod(String)
+    /// `kubectl exec POD COMMAND`, without `--`.
+    case execWithoutDashes
+    /// `kubectl describe hello`: a name where the kind belongs.
+    case missingKind(verb: String, name: String)
+    /// A change to a part of a pod that cannot be changed.
+    case immutablePod(String, namespace: String?)
     /// No command of kubectl has this name.
     case unknownVerb(String, near: [String])
     case unknownResource(String, near: [String])
     case unknownFlag(String)
-    /// `pods "x" not found`; `wanted` is the name in the lab's own command.
+    /// `pods "x" not found`; `kind` is singular, and `wanted` is the name in the lab's own command.
     case noSuchObject(kind: String, name: String, wanted: String?)
     case noSuchNamespace(String)
-    case alreadyExists(kind: String, name: String)
+    /// `namespace` is the one that the command names.
+    case alreadyExists(kind: String, name: String, namespace: String?)
     case noSuchFile(String, near: [String])
     case forbidden(user: String, action: String)
     case unreachable

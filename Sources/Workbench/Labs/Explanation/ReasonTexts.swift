@@ -14,17 +14,39 @@ extension Texts {
         case .unknownCommand(let word, let near): "there is no command \(word)" + meant(near)
         case .wordOfHost(let word):
             "\(word) works only at the master's prompt: Ctrl-D leaves the container"
+        case .questionMark:
+            "at the master's prompt, help lists what you can type; in a lab, try task and hint"
+        case .insideKubarium(let lab?):
+            "you are in Kubarium already; to open the lab, type: lab \(lab)"
+        case .insideKubarium(nil):
+            "you are in Kubarium already: help lists what you can type, exit leads to your own shell"
+        case .placeholder(let word): "\(word) is a placeholder: type the real value in its place"
+        case .notExported(let name):
+            "programs see a variable only if it is exported: export \(name)"
+        case .notInImage(let program):
+            "the container's image has no program \(program)"
+                + (program == "bash" ? "; try sh" : "")
+        case .nameOutsidePod(let name):
+            "the name of a Service resolves only in pods; if \(name) is one, use its address here"
+        case .execWithoutDashes:
+            "put -- between the pod and the command: kubectl exec POD -- COMMAND"
+        case .missingKind(let verb, let name):
+            "if \(name) is a pod, put the kind before the name: kubectl \(verb) pod \(name)"
+        case .immutablePod(let name, let namespace):
+            "this part of a pod cannot be changed; delete the pod first, then create it again: "
+                + deletion("pod", name, namespace)
         case .unknownVerb(let word, let near): "kubectl has no command \(word)" + meant(near)
         case .unknownResource(let word, let near):
             "the cluster has no kind of object called \(word)" + meant(near)
         case .unknownFlag(let flag): "the command has no flag \(flag); --help lists those it has"
         case .noSuchObject(let kind, let name, let wanted):
-            wanted.map { "\(kind) \(name) is not there; the step is about \($0)" }
-                ?? "\(kind) \(name) is not there (yet), or is in another namespace: kubectl get \(kind) -A"
+            wanted.map { "the \(kind) \(name) is not there; the step is about \($0)" }
+                ?? "the \(kind) \(name) is not there (yet), or is in another namespace: kubectl get \(kind) -A"
         case .noSuchNamespace(let name):
             "the namespace \(name) does not exist; kubectl create namespace \(name) makes it"
-        case .alreadyExists(let kind, let name):
-            "\(kind) \(name) is there already: go on with it, or delete it first"
+        case .alreadyExists(let kind, let name, let namespace):
+            "the \(kind) \(name) is there already; if it is wrong, delete it first and create it "
+                + "again: " + deletion(kind, name, namespace)
         case .noSuchFile(let name, let near):
             "there is no file \(name) here; ls shows what there is" + meant(near)
         case .forbidden(let user, let action): "\(user) may not do this: \(action)"
@@ -84,6 +106,10 @@ extension Texts {
         return isChinese ? "；是不是想用 \(words)？" : "; did you mean \(words)?"
     }
 
+    private func deletion(_ kind: String, _ name: String, _ namespace: String?) -> String {
+        "kubectl delete \(kind) \(name)" + (namespace.map { " -n \($0)" } ?? "")
+    }
+
     private func quoted(_ value: String) -> String {
         if value.isEmpty { return isChinese ? "（空）" : "(empty)" }
         return value
@@ -118,6 +144,19 @@ extension Texts {
         switch reason {
         case .unknownCommand(let word, let near): "没有 \(word) 这个命令" + meant(near)
         case .wordOfHost(let word): "\(word) 只能在主节点的提示符下使用：按 Ctrl-D 离开容器"
+        case .questionMark: "在主节点的提示符下，help 列出可用的命令；在实验里可以输入 task 和 hint"
+        case .insideKubarium(let lab?): "你已经在 Kubarium 里了；要打开这个实验，请输入：lab \(lab)"
+        case .insideKubarium(nil): "你已经在 Kubarium 里了：help 列出可用的命令，exit 回到你自己的 shell"
+        case .placeholder(let word): "“\(word)”只是占位符：请换成实际的值"
+        case .notExported(let name): "变量要导出之后，程序才能读到：export \(name)"
+        case .notInImage(let program):
+            "容器的镜像里没有程序 \(program)" + (program == "bash" ? "；请试试 sh" : "")
+        case .nameOutsidePod(let name): "Service 的名称只能在 Pod 里解析；如果 \(name) 是 Service，在这里请用它的地址"
+        case .execWithoutDashes: "Pod 和命令之间要写 --：kubectl exec POD -- 命令"
+        case .missingKind(let verb, let name):
+            "如果 \(name) 是 Pod，名称前面要写类型：kubectl \(verb) pod \(name)"
+        case .immutablePod(let name, let namespace):
+            "Pod 的这一部分不能修改；请先删除 Pod，再重新创建：" + deletion("pod", name, namespace)
         case .unknownVerb(let word, let near): "kubectl 没有 \(word) 这个子命令" + meant(near)
         case .unknownResource(let word, let near): "集群里没有名为 \(word) 的资源类型" + meant(near)
         case .unknownFlag(let flag): "该命令没有选项 \(flag)；用 --help 查看可用选项"
@@ -126,7 +165,8 @@ extension Texts {
                 ?? "\(kind) \(name) 还不存在，或在别的命名空间里：kubectl get \(kind) -A"
         case .noSuchNamespace(let name):
             "命名空间 \(name) 不存在；用 kubectl create namespace \(name) 创建"
-        case .alreadyExists(let kind, let name): "\(kind) \(name) 已经存在：直接继续，或先删除它"
+        case .alreadyExists(let kind, let name, let namespace):
+            "\(kind) \(name) 已经存在；如果建错了，先删除它再重新创建：" + deletion(kind, name, namespace)
         case .noSuchFile(let name, let near): "这里没有文件 \(name)；用 ls 查看有哪些文件" + meant(near)
         case .forbidden(let user, let action): "\(user) 没有权限：\(action)"
         case .noKubeconfig: "kubectl 在这里找不到 kubeconfig；如果在别的机器上，用 exit 回到主节点"

@@ -1,10 +1,14 @@
 import Session
+import Transcript
 
 /// Describes the unmet goals of a step without revealing the commands that meet them.
 struct OpenGoals {
     /// How many goals the step has in all.
     let count: Int
-    /// A sentence for each goal that is not reached.
+    /// How many of them are reached.
+    let reached: Int
+    /// A sentence for each goal that is not reached. While `pod/NAME is Running` is not, later
+    /// goals that cannot be checked without that pod are left out.
     let sentences: [String]
 
     /// `facts` are those that have not been seen yet.
@@ -13,12 +17,25 @@ struct OpenGoals {
     ) {
         var sentences = facts.map { step.missing[$0.text] ?? texts.notSeen($0) }
         let states = step.states
+        var unmet: [(state: StateCondition, reason: String)] = []
         for state in states {
-            if case .differs(let reason) = view.holds(state) {
-                sentences.append(step.missing[state.description] ?? texts.notSo(reason))
+            if case .differs(let reason) = view.holds(state) { unmet.append((state, reason)) }
+        }
+        var untold: Set<StateCondition> = []
+        for (pod, podReason) in unmet where pod.test == .isInState("Running") {
+            let later = step.checks.drop { $0 != pod }.dropFirst()
+            for (state, reason) in unmet where later.contains(state) {
+                // The reason is the same if the pod does not exist.
+                if reason == podReason || state.command.hasPrefix("kubectl exec \(pod.name) ") {
+                    untold.insert(state)
+                }
             }
+        }
+        for (state, reason) in unmet where !untold.contains(state) {
+            sentences.append(step.missing[state.description] ?? texts.notSo(reason))
         }
         self.sentences = sentences
         count = max(allFacts, facts.count) + states.count
+        reached = count - facts.count - unmet.count
     }
 }

@@ -56,7 +56,7 @@ package final class LabProgress: Sendable {
     /// What is shown when a lab is opened: its title and what stands before its first step.
     package func introduction(_ texts: Texts) -> String {
         guard let lab else { return "" }
-        return Self.quoted("\(lab.name): \(lab.title)\n\n" + lab.prose(before: 0))
+        return Self.quoted(texts.title(lab) + "\n\n" + lab.prose(before: 0))
             + task(texts)
     }
 
@@ -73,7 +73,10 @@ package final class LabProgress: Sendable {
         files: @escaping (String) -> String? = { _ in nil }, written: [String] = [],
         in view: any ClusterView
     ) -> String {
-        guard var matcher = state.value.matcher else { return "" }
+        guard var matcher = state.value.matcher else {
+            let attempt = Attempt(expected: command, typed: command, output: result.output)
+            return ErrorReader(attempt).aboutPrompt.map { Self.sentences([$0], texts) } ?? ""
+        }
         var attempt = Attempt(
             expected: matcher.nextCommand ?? command, typed: command, output: result.output,
             labFiles: matcher.lab.textFiles, file: files)
@@ -123,7 +126,7 @@ package final class LabProgress: Sendable {
         guard let matcher = state.value.matcher, matcher.lab.format > 1, let step = matcher.step
         else { return "" }
         let goals = openGoals(matcher, step, texts, in: view)
-        let reached = goals.count - goals.sentences.count
+        let reached = goals.reached
         defer { state.value.reached = reached }
         guard let before = state.value.reached, reached > before, reached < goals.count else {
             return ""
@@ -165,13 +168,12 @@ package final class LabProgress: Sendable {
         guard let matcher = state.value.matcher else { return "" }
         let (lab, index) = (matcher.lab, matcher.stepIndex)
         guard let step = matcher.step else { return doneText(lab, texts) }
-        let place = texts.place(index + 1, of: lab.steps.count)
         var text = Self.quoted(
-            "\(lab.name): \(lab.title) (\(place))\n\n" + lab.prose(before: index))
+            texts.title(lab, step: index + 1) + "\n\n" + lab.prose(before: index))
         text += task(texts)
         guard lab.format > 1 else { return text }
         let goals = openGoals(matcher, step, texts, in: view)
-        let reached = goals.count - goals.sentences.count
+        let reached = goals.reached
         return reached == 0
             ? text : text + "## \(texts.goalsReached(reached, of: goals.count))\n"
     }

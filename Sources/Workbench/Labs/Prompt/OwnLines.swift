@@ -3,8 +3,13 @@ enum OwnLines {
     private static let mark = "## "
 
     /// Whether a hint is a command: it stays one line, so that it can be copied.
+    ///
+    /// A sentence may begin with a program's name, too. It ends with a full stop or a question
+    /// mark, or has Chinese words.
     private static func hasCommand(_ line: Substring) -> Bool {
-        let words = line.split(separator: " ").dropFirst(2)
+        if line.hasSuffix(".") || line.hasSuffix("?") { return false }
+        let words = line.split { $0 == " " || $0 == "：" }.dropFirst(2)
+        guard words.joined().allSatisfy(\.isASCII) else { return false }
         return ["kubectl", "curl", "etcdctl"].contains { words.first?.hasPrefix($0) ?? false }
     }
 

@@ -88,8 +88,11 @@ extension Texts {
             "下一个：实验 \(lab.number)，\(lab.title)（输入 next）")
     }
     var noNextLab: String { pick("this was the last lab", "这是最后一个实验") }
-    func place(_ step: Int, of count: Int) -> String {
-        pick("step \(step) of \(count)", "第 \(step) 步，共 \(count) 步")
+    func title(_ lab: Lab) -> String { lab.name + pick(": ", "：") + lab.title }
+    /// With the number of the open step, counted from 1.
+    func title(_ lab: Lab, step: Int) -> String {
+        let count = lab.steps.count
+        return title(lab) + pick(" (step \(step) of \(count))", "（第 \(step) 步，共 \(count) 步）")
     }
     package func usage(_ text: String) -> String { pick("usage: \(text)", "用法：\(text)") }
     package func saved(_ file: String) -> String { pick("saved: \(file)", "已保存：\(file)") }
