@@ -167,6 +167,22 @@ private struct Route: Sendable, CustomTestStringConvertible {
 
 @Suite("Other correct routes")
 struct RouteTests {
+    @Test("every lab has five correct routes, and mistakes besides")
+    func minimum() {
+        for lab in RealLab.chosen {
+            let routes = LearnerRoute.all.filter { $0.lab == lab }
+            // A route with mistakes expects advice; a correct one expects only news of progress.
+            let correct = routes.filter { route in
+                route.lines.allSatisfy { !$0.hasPrefix("?? ") || $0.hasSuffix(" done") }
+            }
+            let starts = correct.compactMap(\.lines.first)
+            #expect(correct.count >= 5, "\(lab) has \(correct.count) correct routes")
+            #expect(routes.count > correct.count, "\(lab) has no route with mistakes")
+            #expect(starts.contains("labs"), "\(lab) is not opened in a used session")
+            #expect(starts.contains { $0.hasPrefix("lab ") }, "\(lab) is not opened after another")
+        }
+    }
+
     @Test("another correct way is accepted", arguments: Route.all)
     fileprivate func accepts(_ route: Route) throws {
         let lab = try RealLab.lab(route.lab)
