@@ -64,6 +64,63 @@ struct CopiedScreenTests {
         #expect(try SampleLab.judge(broken + "\n") == nil)
     }
 
+    /// The commands of `lines` as a window of 60 columns shows them, without blanks at the edge.
+    private func commands(wrapping lines: [String]) throws -> [Transcript.Command] {
+        let full = Array(repeating: "# " + String(repeating: "x", count: 58), count: 3)
+        let rows = (full + lines).flatMap { line in
+            stride(from: 0, to: line.count, by: 60).map {
+                String(line.dropFirst($0).prefix(60)).withoutBlankEnd
+            }
+        }
+        let screen = try #require(CopiedScreen(rows.joined(separator: "\n")))
+        #expect(screen.text.count { $0 == "\n" } == rows.count)
+        return try Transcript(parsing: screen.text).commands
+    }
+
+    @Test("a broken line of a here-document or of an edited file is joined")
+    func brokenFile() throws {
+        let file = ["a: " + String(repeating: "word ", count: 30) + "end", "b: 1"]
+        let typed = ["cat > a.yaml <<EOF"] + file + ["EOF"]
+        let found = try commands(
+            wrapping: [Self.host + typed[0]] + typed.dropFirst() + [Self.host + "nano b"] + file)
+        #expect(found.map(\.input) == [typed, ["nano b"]])
+        #expect(found.last?.output.prefix(2) == file[...])
+    }
+
+    @Test("a command that is broken behind a blank is joined, but not with its output")
+    func brokenAtBlank() throws {
+        let start = "kubectl create configmap aaaaaaaaa"
+        #expect((Self.host + start).count == 59)
+        for line in [start + " --from-literal=a=b", start] {
+            let found = try commands(wrapping: [Self.host + line, "configmap/aaaaaaaaa created"])
+            #expect(found.map(\.input) == [[line]])
+        }
+    }
+
+    @Test("what an editor drew on its own screen is not a part of the file")
+    func editorScreen() throws {
+        let text = Self.host + "nano a\r\n\u{1b}[?1049h  nano\r\n^X Exit\u{1b}[?1049lhello\r\n"
+        let screen = try #require(CopiedScreen(text))
+        #expect(screen.text == Self.host + "nano a\nhello\n")
+    }
+
+    @Test("nano and a cancelled kubectl edit are replayed; a saved edit asks for a proof")
+    func editors() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        var judge = Judge(lab, on: try RealLab.console(lab), texts: Texts(.english))
+        let refusal = "nano: there is no screen to edit on; write the file with: cat > a <<'EOF'"
+        let shown = [
+            "nano a\nhello", "nano a\n" + refusal, "cat a\nhello",
+            "kubectl edit sa default\nEdit cancelled, no changes made.",
+            "kubectl edit sa default\nserviceaccount/default edited",
+            "kubectl edit sa nobody\nEdit cancelled, no changes made.",
+        ]
+        let text = shown.map { Self.host + $0 + "\n" }.joined()
+        let messages = try Transcript(parsing: text).commands.map { judge.take($0)?.message }
+        #expect(messages.map { $0 == nil } == [true, true, true, true, false, false])
+        #expect(messages[4]?.contains("kubarium submit 3") == true)
+    }
+
     @Test("blanks that copying has cut at the window's edge are put back")
     func edge() {
         let line = "Tolerations:   node.kubernetes.io/not-ready:NoExecute op=Exists for 300s"

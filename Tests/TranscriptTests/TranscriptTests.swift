@@ -47,6 +47,9 @@ struct TranscriptTests {
         let transcript = try Transcript(parsing: "[a@b ~]$ vi x.yaml\n> a\n\nb\n[a@b ~]$ ls\nx\n")
         #expect(transcript.commands[0].output == ["> a", "", "b"])
         #expect(transcript.commands[0].isEditor)
+        let lines = ["nano x", "nano -w x", "vim x", "nano", "vi -c wq x", "cat x"]
+        let others = try Transcript(parsing: lines.map { "[a@b ~]$ \($0)\n" }.joined())
+        #expect(others.commands.map(\.isEditor) == [true, true, true, false, false, false])
     }
 
     @Test("an unknown word or output without a command is told with its line")

@@ -61,10 +61,12 @@ package struct Transcript: Sendable, Hashable {
             (self.exitCode, self.line) = (exitCode, line)
         }
 
-        /// Whether the lines below the command are what was typed into an editor.
+        /// Whether the lines below the command are the file as an editor left it.
         package var isEditor: Bool {
             let words = input.first?.split(separator: " ") ?? []
-            return words.count == 2 && (words[0] == "vi" || words[0] == "vim")
+            guard let program = words.first, ["vi", "vim", "nano", "edit"].contains(program)
+            else { return false }
+            return words.dropFirst().count { !$0.hasPrefix("-") } == 1
         }
     }
 

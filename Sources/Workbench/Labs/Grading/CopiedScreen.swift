@@ -20,16 +20,17 @@ import Transcript
 /// Lines that are passed over become `##`, an empty line of Kubarium's own, so that every other line
 /// keeps its number.
 struct CopiedScreen {
-    private static let nothing = "##"
+    static let nothing = "##"
     private var lines: [String]
     /// The width at which a window has broken lines; nil if it has broken none.
     let window: Int?
 
     /// Nil if the text has no prompt of the master.
     init?(_ copied: String) {
-        lines = SavedText.lines(copied.withoutTerminalCodes).map(String.init)
+        lines = SavedText.lines(Self.withoutEditorScreens(copied).withoutTerminalCodes).map(
+            String.init)
         window = Self.brokenWidth(lines)
-        if let window { joinBrokenLines(window) }
+        if let window { lines = BrokenLines(width: window).joined(lines) }
         guard dropAround() else { return nil }
         markPastedLines()
         dropWhatWasNotRun()
@@ -37,6 +38,20 @@ struct CopiedScreen {
 
     /// What a judge reads.
     var text: String { lines.map { $0 + "\n" }.joined() }
+
+    /// Drops what an editor drew on the terminal's alternate screen, which `script` records, too.
+    private static func withoutEditorScreens(_ copied: String) -> String {
+        guard copied.utf8.contains(27) else { return copied }
+        let pieces = copied.split(separator: "\u{1b}[?1049h", omittingEmptySubsequences: false)
+        let rest = pieces.dropFirst().map { piece in
+            // In tmux the session itself is on that screen.
+            guard let end = piece.firstRange(of: "\u{1b}[?1049l"),
+                !piece[..<end.lowerBound].contains("[root@")
+            else { return piece }
+            return piece[end.upperBound...]
+        }
+        return (pieces.prefix(1) + rest).joined()
+    }
 
     // MARK: - Broken lines
 
@@ -46,24 +61,6 @@ struct CopiedScreen {
         guard let widest = widths.max(), widest >= 40, widths.count(where: { $0 == widest }) > 2
         else { return nil }
         return widest
-    }
-
-    /// Joins commands, and lines of Kubarium's own, that fill the window with what follows them.
-    /// Outputs are joined beside those of the replay, which tell what was one line.
-    private mutating func joinBrokenLines(_ width: Int) {
-        var open: Int?
-        for index in lines.indices {
-            let line = lines[index]
-            let isFull = TextWidth.columns(line) == width
-            let begins = Prompt.split(line) != nil || line.hasPrefix("##")
-            if let first = open, !begins {
-                lines[first] += line
-                lines[index] = Self.nothing
-                if !isFull { open = nil }
-            } else {
-                open = begins && isFull ? index : nil
-            }
-        }
     }
 
     /// `claimed` with lines joined that the window has broken, where the replay has one line.
@@ -141,7 +138,7 @@ struct CopiedScreen {
     }
 
     /// The word that ends the here-document of a command line; nil without one.
-    private static func hereDocumentEnd(_ line: String) -> String? {
+    static func hereDocumentEnd(_ line: String) -> String? {
         guard let mark = line.firstRange(of: "<<"), !line[mark.upperBound...].hasPrefix("<") else {
             return nil
         }

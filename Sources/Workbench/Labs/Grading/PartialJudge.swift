@@ -59,6 +59,8 @@ struct PartialJudge {
                 let typed = steps.take(
                     command, output: output, exitCode: result.exitCode, written: [], in: console)
                 if let typed { settle(typed, waiting: true) }
+            } else if lab.format > 1 {
+                _ = steps.take(command, output: [], exitCode: nil, written: output, in: console)
             }
             for index in lab.steps.indices where isToBeAsked(index) {
                 settle(index, waiting: false)

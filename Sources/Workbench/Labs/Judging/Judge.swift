@@ -140,9 +140,10 @@ package struct Judge {
                 Finding(line: command.line, message: texts.wrongPrompt(standing), next: nextInput))
         }
         let editorText = Self.shownLines(of: command)
+        let hadScreen = !EditorScreen.hasRefusal(editorText)
         let line = ConsoleCommand(
             terminal: command.prompt.terminal, input: command.input,
-            editorText: command.isEditor ? editorText : nil,
+            editorText: command.isEditor && hadScreen ? editorText : nil,
             linesBeforeInterrupt: Self.linesBeforeInterrupt(editorText))
         let isLook = lab.format > 1 && Look.isAtObjects(command.input.joined(separator: "\n"))
         if lab.format > 1, !isLook { awaitStates() }
@@ -152,6 +153,13 @@ package struct Judge {
                 Finding(line: command.line, message: texts.stopped(by: limit), next: nextInput))
         }
         var replayed = result.output.droppingEmptyEnd
+        if hadScreen, EditorScreen.hasRefusal(replayed) {
+            guard let output = EditorScreen.cancelled(replayed, as: editorText) else {
+                return .differs(
+                    Finding(line: command.line, message: texts.editNotCopied(lab), next: nil))
+            }
+            (replayed, result.exitCode) = (output, 0)
+        }
         if let count = line.linesBeforeInterrupt { replayed = Array(replayed.prefix(count)) }
         let before = mask
         var difference = compare(command, replayed, result.start)
@@ -261,7 +269,13 @@ package struct Judge {
     private mutating func follow(
         _ command: Transcript.Command, _ result: ConsoleResult, _ output: [String]
     ) -> Finding? {
-        if command.isEditor { return nil }
+        if command.isEditor {
+            // What the learner wrote into a file is not a fact when it is shown later.
+            if lab.format > 1 {
+                _ = matcher.take(command, output: [], exitCode: nil, written: output, in: console)
+            }
+            return nil
+        }
         let event = matcher.take(
             command, output: output, exitCode: result.exitCode, in: console)
         switch event {

@@ -1,0 +1,127 @@
+import Session
+import Transcript
+
+/// Joins the rows into which a window has broken typed lines, and lines of Kubarium's own.
+///
+/// Typed lines are commands, here-documents and the file below an editor. Outputs are joined later,
+/// beside those of the replay (`CopiedScreen.joined`).
+///
+/// A row that fills the window goes on in the next. A row that is one column short may have lost a
+/// blank when it was copied, or may be complete: it is joined only if its words say so.
+/// ```
+/// [root@server4-master ~]$ kubectl create configmap shop     joined: an option follows
+/// --from-literal=price=10
+/// [root@server4-master ~]$ kubectl create configmap shop     not joined
+/// configmap/shop created
+/// ```
+struct BrokenLines {
+    /// **Unit**: columns.
+    let width: Int
+
+    private enum Kind { case own, command, file, output }
+
+    /// For each row that was joined, an empty line of Kubarium's own follows the typed text. So the
+    /// other lines keep their numbers.
+    func joined(_ rows: [String]) -> [String] {
+        var lines: [String] = []
+        var rest = rows[...]
+        var documentEnd: String?
+        var (isInEditor, isInCommand) = (false, false)
+        while let first = rest.popFirst() {
+            let isCommand = Prompt.split(first) != nil
+            if isCommand { (documentEnd, isInEditor) = (nil, false) }
+            let isInFile = documentEnd != nil || isInEditor
+            let goesOn = isInCommand && first.hasPrefix("> ")
+            if !isInFile, !goesOn {
+                lines += repeatElement(
+                    CopiedScreen.nothing, count: rest.startIndex - 1 - lines.count)
+            }
+            isInCommand = isCommand || goesOn && !isInFile
+            let kind: Kind =
+                first.hasPrefix("##") ? .own : isInFile ? .file : isInCommand ? .command : .output
+            var (line, row) = (first, first)
+            while let next = rest.first, !Self.isEnd(next, documentEnd),
+                let gap = gap(behind: row, of: line, before: next, kind)
+            {
+                line += gap + next
+                row = rest.removeFirst()
+            }
+            lines.append(line)
+            if let (prompt, typed) = Prompt.split(line) {
+                documentEnd = CopiedScreen.hereDocumentEnd(typed)
+                isInEditor = Transcript.Command(prompt: prompt, input: [typed]).isEditor
+            } else if Self.isEnd(line, documentEnd) {
+                documentEnd = nil
+            }
+        }
+        return lines + repeatElement(CopiedScreen.nothing, count: rows.count - lines.count)
+    }
+
+    /// What stood between `row`, the end of `line` so far, and `next`; nil if `next` is a new line.
+    private func gap(
+        behind row: String, of line: String, before next: String, _ kind: Kind
+    ) -> String? {
+        guard kind != .output, Prompt.split(next) == nil, !next.hasPrefix("##") else { return nil }
+        if kind == .file, Self.beginsLineOfFile(next) { return nil }
+        let missing = width - TextWidth.columns(row)
+        if missing == 0 { return "" }
+        // The whole line is read for each row, so its length has a limit.
+        guard missing == 1, kind != .own, !row.hasSuffix(" "), line.utf8.count < 50 * width,
+            kind == .file ? Self.isYAML(line) : Self.continues(line, with: next)
+        else { return nil }
+        // A wide character does not fit into the last column.
+        return next.first?.columns == 2 ? "" : " "
+    }
+
+    // MARK: - Files
+
+    private static func isEnd(_ line: String, _ word: String?) -> Bool {
+        word.map { line.trimmingBlanks == $0 || line.trimmingBlanks == "> " + $0 } ?? false
+    }
+
+    private static func beginsLineOfFile(_ row: String) -> Bool {
+        row.isEmpty || row == ">" || isYAML(row)
+            || ["> ", "  ", "\t", "#", "---"].contains(where: row.hasPrefix)
+    }
+
+    /// Whether a line begins with a key or with the dash of a list.
+    private static func isYAML(_ line: String) -> Bool {
+        let word = line.drop { $0 == " " || $0 == ">" }.prefix { $0 != " " }
+        return word == "-" || word.first?.isLetter == true && word.hasSuffix(":")
+    }
+
+    // MARK: - Commands
+
+    /// Whether `next` is the rest of a command line rather than the first line of its output.
+    private static func continues(_ line: String, with next: String) -> Bool {
+        // The shell asks for the rest of an unfinished line with `> `.
+        guard !next.isEmpty, next != ">", !next.hasPrefix("> ") else { return false }
+        let typed = Prompt.split(line)?.command ?? String(line.dropFirst(2))
+        return isUnfinished(typed) || beginsLikeArguments(next)
+    }
+
+    private static func isUnfinished(_ typed: String) -> Bool {
+        var quote: Character?
+        for character in typed where character == "'" || character == "\"" {
+            if quote == nil { quote = character } else if quote == character { quote = nil }
+        }
+        let last = typed.split(separator: " ").last ?? ""
+        if quote != nil || ["|", "||", "&&", ">", ">>", "--", "grep"].contains(last) {
+            return true
+        }
+        let words = CommandWords(typed).commands.last?.last ?? []
+        return words.first == "kubectl"
+            && (["-o", "-n", "-l", "-c"].contains(last)
+                || ["-f", "-p"].contains(last) && !words.contains("logs"))
+    }
+
+    private static func beginsLikeArguments(_ row: String) -> Bool {
+        let word = row.prefix { $0 != " " }
+        if ["|", "||", "&&", "--", "2>&1"].contains(word) || word.hasPrefix("'") { return true }
+        // Outputs begin with a dash, too: `-bash:`, `-rw-r--r--`, `-A KUBE-SERVICES`, `-----BEGIN`.
+        if word.hasSuffix(":") || word.hasPrefix("-rw") || word.hasPrefix("-r-") { return false }
+        if ["-A", "-N", "-P"].contains(word), word != row { return false }
+        let name = word.drop { $0 == "-" }
+        return (1...2).contains(word.count - name.count) && name.first?.isLetter == true
+    }
+}
