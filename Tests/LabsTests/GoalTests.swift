@@ -73,6 +73,8 @@ struct GoalTests {
             "echo the limit is ${LIMIT}", "kubectl get po web -o yaml", "cat notes.txt",
             "echo $((KIB * 1024))", "echo $(cat /etc/x)",
             "kubectl get po -o wide | grep 10.244.1.3",
+            "awk '{print $2}' notes.txt", "rev < notes.txt", "sleep 5", "grep -r POD",
+            "echo ---; kubectl get po -o wide | awk '{print $6}'", "sh -c 'head -n 3 notes.txt'",
         ])
     func shown(by line: String) throws {
         var tracker = GoalTracker(try lab())
@@ -91,6 +93,9 @@ struct GoalTests {
             ["echo {8000..9000}"], ["printf '\\x38192'"], ["read y", "echo $y"],
             ["kubectl create cm a --from-literal=b=8192", "kubectl get cm a -o yaml"],
             ["export LIMIT=8192", "echo $LIMIT"],
+            ["awk 'BEGIN{print 2^13}'"], ["awk -v n=13 'BEGIN{print 2^n}' web.yaml"],
+            ["echo 2918 | rev"], ["rev <<E\n2918\nE"], ["sh -c 'echo 2918 | rev'"],
+            ["(echo 7081 | tr 7081 8192)"], ["echo $(awk 'BEGIN{print 2^13}')"],
         ])
     func typed(_ lines: [String]) throws {
         var tracker = GoalTracker(try lab())

@@ -9,6 +9,7 @@ import Transcript
 /// echo 8192 > a; cat a               the same
 /// kubectl get po | grep Running      the pattern chooses lines, it writes none
 /// echo $((8191 + 1)), seq 9000       made up: such a line proves nothing
+/// echo 2918 | rev                    the same: it reads no cluster, no file and no variable
 /// ```
 /// A line of one of the lab's own files does not count as written by the learner.
 ///
@@ -70,6 +71,7 @@ struct TypedText {
 
     /// Whether what `command` has shown of `words` can be what the learner typed.
     func explains(_ words: [String], shownBy command: Transcript.Command) -> Bool {
+        if readsNothing(command) { return true }
         let lines = Self.typedLines(of: command) + texts[Self.place(of: command), default: []]
         return words.allSatisfy { word in lines.contains { Fact.shows($0, [word]) } }
     }
@@ -119,6 +121,8 @@ struct TypedText {
 
     private static let printers: Set<String> = ["echo", "printf"]
     private static let inventors: Set<String> = ["seq", "expr", "bc", "yes", "factor", "shuf"]
+    /// How much of a command in `$(...)` is read. **Unit**: characters.
+    private static let mostInner = 200
 
     /// Whether a command prints something that neither the cluster nor the learner has said: a
     /// number that was calculated, a text put together.
@@ -132,6 +136,14 @@ struct TypedText {
         }
     }
 
+    /// Whether all that a command prints is computed from its own words.
+    private func readsNothing(_ command: Transcript.Command) -> Bool {
+        let text = command.input.joined(separator: "\n")
+        // The lines of a here-document are not commands.
+        let line = command.input.first.flatMap { $0.contains("<<") ? $0 : nil } ?? text
+        return OutputSource(of: line) == .arguments && !hasForeignValue(text)
+    }
+
     /// Whether a text has a variable that the learner has not set, or what another command shows.
     private func hasForeignValue(_ text: String) -> Bool {
         var rest = text[...]
@@ -142,10 +154,8 @@ struct TypedText {
                 let names = rest[..<end].split { !Self.isNamePart($0) }
                 if names.contains(where: isForeign) { return true }
             } else if rest.hasPrefix("(") {
-                let program = String(rest.dropFirst().prefix { Self.isNamePart($0) })
-                if !Self.inventors.contains(program), !Self.printers.contains(program) {
-                    return true
-                }
+                let inner = rest.dropFirst().prefix(Self.mostInner).prefix { $0 != ")" }
+                if OutputSource(of: String(inner)) != .arguments { return true }
             } else if isForeign(rest.drop { $0 == "{" }.prefix(while: Self.isNamePart)) {
                 return true
             }
