@@ -25,6 +25,17 @@ struct JudgeTests {
         #expect(try SampleLab.judge(SampleLab.session) == nil)
     }
 
+    @Test("the verdict on a proof says what is missing from the open step")
+    func openGoalOfProof() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let library = LabLibrary(root: RealLab.root, language: .english)
+        let workbench = LabWorkbench(library: library, texts: Texts(.english))
+        let labSession = try LabSession(workbench, recording: SessionRecording(seed: lab.seed))
+        _ = labSession.open(lab)
+        let finding = try ProofJudge(lab, workbench).judge(labSession.proof.rendered).finding
+        #expect(finding?.message.hasPrefix("the step \(lab.steps[0].name) is missing: ") == true)
+    }
+
     @Test("blanks at the ends of lines, and below them, are the editor's")
     func blankEnds() throws {
         var lines = Self.lines

@@ -49,9 +49,22 @@ package struct ProofJudge {
             return Judgement(book: book, note: note)
         }
         let line = text.utf8.count { $0 == 10 }
+        let goal = openGoal(of: step, in: labSession).map { ": \($0)" } ?? ""
         return Judgement(
-            finding: Finding(line: line, message: texts.missing(step.name), next: nil), book: book,
-            note: note)
+            finding: Finding(line: line, message: texts.missing(step.name) + goal, next: nil),
+            book: book, note: note)
+    }
+
+    /// The first thing that `check` would say about `step` at the end of the session.
+    private func openGoal(of step: Lab.Step, in labSession: LabSession) -> String? {
+        let progress = labSession.progress
+        guard lab.format > 1, progress.lab?.name == lab.name, progress.step?.name == step.name
+        else { return nil }
+        let view = SessionConsole(labSession.session)
+        let goals = OpenGoals(step, facts: lab.facts(of: step), in: view, texts).sentences
+        // Only the session knows which of the facts have been seen.
+        let report = progress.report(texts, in: view)
+        return goals.first { report.contains("## \($0)\n") }
     }
 
     /// What needs no replay to be told.
