@@ -59,6 +59,8 @@ struct HoleFinderTests {
             "web   1/1   Running   0   4m2s   10.0.0.100   server6-node2")
         #expect(text.hasPrefix("web   1/1   Running   0   ${:age}"))
         #expect(text.hasSuffix("${:node}"))
+        let table = holes([[["AGE   IP", "5s    a"]], [["AGE    IP", "4m2s   a"]]])[0]
+        #expect(table.lines.count == 2 && table.lines[0] == "...")
     }
 
     @Test("a value that comes again is bound to one name, where it stands and behind")
@@ -88,24 +90,47 @@ struct LabDraftTests {
         Transcript.Command(prompt: Self.prompt, input: [input], output: output)
     }
 
-    @Test("remarks name steps and are their prose; the text can be read as a lab")
+    /// The lab that a draft becomes.
+    private func lab(_ draft: LabDraft) throws -> Lab {
+        var draft = draft
+        _ = draft.chooseGoals(Texts(.english))
+        return try LabParser.parse(
+            draft.markdown(title: "07-web", seed: 9, etcdMembers: 5, texts: Texts(.english)),
+            file: "lab.md", name: "07-web",
+            transcript: try Transcript(parsing: draft.transcript.rendered))
+    }
+
+    @Test("remarks name steps and say what to do; waits and outputs are their goals")
     func text() throws {
         var draft = LabDraft()
         draft.begin("Create the pod first.")
-        draft.begin("It runs a shell.")
+        draft.begin("Make it run a shell.")
         draft.add(command("kubectl create -f web.yaml", ["pod/web created"]))
-        draft.wait(for: LabDraft.outcomes(of: ["pod/web created"]))
         draft.begin("看一看")
-        draft.add(command("kubectl get po", ["x"]))
+        draft.wait(for: LabDraft.outcomes(of: ["pod/web created"]))
+        draft.add(command("kubectl get po", ["NAME   STATUS   AGE", "web   Running   ${:age}"]))
         #expect(draft.steps.map(\.name) == ["create-the-pod", "part-2"])
-        let transcript = try Transcript(parsing: draft.transcript.rendered)
-        let lab = try LabParser.parse(
-            draft.markdown(title: "07-web", seed: 9, etcdMembers: 5), file: "lab.md",
-            name: "07-web",
-            transcript: transcript, files: [:])
-        #expect(lab.seed == 9 && lab.points == 10 && lab.etcdMembers == 5)
-        #expect(lab.steps[0].waits.map(\.condition.description) == ["pod/web is Running"])
-        #expect(lab.prose(before: 0) == "Create the pod first.\nIt runs a shell.")
+        let lab = try self.lab(draft)
+        #expect(lab.format == 2 && lab.seed == 9 && lab.points == 10 && lab.etcdMembers == 5)
+        #expect(lab.steps.map(\.task) == ["Make it run a shell.", "看一看"])
+        #expect(lab.steps[0].states.map(\.description) == ["pod/web is Running"])
+        #expect(lab.steps.map { lab.facts(of: $0).map(\.text) } == [[], ["web Running"]])
+        #expect(lab.prose(before: 0) == "Create the pod first.\nUse these names and values: `web`.")
+        let texts = Texts(.english)
+        #expect(GoalLint(lab, texts).textFindings.isEmpty && NameLint(lab, texts).findings.isEmpty)
+        #expect(LadderLint(lab, texts).countFindings.isEmpty)
+    }
+
+    @Test("a step without a goal joins the next; a lab without any is judged by its commands")
+    func noGoal() throws {
+        var draft = LabDraft()
+        draft.add(command("echo hello", ["hello"]))
+        #expect(try self.lab(draft).format == 1)
+        draft.begin("List the nodes.")
+        draft.add(command("kubectl get no -o name", ["node/a"]))
+        let lab = try self.lab(draft)
+        #expect(lab.format == 2 && lab.transcript.commands.count == 2)
+        #expect(lab.steps.map { $0.facts.map(\.text) } == [["node/a"]])
     }
 
     @Test("outputs tell what a lab is to wait for")

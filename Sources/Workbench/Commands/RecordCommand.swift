@@ -12,7 +12,7 @@ struct RecordCommand: ParsableCommand {
         discussion: """
             The transcript has holes wherever the simulator generates a value. Beside it stands \
             the lab's text: labs/NAME/lab.md if FILE is transcripts/NAME.txt, else NAME.lab.md. \
-            Lines that begin with # become its prose and begin a step.
+            Lines that begin with # begin a step; the last of them says what to do in it.
             """)
 
     @Argument(help: "Where the transcript goes; it must not exist yet.")
@@ -22,7 +22,7 @@ struct RecordCommand: ParsableCommand {
 
     func run() throws {
         let paths = RecordingPaths(file)
-        for path in [paths.transcript, paths.lab]
+        for path in [paths.transcript] + paths.labTexts
         where FileManager.default.fileExists(atPath: path) {
             throw Failure("\(path) exists already")
         }
@@ -85,11 +85,16 @@ struct RecordCommand: ParsableCommand {
     }
 }
 
-/// Where a recorded lab's two files go.
+/// Where a recorded lab's files go.
 private struct RecordingPaths {
     let name: String
     let transcript: String
     let lab: String
+
+    /// In a folder of labs, lint asks for a Chinese text, too: it starts as a copy.
+    var labTexts: [String] {
+        lab.hasSuffix("/lab.md") ? [lab, lab.dropLast("md".count) + "zh.md"] : [lab]
+    }
 
     init(_ file: String) {
         let url = URL(fileURLWithPath: file)
@@ -102,10 +107,11 @@ private struct RecordingPaths {
             : folder.path + "/\(name).lab.md"
     }
 
-    /// Writes both files, or neither: one that is left would refuse the next try.
+    /// Writes all files, or none: one that is left would refuse the next try.
     func write(_ recording: LabRecorder.Recording) throws(Failure) {
         var written: [URL] = []
-        for (path, text) in [(transcript, recording.transcript), (lab, recording.markdown)] {
+        let files = [(transcript, recording.transcript)] + labTexts.map { ($0, recording.markdown) }
+        for (path, text) in files {
             let url = URL(fileURLWithPath: path)
             let folder = url.deletingLastPathComponent()
             let isNew = !FileManager.default.fileExists(atPath: folder.path)

@@ -56,7 +56,18 @@ struct HoleFinder {
         guard let first = outputs.first else { return ([], []) }
         if outputs.allSatisfy({ $0.count == first.count }) {
             let lines = first.indices.map { index in pieces(outputs.map { $0[index] }, input) }
-            if lines.allSatisfy({ $0 != nil }) { return (lines, []) }
+            if lines.allSatisfy({ $0 != nil }) {
+                // A line without a hole must match blank for blank, so the heading of a table whose
+                // columns move becomes `...`.
+                let kept = lines.indices.map { index in
+                    let hasHole = lines[index]?.contains {
+                        if case .hole = $0 { true } else { false }
+                    }
+                    let isSame = outputs.allSatisfy { $0[index] == first[index] }
+                    return isSame || hasHole == true ? lines[index] : nil
+                }
+                return (kept, [])
+            }
             if let lines = unordered(outputs, input) { return (lines, [.anyOrder]) }
         }
         return (framed(outputs, input), [])

@@ -10,8 +10,14 @@ struct LabDraft: Equatable {
         var commands: [Transcript.Command] = []
         var waits: [StateCondition] = []
         var words: [Transcript.Word] = []
+        /// What the learner must see; `chooseGoals` takes it from the outputs.
+        var facts: [String] = []
+
+        var hasGoal: Bool { !waits.isEmpty || !facts.isEmpty }
     }
     var steps: [Step] = []
+    /// Comments that no step follows.
+    var closing: [String] = []
 
     /// Begins a step; `remark` becomes its prose, and its name as far as that can be one.
     mutating func begin(_ remark: String? = nil) {
@@ -28,11 +34,11 @@ struct LabDraft: Equatable {
         steps[steps.count - 1].commands.append(command)
     }
 
-    /// The last step waits for what its commands have begun; then comes the next step.
+    /// The last step that has commands waits for what they have begun; then comes the next step.
     mutating func wait(for conditions: [StateCondition]) {
-        guard !steps.isEmpty else { return }
-        for condition in conditions where !steps[steps.count - 1].waits.contains(condition) {
-            steps[steps.count - 1].waits.append(condition)
+        guard let last = steps.lastIndex(where: { !$0.commands.isEmpty }) else { return }
+        for condition in conditions where !steps[last].waits.contains(condition) {
+            steps[last].waits.append(condition)
         }
     }
 
@@ -83,18 +89,27 @@ struct LabDraft: Equatable {
             })
     }
 
-    /// The text of `lab.md`.
-    func markdown(title: String, seed: UInt64, etcdMembers: Int) -> String {
-        var text = "title: \(title)\nseed: \(seed)\npoints: \(max(1, steps.count) * 5)\n"
-        if etcdMembers != 1 { text += "etcd-members: \(etcdMembers)\n" }
+    /// The text of `lab.md`; of format 1 if nothing in the session can be a goal.
+    ///
+    /// **Order**: after `chooseGoals`.
+    func markdown(title: String, seed: UInt64, etcdMembers: Int, texts: Texts) -> String {
+        let hasGoals = steps.allSatisfy(\.hasGoal)
+        var lines = ["title: \(title)"] + (hasGoals ? ["format: 2"] : [])
+        lines += ["seed: \(seed)", "points: \(max(1, steps.count) * 5)"]
+        if etcdMembers != 1 { lines.append("etcd-members: \(etcdMembers)") }
         for step in steps {
-            text += "\n" + (step.prose.isEmpty ? "" : step.prose.joined(separator: "\n") + "\n\n")
-            text += "```step \(step.name)\n"
-            for wait in step.waits { text += "wait until \(wait) within 120s\n" }
-            if let line = step.commands.first?.input.first { text += "hint: \(line)\n" }
-            text += "```\n"
+            let (prose, task) = step.wording(texts)
+            let told = hasGoals ? prose : step.prose
+            lines += [""] + (told.isEmpty ? [] : told + [""]) + ["```step \(step.name)"]
+            if hasGoals { lines.append("do: \(task)") }
+            lines += step.waits.map { "wait until \($0) within 120s" }
+            // That an object is gone is true from the start, so lint refuses it as a `goal:`.
+            if hasGoals { lines += step.waits.filter { $0.test != .isGone }.map { "goal: \($0)" } }
+            lines += step.facts.map { "goal: seen \($0)" }
+            lines += step.hints(texts).map { "hint: \($0)" } + ["```"]
         }
-        return text
+        if !closing.isEmpty { lines += [""] + closing }
+        return lines.joined(separator: "\n") + "\n"
     }
 
     /// What a command has begun, as its output tells: `pod/web created` will be Running.

@@ -48,7 +48,7 @@ package struct LabRecorder {
             takes.append(Take(seed: seed, pause: .zero))
             recording = try self.recording(draft, takes, name)
         }
-        recording.remarks = remarks
+        recording.remarks = remarks + recording.remarks
         return recording
     }
 
@@ -57,11 +57,12 @@ package struct LabRecorder {
     ) throws(LabError) -> Recording {
         var draft = draft
         try makeHoles(&draft, takes)
+        let leftOut = draft.chooseGoals(texts).compactMap(\.input.first)
         return Recording(
             transcript: draft.transcript.rendered,
             markdown: draft.markdown(
-                title: name, seed: seed, etcdMembers: workbench.topology.etcdMembers),
-            remarks: [], finding: nil)
+                title: name, seed: seed, etcdMembers: workbench.topology.etcdMembers, texts: texts),
+            remarks: leftOut.map(texts.leadsToNoGoal), finding: nil)
     }
 
     private func console(_ seed: UInt64) throws(LabError) -> SessionConsole {
@@ -262,6 +263,9 @@ extension Texts {
         pick(
             "left out because a transcript cannot show it: \(line)",
             "已略去，因为无法写入记录：\(line)")
+    }
+    func leadsToNoGoal(_ line: String) -> String {
+        pick("left out because it leads to no goal: \(line)", "已略去，因为它不对应任何目标：\(line)")
     }
     package func recorded(_ file: String, _ lab: String) -> String {
         pick(

@@ -1,0 +1,154 @@
+import Session
+import Transcript
+
+/// Gives the steps of a recorded session their goals, tasks and hints.
+///
+/// ```
+/// # Look at the pod.                        do: Look at the pod.
+/// [root@server4-master ~]$ kubectl get po
+/// NAME   READY   STATUS    RESTARTS   AGE
+/// web    1/1     Running   0          ${:age}     goal: seen web 1/1 Running 0
+/// ```
+extension LabDraft {
+    /// How many words of a line a fact has at most.
+    private static let mostWords = 12
+
+    /// Chooses the facts of each step. A step without a goal becomes a part of the next one.
+    ///
+    /// Returns the commands at the end that were left out because no goal follows them.
+    /// **Order**: the outputs have their holes.
+    mutating func chooseGoals(_ texts: Texts) -> [Transcript.Command] {
+        var done: [Step] = []
+        var open: Step?
+        var typed = TypedText(files: [])
+        var early: [String] = []
+        for next in steps {
+            var step = open?.followed(by: next) ?? next
+            var typedAfter = typed
+            let earlyAfter = Self.chooseFacts(of: &step, &typedAfter, shownEarly: early, texts)
+            open = step.hasGoal ? nil : step
+            guard step.hasGoal else { continue }
+            done.append(step)
+            (typed, early) = (typedAfter, earlyAfter)
+        }
+        guard let last = done.last else { return [] }
+        steps = done
+        guard var rest = open else { return [] }
+        (closing, rest.prose) = (rest.prose, [])
+        // They may need what the last step waits for, and that comes after its commands.
+        guard last.waits.isEmpty else { return rest.commands }
+        steps[steps.count - 1].commands += rest.commands
+        steps[steps.count - 1].words = last.followed(by: rest).words
+        return []
+    }
+
+    /// Takes one fact from each output; returns the lines that are shown after the last fact.
+    ///
+    /// Those count for the next step (`GoalTracker`), so they cannot be its facts: `shownEarly`.
+    private static func chooseFacts(
+        of step: inout Step, _ typed: inout TypedText, shownEarly: [String], _ texts: Texts
+    ) -> [String] {
+        let (prose, task) = step.wording(texts)
+        let known = prose + [task] + shownEarly
+        var shown: [String] = []
+        var early: [String] = []
+        for (index, command) in step.commands.enumerated() {
+            typed.noteVariables(of: command)
+            defer { typed.add(command, written: command.isEditor ? command.output : []) }
+            if command.isEditor { continue }
+            // A command that failed was a slip, unless the step ends with it.
+            let isMeant = command.exitCode == nil || index == step.commands.count - 1
+            let created = outcomes(of: command.output.filter { $0.hasSuffix(" created") })
+            let isTold = !created.isEmpty && created.allSatisfy(step.waits.contains)
+            let fact = candidates(of: command).first { words in
+                !typed.explains(words, shownBy: command)
+                    && !(known + shown).contains { Fact.shows($0, words) }
+            }
+            shown += command.output
+            if let fact, isMeant, !isTold, !Judge.isOwn(command), !typed.isMadeUp(command) {
+                step.facts.append(fact.joined(separator: " "))
+                early = []
+            } else {
+                early += command.output
+            }
+        }
+        return early
+    }
+
+    /// The words of an output's lines that do not vary, the best first: lines that name what the
+    /// command asked for, then lines of several words, and of those the last.
+    private static func candidates(of command: Transcript.Command) -> [[String]] {
+        func isLiteral(_ word: String) -> Bool { !word.contains("${") && !word.contains("10.244.") }
+        let asked = Set(command.input.flatMap { $0.split(separator: " ").map(String.init) })
+        let lines = command.output.reversed().map { line in
+            let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
+            return Array(words.drop { !isLiteral($0) }.prefix(while: isLiteral).prefix(mostWords))
+        }
+        .filter { $0.joined().contains { $0.isLetter || $0.isNumber } }
+        let long = lines.filter { $0.count > 1 }
+        return long.filter { $0.contains(where: asked.contains) } + long + lines
+    }
+}
+
+extension LabDraft.Step {
+    /// One step with the commands of both.
+    fileprivate func followed(by next: Self) -> Self {
+        Self(
+            name: prose.isEmpty ? next.name : name, prose: prose + next.prose,
+            commands: commands + next.commands, waits: waits + next.waits,
+            words: words + next.words.filter { !words.contains($0) })
+    }
+
+    /// The first line of each command.
+    private var lines: [String] { commands.compactMap { $0.input.first?.trimmingBlanks } }
+
+    /// The text before the step, and its task: the last comment, or else the commands themselves.
+    ///
+    /// The text also gives the names that a learner could not guess.
+    func wording(_ texts: Texts) -> (prose: [String], task: String) {
+        var told = prose
+        while told.last?.trimmingBlanks.isEmpty == true { told.removeLast() }
+        let task = told.popLast() ?? texts.runCommands(lines)
+        let chosen = commands.flatMap(\.input).flatMap(NameLint.chosen) + waits.map(\.name)
+        var names: [String] = []
+        for name in chosen
+        where !(told + [task] + names).contains(where: { Fact.shows($0, [name]) }) {
+            names.append(name)
+        }
+        return (told + (names.isEmpty ? [] : [texts.useNames(names)]), task)
+    }
+
+    /// Three or more hints, from a nudge to the commands.
+    func hints(_ texts: Texts) -> [String] {
+        var programs: [String] = []
+        for line in lines {
+            let words = line.split(separator: " ")
+            let program = words.prefix(words.first == "kubectl" ? 2 : 1).joined(separator: " ")
+            if !program.isEmpty, !programs.contains(program) { programs.append(program) }
+        }
+        let hasText = commands.contains { $0.isEditor || $0.input.count > 1 }
+        return [texts.askCheck, texts.usePrograms(programs)] + lines.filter { !$0.isEmpty }
+            + (hasText ? [texts.askSolution] : [])
+    }
+}
+
+extension Texts {
+    private func list(_ items: [String]) -> String {
+        items.map { "`\($0)`" }.joined(separator: pick(", ", "、"))
+    }
+    fileprivate func runCommands(_ lines: [String]) -> String {
+        pick("Run \(list(lines)).", "执行 \(list(lines))。")
+    }
+    fileprivate func useNames(_ names: [String]) -> String {
+        pick("Use these names and values: \(list(names)).", "请使用这些名称和值：\(list(names))。")
+    }
+    fileprivate func usePrograms(_ programs: [String]) -> String {
+        pick("One way uses \(list(programs)).", "一种做法是使用 \(list(programs))。")
+    }
+    fileprivate var askCheck: String {
+        pick("`check` says what is still missing.", "`check` 会告诉你还缺什么。")
+    }
+    fileprivate var askSolution: String {
+        pick("`solution` also shows the text to write.", "`solution` 还会显示要写的文本。")
+    }
+}
