@@ -54,6 +54,7 @@ struct GradeCommandTests {
         process.arguments = arguments
         process.environment = ["KUBARIUM_HOME": Self.root.path, "LANG": "C"]
         let pipe = Pipe()
+        process.standardInput = FileHandle.nullDevice
         process.standardOutput = pipe
         process.standardError = FileHandle.nullDevice
         try process.run()
@@ -110,6 +111,20 @@ struct GradeCommandTests {
         for row in rows where ["bomb", "deep", "loop"].contains(row[0]) {
             #expect(row[3] != "passed" && row[4] == "0")
         }
+    }
+
+    @Test("a command replaces its own earlier output, and no other file")
+    func outputFiles() throws {
+        let notes = Data("my notes\n".utf8)
+        let folder = try folder(["notes": notes, "old": Data("kubarium-session 1\n".utf8)])
+        defer { try? FileManager.default.removeItem(at: folder) }
+        for arguments in [["--no-state", "--proof"], ["demo", "3", "--cast"]] {
+            #expect(try run(arguments + [folder.path + "/notes"]).code == 2)
+        }
+        #expect(FileManager.default.contents(atPath: folder.path + "/notes") == notes)
+        #expect(try run(["--no-state", "--proof", folder.path + "/old"]).code == 0)
+        let attributes = try FileManager.default.attributesOfItem(atPath: folder.path + "/old")
+        #expect((attributes[.posixPermissions] as? NSNumber)?.intValue == 0o600)
     }
 
     @Test("nothing to grade is wrong usage")

@@ -70,6 +70,8 @@ struct DemoCommand: ParsableCommand {
 
     private func record(_ lab: Lab, _ workbench: LabWorkbench, to path: String) throws {
         let (speed, texts) = (self.speed, language.texts)
+        let output = OutputFile(path: path, kind: .cast, texts: texts)
+        try output.checkPlace()
         let (code, text): (Int32, String) = try MainActor.assumeIsolated {
             let file = CastFile(title: lab.title)
             let screen = ScrollingScreen(
@@ -80,11 +82,7 @@ struct DemoCommand: ParsableCommand {
             let code = stage.play { file.time = $0.inSeconds }
             return (code, file.text)
         }
-        do {
-            try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .atomic)
-        } catch {
-            throw Failure("\(path) cannot be written: \(error.localizedDescription)", code: 1)
-        }
+        try output.write(text)
         if code != 0 { throw ExitCode(code) }
     }
 

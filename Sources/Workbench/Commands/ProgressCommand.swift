@@ -47,11 +47,7 @@ struct ProgressCommand: ParsableCommand {
 
     private func give(_ book: ProgressBook, to path: String) throws(Failure) {
         if path == "-" { return print(book.rendered) }
-        do {
-            try Data((book.rendered + "\n").utf8).write(
-                to: URL(fileURLWithPath: path), options: .atomic)
-        } catch {
-            throw Failure("\(path) cannot be written: \(error.localizedDescription)", code: 1)
-        }
+        try OutputFile(path: path, kind: .progress, texts: language.texts).write(
+            book.rendered + "\n")
     }
 }

@@ -105,6 +105,9 @@ private struct SessionRunner {
     }
 
     func run(lab: Lab?, continues: Bool = false) throws {
+        let proof = kept.proof.map { OutputFile(path: $0, kind: .proof, texts: language.texts) }
+        // A refusal at the end would cost the whole session.
+        try proof?.checkPlace()
         let page = try picture.feed()
         let store = kept.state.store
         let warning = store?.load().warning
@@ -131,7 +134,7 @@ private struct SessionRunner {
             ? promptLoop(labSession, page).run(lab: opened)
             : PipedSession(labSession, show: StandardOutput.show)
                 .run(lines: StandardInputLines(), lab: opened)
-        try writeProof(of: labSession)
+        try proof?.write(labSession.proof.rendered)
         throw ExitCode(code)
     }
 
@@ -166,16 +169,6 @@ private struct SessionRunner {
         } else if continues {
             print("## " + language.texts.wentOn(labSession.commands.count))
             labSession.showTask()
-        }
-    }
-
-    private func writeProof(of labSession: LabSession) throws(Failure) {
-        guard let path = kept.proof else { return }
-        do {
-            try Data(labSession.proof.rendered.utf8).write(
-                to: URL(fileURLWithPath: path), options: .atomic)
-        } catch {
-            throw Failure("\(path) cannot be written: \(error.localizedDescription)", code: 1)
         }
     }
 }

@@ -31,11 +31,7 @@ struct SubmitCommand: ParsableCommand {
                     + "kubarium run \(found.number)", code: 1)
         }
         let path = file ?? found.name + ".proof"
-        do {
-            try Data(proof.utf8).write(to: URL(fileURLWithPath: path), options: .atomic)
-        } catch {
-            throw Failure("\(path) cannot be written: \(error.localizedDescription)", code: 1)
-        }
+        try OutputFile(path: path, kind: .proof, texts: language.texts).write(proof)
         print(language.texts.handIn(path))
     }
 }
