@@ -54,6 +54,25 @@ struct PipedSessionTests {
         #expect(screen.hasSuffix("ok\n"))
     }
 
+    @Test("standard input is decoded like a saved text, and read no further than a line")
+    func encodings() {
+        // The code of 上 has the byte of a line feed.
+        let text = "echo 上\r\n\nls"
+        let little = text.utf16.flatMap { [UInt8(truncatingIfNeeded: $0), UInt8($0 >> 8)] }
+        let big = text.utf16.flatMap { [UInt8($0 >> 8), UInt8(truncatingIfNeeded: $0)] }
+        let plain = Array(text.utf8)
+        let forms: [[UInt8]] = [
+            plain, [0xEF, 0xBB, 0xBF] + plain, little, [0xFF, 0xFE] + little, [0xFE, 0xFF] + big,
+        ]
+        for form in forms {
+            var rest = form[...]
+            var lines = StandardInputLines { rest.popFirst().map { [$0] } ?? [] }
+            let first = lines.next()
+            #expect(first == "echo 上" && rest.count >= 3)
+            #expect(Array(lines) == ["", "ls"])
+        }
+    }
+
     @Test("a second terminal has a shell of its own")
     func terminals() throws {
         let (_, screen) = try run(["X=1", "terminal bob", "echo X=$X", "terminal", "echo X=$X"])

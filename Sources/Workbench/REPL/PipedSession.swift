@@ -1,3 +1,4 @@
+import Encoding
 import Foundation
 package import Labs
 import Session
@@ -111,40 +112,73 @@ package final class PipedSession {
     }
 }
 
-/// The lines of standard input, as they arrive; invalid UTF-8 is replaced.
+/// The lines of standard input, as they arrive, in any of the encodings that `SavedText` reads.
 package struct StandardInputLines: Sequence, IteratorProtocol {
+    private let read: () -> [UInt8]
     private var buffer: [UInt8] = []
     private var start = 0
     private var isAtEnd = false
-    private static let newline: UInt8 = 10
+    /// The bytes of a line feed, which tell the encoding; empty until the first line is there.
+    private var newline: [UInt8] = []
 
-    package init() {}
+    package init() { self.init { Array(FileHandle.standardInput.availableData) } }
+
+    /// `read` waits for the next bytes; it gives none at the end.
+    package init(read: @escaping () -> [UInt8]) { self.read = read }
 
     package mutating func next() -> String? {
-        var searched = start
+        if newline.isEmpty { findEncoding() }
+        var index = start
         while true {
-            if let end = buffer[searched...].firstIndex(of: Self.newline) {
-                defer { start = end + 1 }
-                return Self.text(buffer[start..<end])
+            while index + newline.count <= buffer.count {
+                if buffer[index] == newline[0], buffer[index + newline.count - 1] == newline.last {
+                    defer { start = index + newline.count }
+                    return text(buffer[start..<index])
+                }
+                index += newline.count
             }
-            searched = buffer.count
             if isAtEnd {
                 guard start < buffer.count else { return nil }
                 defer { start = buffer.count }
-                return Self.text(buffer[start...])
+                return text(buffer[start...])
             }
-            if start > 0 {
-                buffer.removeFirst(start)
-                searched -= start
-                start = 0
-            }
-            let data = FileHandle.standardInput.availableData
-            if data.isEmpty { isAtEnd = true } else { buffer += data }
+            buffer.removeFirst(start)
+            (index, start) = (index - start, 0)
+            readMore()
         }
     }
 
-    private static func text(_ bytes: ArraySlice<UInt8>) -> String {
-        let line = bytes.last == 13 ? bytes.dropLast() : bytes
-        return String(decoding: line, as: UTF8.self)
+    private mutating func readMore() {
+        let bytes = read()
+        isAtEnd = bytes.isEmpty
+        buffer += bytes
+    }
+
+    /// Reads no further than the first line: the writer may wait for its output.
+    private mutating func findEncoding() {
+        while buffer.count < 4, !buffer.contains(10), !isAtEnd { readMore() }
+        let zeros = buffer.prefix(4).map { $0 == 0 }
+        let isLittleEndian = buffer.starts(with: [0xFF, 0xFE])
+        let isBigEndian = buffer.starts(with: [0xFE, 0xFF])
+        if isLittleEndian || isBigEndian { start = 2 }
+        if isLittleEndian || zeros == [false, true, false, true] {
+            newline = [10, 0]
+        } else {
+            newline = isBigEndian || zeros == [true, false, true, false] ? [0, 10] : [10]
+        }
+    }
+
+    private func text(_ bytes: ArraySlice<UInt8>) -> String {
+        let line: String
+        if newline.count == 2 {
+            let mark: [UInt8] = newline[0] == 0 ? [0xFE, 0xFF] : [0xFF, 0xFE]
+            line = SavedText.decode(mark + bytes) ?? "\u{FFFD}"
+        } else if bytes.contains(0) {
+            // `SavedText` would take this one line for UTF-16.
+            line = String(decoding: bytes, as: UTF8.self)
+        } else {
+            line = SavedText.text(Array(bytes))
+        }
+        return line.utf8.last == 13 ? String(line.dropLast()) : line
     }
 }
