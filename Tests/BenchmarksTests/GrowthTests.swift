@@ -1,5 +1,5 @@
-import Encoding
 import Cluster
+import Encoding
 import Simulation
 import Testing
 

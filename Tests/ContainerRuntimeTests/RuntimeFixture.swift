@@ -1,5 +1,5 @@
-import ImageCatalog
 import Encoding
+import ImageCatalog
 import Machine
 import PodNetwork
 import Simulation

@@ -1,7 +1,7 @@
 import API
 import Foundation
-import Simulation
 import JQ
+import Simulation
 import Testing
 
 @Suite("jq")

@@ -1,8 +1,8 @@
-import ImageCatalog
 import API
 import Client
 import ContainerRuntime
 import Encoding
+import ImageCatalog
 import Machine
 import PodNetwork
 import Simulation

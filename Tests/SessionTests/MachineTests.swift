@@ -1,12 +1,11 @@
-import TestSupport
 import Foundation
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
 
 /// Sessions on the cluster's machines, from `testdata/machines`.
-
 @Suite("Nodes as machines")
 struct MachineTests {
     private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()

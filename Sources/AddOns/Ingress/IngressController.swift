@@ -1,12 +1,12 @@
-import Machine
-import Simulation
-import Userland
 import API
 import AddOnSupport
 import Client
 import Encoding
+import Machine
 import PKI
 import PodNetwork
+import Simulation
+import Userland
 
 /// Watches Ingresses, Services and EndpointSlices, and configures the proxy in the same container.
 ///

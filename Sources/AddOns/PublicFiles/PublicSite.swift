@@ -1,5 +1,5 @@
-package import AddOnSupport
 import API
+package import AddOnSupport
 import Encoding
 package import PodNetwork
 import Userland

@@ -1,7 +1,7 @@
-import Userland
-import AddOnSupport
 import API
+import AddOnSupport
 import Client
+import Userland
 
 /// Upstream: kubernetes-csi/external-provisioner.
 extension Sidecar {

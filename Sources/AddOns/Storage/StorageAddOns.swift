@@ -1,6 +1,6 @@
+package import AddOnSupport
 import Machine
 import Userland
-package import AddOnSupport
 
 extension AddOn {
     private static let rights = account(

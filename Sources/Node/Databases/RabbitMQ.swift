@@ -1,5 +1,5 @@
-import Encoding
 import API
+import Encoding
 import Machine
 import PodNetwork
 import Simulation

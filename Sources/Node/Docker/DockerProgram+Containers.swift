@@ -1,6 +1,6 @@
-import Encoding
 import API
 import ContainerRuntime
+import Encoding
 import Machine
 import PodNetwork
 import Simulation

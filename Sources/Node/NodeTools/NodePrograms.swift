@@ -1,7 +1,7 @@
-import PodNetwork
-import Simulation
 package import ContainerRuntime
 package import Machine
+import PodNetwork
+import Simulation
 import Userland
 
 /// The administrator's programs of one node.

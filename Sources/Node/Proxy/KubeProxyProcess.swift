@@ -1,6 +1,6 @@
-import Encoding
 import API
 package import Client
+import Encoding
 package import PodNetwork
 import Simulation
 

@@ -21,7 +21,6 @@ struct Proxier: Sendable {
     /// In the modes iptables and nftables, `ports` is called only when a packet or a reader needs the rules.
     func sync(numbers: Set<Int>, ports: @escaping @Sendable () -> [ProxiedPort]) {
         let (pods, nodeIP) = (configuration.clusterCIDR, host.addresses[0])
-
         switch configuration.mode {
         case .iptables:
             replaceRules(for: numbers) { IPTablesRules(clusterCIDR: pods).write(ports(), to: &$0) }

@@ -1,5 +1,5 @@
-import AddOnSupport
 import API
+import AddOnSupport
 import Client
 import Etcd
 import PKI

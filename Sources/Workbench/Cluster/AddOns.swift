@@ -1,4 +1,3 @@
-import PublicFiles
 package import AddOnSupport
 import ContainerRuntime
 import Encoding
@@ -8,6 +7,7 @@ import LogCollection
 import Machine
 import Metrics
 import PodNetwork
+import PublicFiles
 import Storage
 import Userland
 

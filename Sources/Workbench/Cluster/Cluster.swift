@@ -1,8 +1,8 @@
-import ImageCatalog
 package import APIServer
 package import Client
 package import ContainerRuntime
 package import Etcd
+import ImageCatalog
 import Machine
 import PKI
 package import PodNetwork

@@ -1,5 +1,5 @@
-import Client
 import API
+import Client
 import Encoding
 import Kubectl
 package import Machine

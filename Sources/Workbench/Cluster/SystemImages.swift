@@ -1,5 +1,5 @@
-import ImageCatalog
 import ContainerRuntime
+import ImageCatalog
 import Machine
 import Simulation
 
@@ -67,7 +67,6 @@ struct SystemImages {
                 tags: entry.otherTags)
         }
         try registerOldProxy(in: registry)
-
     }
 
     /// The program of the last kube-proxy that has mode userspace.

@@ -1,9 +1,9 @@
-import REPL
 import ArgumentParser
 import Foundation
 import Labs
-import Simulation
+import REPL
 import Session
+import Simulation
 import Transcript
 
 /// `kubarium demo N`: plays a lab for a class.

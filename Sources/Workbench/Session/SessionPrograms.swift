@@ -1,6 +1,6 @@
-import Userland
 import Machine
 import Simulation
+import Userland
 
 /// `vi FILE`: writes the text prepared for it and prints it, as the labs show it.
 ///

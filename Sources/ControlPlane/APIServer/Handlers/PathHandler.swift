@@ -1,5 +1,5 @@
-import Encoding
 import API
+import Encoding
 import PKI
 import Simulation
 

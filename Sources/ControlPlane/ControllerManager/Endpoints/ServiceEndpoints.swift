@@ -1,6 +1,6 @@
-import Simulation
 import API
 import Client
+import Simulation
 
 /// Which pods stand behind a service, and at which ports.
 ///

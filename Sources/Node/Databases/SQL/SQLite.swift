@@ -1,8 +1,8 @@
-import Userland
 import API
 import CSQLite
 import Encoding
 import Simulation
+import Userland
 
 /// An SQLite database in memory, opened from bytes for one statement.
 ///

@@ -1,10 +1,10 @@
-package import Userland
-import ContainerRuntime
 package import API
+import ContainerRuntime
 package import Encoding
 package import Machine
 package import PodNetwork
 import Simulation
+package import Userland
 
 /// A kubelet's settings for its node and its cluster.
 package struct KubeletConfiguration: Sendable {

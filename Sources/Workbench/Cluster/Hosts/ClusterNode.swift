@@ -1,9 +1,9 @@
-import Docker
-import NodeTools
 import CNI
 import ContainerRuntime
+import Docker
 import Kubelet
 package import Machine
+import NodeTools
 package import PodNetwork
 import Simulation
 

@@ -1,7 +1,7 @@
-import Docker
 import CNI
 import Client
 import ContainerRuntime
+import Docker
 import Kubelet
 import Machine
 import NodeTools

@@ -1,7 +1,7 @@
-import PublicFiles
 import Encoding
 import PKI
 import PodNetwork
+import PublicFiles
 import Simulation
 import Userland
 

@@ -1,5 +1,5 @@
-import Encoding
 import API
+import Encoding
 
 /// `create configmap`, `create secret ...`.
 enum CreateData {

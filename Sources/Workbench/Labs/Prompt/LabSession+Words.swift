@@ -1,5 +1,5 @@
-import ContainerRuntime
 import Cluster
+import ContainerRuntime
 import Session
 
 /// The implementation of Kubarium's own prompt commands.

@@ -1,6 +1,6 @@
-import PKI
 package import Encoding
 package import Machine
+import PKI
 package import PodNetwork
 import Simulation
 

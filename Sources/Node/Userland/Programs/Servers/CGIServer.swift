@@ -1,6 +1,6 @@
-import PKI
 import Encoding
 import Machine
+import PKI
 import PodNetwork
 import Simulation
 
