@@ -155,9 +155,9 @@ struct LabSessionTests {
     @Test("a search for an unknown image says where to look")
     func images() throws {
         let bench = try Bench()
-        #expect(bench.type("images kubia").contains("luksa/kubia  latest v1 v2 v3 v4"))
+        #expect(bench.type("images kubia").contains("luksa/kubia  1.0 v[1-4]"))
         #expect(bench.type("images").contains("  redis\n"))
-        #expect(bench.type("images oracle").contains("no registry of this cluster has oracle"))
+        #expect(bench.type("images sybase").contains("no registry of this cluster has sybase"))
         bench.type("kubectl run db --image=oracle:23")
         #expect(bench.type("sleep 9").contains("no registry of this cluster has oracle:23"))
         #expect(!bench.type("sleep 60").contains("no registry"))

@@ -152,7 +152,7 @@ struct RecordingTextTests {
         "an invalid recording is refused with its line number",
         arguments: [
             ("", 1), ("kubarium-session 9999\nend\n", 1), ("kubarium-session 1\n", 2),
-            ("kubarium-session 1\nseed -1\nend\n", 2), ("kubarium-session 1\nnodes 99\nend\n", 2),
+            ("kubarium-session 1\nseed -1\nend\n", 2), ("kubarium-session 1\nnodes 9999\nend\n", 2),
             ("kubarium-session 1\npace fast\nend\n", 2), ("kubarium-session 1\nfoo\nend\n", 2),
             ("kubarium-session 1\n@1 . foo\nend\n", 2), ("kubarium-session 1\n@x . eof\nend\n", 2),
             ("kubarium-session 1\n@1\nend\n", 2), ("kubarium-session 1\n@1 a/b eof\nend\n", 2),

@@ -54,7 +54,14 @@ struct TidyTests {
     @Test("nothing in a component breaks determinism")
     func determinism() throws {
         var findings: [String] = []
+        // One search of each file spares most files a search of each line for each pattern.
+        let any = try NSRegularExpression(
+            pattern: Self.banned.map(\.pattern).joined(separator: "|"))
         for source in try Self.sources() where !source.isWorkbench && !source.isSimulation {
+            let text = source.lines.map(Self.code).joined(separator: "\n")
+            guard any.firstMatch(in: text, range: NSRange(0..<text.utf16.count)) != nil else {
+                continue
+            }
             for (index, line) in source.lines.enumerated() {
                 let code = Self.code(line)
                 for (pattern, why) in Self.banned
@@ -92,9 +99,8 @@ struct TidyTests {
         // Certificates are swift-certificates', whose dates are Foundation's.
         let allowed = ["Sources/Machinery/PKI/"]
         for source in try Self.sources() where !source.isWorkbench {
-            let imports = source.lines.contains {
-                $0.range(of: #"^(package |public )?import Foundation"#, options: .regularExpression)
-                    != nil
+            let imports = source.lines.contains { line in
+                ["", "package ", "public "].contains { line.hasPrefix($0 + "import Foundation") }
             }
             #expect(!imports || allowed.contains { source.path.hasPrefix($0) }, "\(source.path)")
         }
