@@ -2,6 +2,7 @@
 import { $ } from "./dom.js";
 import modules from "./xterm-modules.js";
 
+const SCROLL_BAR_PIXELS = 16;
 const loaded = {};
 
 /** Runs one of xterm.js's CommonJS modules. */
@@ -24,10 +25,13 @@ function theme() {
 export function openTerminal(connection, isOwn) {
   const Terminal = load("/xterm");
   const terminal = new Terminal({
-    rendererType: "dom", fontFamily: "DejaVu Sans Mono, Menlo, Consolas, monospace", fontSize: innerWidth < 600 ? 12 : 14,
+    // xterm.js rounds a cell's width up to whole pixels; these sizes lose little by that.
+    rendererType: "dom", fontFamily: "DejaVu Sans Mono, Menlo, Consolas, monospace", fontSize: innerWidth < 600 ? 11.5 : 13.25,
     scrollback: 3000, disableStdin: !isOwn, drawBoldTextInBrightColors: false, theme: theme(),
   });
   terminal.open($("#terminal"));
+  // Otherwise Shift+Tab stops at these elements, which give the focus back to the terminal.
+  for (const element of [terminal.element, $(".xterm-viewport")]) element.tabIndex = -1;
   addEventListener("theme", () => terminal.setOption("theme", theme()));
   // The browser keeps the keys that move the focus, paste, and copy a selection.
   terminal.attachCustomKeyEventHandler(({ key, shiftKey, ctrlKey }) =>
@@ -45,7 +49,12 @@ export function openTerminal(connection, isOwn) {
 function control(terminal, connection) {
   const fit = () => {
     if (!$("#terminal").offsetWidth) return;
-    load("/addons/fit/fit").fit(terminal);
+    const [room, screen] = [getComputedStyle($("#terminal")), $(".xterm-screen").getBoundingClientRect()];
+    const fitting = (space, used, count) => Math.floor((space * count) / used);
+    terminal.resize(
+      fitting(parseFloat(room.width) - SCROLL_BAR_PIXELS, screen.width, terminal.cols),
+      fitting(parseFloat(room.height), screen.height, terminal.rows));
+    terminal.scrollToBottom();
     connection.send("size", { columns: terminal.cols, rows: terminal.rows });
   };
   new ResizeObserver(fit).observe($("#terminal"));

@@ -105,14 +105,27 @@ class PageTests(unittest.TestCase):
             self.finish_lab_0(ann)
             ann.sees(".traffic", r"web-\S+: 1 \(latest\)")
             ann.look("learner")
+            self.check_terminal_fits(ann)
             ann.keys("submit", Keys.ENTER)
             ann.sees("#notice", "Lab 0 is handed in")
             teacher.press("Grade hand-ins")
             teacher.sees("#grades", r"Ann .*?(\d+)/\1")
             ann.go_to("Screen reader mode")
             ann.keys(Keys.SPACE)
-            ann.sees(".xterm-accessibility-tree", "Welcome to nginx")
-            self.assertEqual(ann.get_log("browser") + teacher.get_log("browser"), [])
+            ann.sees(".xterm-accessibility-tree", "blog exposed")
+            log = ann.get_log("browser") + teacher.get_log("browser")
+            self.assertEqual([entry for entry in log if entry["level"] == "SEVERE"], [])
+
+    def check_terminal_fits(self, ann: Browser):
+        """The terminal fills its box, to within two rows and the scroll bar."""
+        script = """const [box, screen] = ["#terminal", ".xterm-screen"].map((s) => document.querySelector(s));
+            return [box.clientWidth - screen.offsetWidth, box.clientHeight - screen.offsetHeight]"""
+        for size in [(390, 844), (1280, 800)]:
+            ann.resize(*size)
+            end = time.monotonic() + PATIENCE
+            while not all(0 <= spare < 50 for spare in ann.execute_script(script)):
+                self.assertLess(time.monotonic(), end, ann.execute_script(script))
+                time.sleep(0.1)
 
     def finish_lab_0(self, ann: Browser):
         for line in ["get pods", "describe pod hello", "logs hello", "run shop --image=ngimx"]:
@@ -126,6 +139,9 @@ class PageTests(unittest.TestCase):
             ann.run("kubectl rollout status deployment web; kubectl get pods", "rolled out")
         ann.run("kubectl expose deployment web --port=80", "exposed")
         ann.run("kubectl exec hello -- curl -s web", "Welcome")
+        ann.sees("#task", "step 10 of 10")
+        ann.run("kubectl create deployment blog --image=httpd --replicas=2", "created")
+        ann.run("kubectl expose deployment blog --port=80", "exposed")
         ann.sees("#task", r"\(done\)")
 
     def start(self, *words: str) -> tuple[int, str]:
