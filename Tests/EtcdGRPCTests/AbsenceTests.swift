@@ -24,7 +24,7 @@ struct AbsenceTests {
         func resume() { real.resume(0) }
     }
 
-    @Test("a pause and a restart fail no request, and a watch misses nothing")
+    @Test("a pause of ten seconds and a restart fail no request, and a watch misses nothing")
     func away() async throws {
         try await onOwnThread { [self] in
             let member = try Member()
@@ -38,7 +38,7 @@ struct AbsenceTests {
                 }
                 try await write("/before")
                 member.real.pause(0)
-                later(.milliseconds(300), member.resume)
+                later(.seconds(10), member.resume)
                 try await write("/paused")
                 member.real.kill9(0)
                 // A write on a connection that is broken, but not known to be, would fail.
