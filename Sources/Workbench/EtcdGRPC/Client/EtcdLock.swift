@@ -86,7 +86,9 @@ package final class EtcdLock: Sendable {
             let lease = try await leaseState(of: other.lease)
             // One that is not renewed has at least the time less since it was first seen; both are
             // given in whole seconds. Without a lease the key stays until somebody deletes it.
-            guard other.lease != 0, watched + lease.left <= lease.granted + .seconds(1) else {
+            // A lease with nothing left may have ended since the key was read; its key goes with it.
+            let isRenewed = lease.left > .zero && watched + lease.left > lease.granted + .seconds(1)
+            guard other.lease != 0, !isRenewed else {
                 throw EtcdGRPCError(
                     "another Kubarium uses it (\(other.holder)): end that one, or use another etcd")
             }
