@@ -25,8 +25,7 @@ function theme() {
 export function openTerminal(connection, isOwn) {
   const Terminal = load("/xterm");
   const terminal = new Terminal({
-    // xterm.js rounds a cell's width up to whole pixels; these sizes lose little by that.
-    rendererType: "dom", fontFamily: "DejaVu Sans Mono, Menlo, Consolas, monospace", fontSize: innerWidth < 600 ? 11.5 : 13.25,
+    rendererType: "dom", fontFamily: "DejaVu Sans Mono, Menlo, Consolas, monospace", fontSize: innerWidth < 600 ? 12 : 14,
     scrollback: 3000, disableStdin: !isOwn, drawBoldTextInBrightColors: false, theme: theme(),
   });
   terminal.open($("#terminal"));
@@ -49,11 +48,10 @@ export function openTerminal(connection, isOwn) {
 function control(terminal, connection) {
   const fit = () => {
     if (!$("#terminal").offsetWidth) return;
-    const [room, screen] = [getComputedStyle($("#terminal")), $(".xterm-screen").getBoundingClientRect()];
-    const fitting = (space, used, count) => Math.floor((space * count) / used);
+    const [room, cell] = [getComputedStyle($("#terminal")), $(".xterm-char-measure-element").getBoundingClientRect()];
     terminal.resize(
-      fitting(parseFloat(room.width) - SCROLL_BAR_PIXELS, screen.width, terminal.cols),
-      fitting(parseFloat(room.height), screen.height, terminal.rows));
+      Math.floor((parseFloat(room.width) - SCROLL_BAR_PIXELS) / cell.width),
+      Math.floor(parseFloat(room.height) / Math.ceil(cell.height)));
     terminal.scrollToBottom();
     connection.send("size", { columns: terminal.cols, rows: terminal.rows });
   };

@@ -118,8 +118,8 @@ class PageTests(unittest.TestCase):
 
     def check_terminal_fits(self, ann: Browser):
         """The terminal fills its box, to within two rows and the scroll bar."""
-        script = """const [box, screen] = ["#terminal", ".xterm-screen"].map((s) => document.querySelector(s));
-            return [box.clientWidth - screen.offsetWidth, box.clientHeight - screen.offsetHeight]"""
+        script = """const [box, rows] = ["#terminal", ".xterm-rows"].map((s) => document.querySelector(s));
+            return [box.clientWidth - rows.firstChild.offsetWidth, box.clientHeight - rows.offsetHeight]"""
         for size in [(390, 844), (1280, 800)]:
             ann.resize(*size)
             end = time.monotonic() + PATIENCE
