@@ -37,6 +37,9 @@ package struct SchedulingQueue: Sendable {
     private var turn: [Turn] = []
     private var backoff: [NamespacedName: Waiting] = [:]
     private var unschedulable: [NamespacedName: Waiting] = [:]
+    /// When the pods of `backoff` and `unschedulable` are due, the earliest first. An entry is
+    /// skipped if its pod has left or has another time by now.
+    private var timers: ArraySlice<(due: SimulatedInstant, name: NamespacedName)> = []
     /// The pod that is in its cycle now, with what it was popped as.
     private var inFlight: [NamespacedName: Waiting] = [:]
     /// Set when the world changed during a cycle: its pod then goes to back-off at once.
@@ -116,6 +119,7 @@ package struct SchedulingQueue: Sendable {
         } else {
             unschedulable[name] = waiting
         }
+        setTimer(for: name)
     }
 
     /// Retries unschedulable pods after a cluster event, such as a new node or a deleted pod.
@@ -135,39 +139,45 @@ package struct SchedulingQueue: Sendable {
 
     /// The next time at which a back-off or an unschedulable timeout ends.
     package func nextWakeUp() -> SimulatedInstant? {
-        let ends = backoff.values.map { backoffEnd($0) }
-        let flushes = unschedulable.values.map {
-            $0.lastAttempt.advanced(by: Defaults.unschedulableTimeout)
-        }
-        return (ends + flushes).min()
+        timers.first { due($0.name) == $0.due }?.due
     }
 
     private mutating func retry(_ name: NamespacedName, _ waiting: Waiting) {
         backoff[name] = waiting
         backoff[name]?.cause = Cause.current
+        setTimer(for: name)
+    }
+
+    /// When a pod becomes active again; nil if it is neither in back-off nor unschedulable.
+    private func due(_ name: NamespacedName) -> SimulatedInstant? {
+        backoff[name].map(backoffEnd)
+            ?? unschedulable[name]?.lastAttempt.advanced(by: Defaults.unschedulableTimeout)
+    }
+
+    private mutating func setTimer(for name: NamespacedName) {
+        guard let due = due(name) else { return }
+        timers.insert((due, name), at: timers.firstPlace { $0.due > due })
     }
 
     private mutating func activate(_ name: NamespacedName, _ waiting: Waiting) {
         active[name] = waiting
         let new = Turn(
             name: name, priority: waiting.pod.spec.priority, sequence: waiting.sequence)
-        var (low, high) = (0, turn.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if turn[middle].isAfter(new) { low = middle + 1 } else { high = middle }
-        }
-        turn.insert(new, at: low)
+        turn.insert(new, at: turn.firstPlace { !$0.isAfter(new) })
     }
 
+    /// Activates the pods that are due; it does not look at the others.
     private mutating func flush(at now: SimulatedInstant) {
-        for (name, waiting) in backoff where backoffEnd(waiting) <= now {
-            backoff[name] = nil
-            activate(name, waiting)
-        }
-        for (name, waiting) in unschedulable
-        where waiting.lastAttempt.advanced(by: Defaults.unschedulableTimeout) <= now {
-            unschedulable[name] = nil
-            activate(name, waiting)
+        while let (time, name) = timers.first {
+            let isCurrent = due(name) == time
+            if isCurrent, time > now { return }
+            timers.removeFirst()
+            if isCurrent,
+                let waiting = backoff.removeValue(forKey: name)
+                    ?? unschedulable.removeValue(forKey: name)
+            {
+                activate(name, waiting)
+            }
         }
     }
 
@@ -176,5 +186,17 @@ package struct SchedulingQueue: Sendable {
         let doublings = min(max(waiting.attempts - 1, 0), 10)
         let pause = min(Defaults.backoffFirst * (1 << doublings), Defaults.backoffLimit)
         return waiting.lastAttempt.advanced(by: pause)
+    }
+}
+
+extension RandomAccessCollection where Index == Int {
+    /// The first position that `isBehind` holds for, by bisection; it must hold for all later ones.
+    fileprivate func firstPlace(where isBehind: (Element) -> Bool) -> Int {
+        var (low, high) = (startIndex, endIndex)
+        while low < high {
+            let middle = (low + high) / 2
+            if isBehind(self[middle]) { high = middle } else { low = middle + 1 }
+        }
+        return low
     }
 }
