@@ -19,8 +19,12 @@ for flag in -disable-llvm-verify -sil-verify-none; do
     unchecked+=(-Xswiftc -Xfrontend -Xswiftc "$flag")
 done
 case $mode in
-# Nothing loads the program as a library, so its symbols need not be exported.
-release) options+=(-Xlinker --no-export-dynamic -Xlinker --exclude-libs=ALL) ;;
+release)
+    # The tests run with Swift's checks of exclusive access; here they would cost every request.
+    options+=(-Xswiftc -enforce-exclusivity=unchecked "${unchecked[@]}")
+    # Nothing loads the program as a library, so its symbols need not be exported.
+    options+=(-Xlinker --no-export-dynamic -Xlinker --exclude-libs=ALL)
+    ;;
 quick)
     scratch=.build/quick
     options+=(-Xswiftc -Onone "${unchecked[@]}")
