@@ -1,7 +1,8 @@
 #!/bin/sh
 # TLS libraries against the API's port and etcd's: tls.sh KUBECTL PYTHON, a Python that has grpcio
 #
-# Node and Java are tried where they are installed. $ETCD_PORT and $ETCD_FILES are those of `serve`.
+# Node, Java, .NET 10 and Chromium (with certutil) are tried where they are installed.
+# $ETCD_PORT and $ETCD_FILES are those of `serve`.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/checks.sh"
@@ -35,4 +36,17 @@ expect '"minor"' "$python" "$here/tls.py" https
 expect 'a value' "$python" "$here/tls.py" etcd
 if command -v node >/dev/null; then expect '"minor"' node "$here/tls.js"; fi
 if command -v java >/dev/null; then expect '"minor"' java "$here/Tls.java"; fi
+# fabric8 reads a key as RSA unless it has this header.
+expect '' grep 'BEGIN EC PRIVATE KEY' "$work/tls-admin.key"
+if command -v dotnet >/dev/null; then
+    expect '"minor"' env DOTNET_CLI_TELEMETRY_OPTOUT=1 dotnet run "$here/Tls.cs"
+fi
+if command -v chromium >/dev/null && command -v certutil >/dev/null; then
+    trust=$work/browser/.pki/nssdb
+    mkdir -p "$trust"
+    certutil -d "sql:$trust" -N --empty-password
+    certutil -d "sql:$trust" -A -t C,, -n kubarium -i "$work/tls-ca.crt"
+    expect '"minor"' env HOME="$work/browser" timeout 120 \
+        chromium --headless --no-sandbox --disable-background-networking --dump-dom "$server/version"
+fi
 exit $failed
