@@ -43,7 +43,8 @@ test_debian() {
     compgen -G 'dist/*.deb' >/dev/null || fail "run make package first"
     [ -z "$(find dist -type f -size +40000000c)" ] || fail "a download is over 40 MB"
     local mirror
-    mirror=$(Scripts/debian-mirror.sh)
+    mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
+    [ -n "$mirror" ] || fail "apt knows no mirror of Debian; run apt-get update"
     debootstrap --variant=minbase bookworm "$root" "$mirror" >"$work/log" || fail "$(tail "$work/log")"
 
     tar -C "$root/opt" --strip-components=1 -xf dist/*.tar.xz
