@@ -75,6 +75,7 @@ struct GoalTests {
             "kubectl get po -o wide | grep 10.244.1.3",
             "awk '{print $2}' notes.txt", "rev < notes.txt", "sleep 5", "grep -r POD",
             "echo ---; kubectl get po -o wide | awk '{print $6}'", "sh -c 'head -n 3 notes.txt'",
+            "echo $POD_IP | rev | rev > a; cat a", "echo x | rev > a; env > a; cat a",
         ])
     func shown(by line: String) throws {
         var tracker = GoalTracker(try lab())
@@ -96,6 +97,8 @@ struct GoalTests {
             ["awk 'BEGIN{print 2^13}'"], ["awk -v n=13 'BEGIN{print 2^n}' web.yaml"],
             ["echo 2918 | rev"], ["rev <<E\n2918\nE"], ["sh -c 'echo 2918 | rev'"],
             ["(echo 7081 | tr 7081 8192)"], ["echo $(awk 'BEGIN{print 2^13}')"],
+            ["echo 2918 | rev > a; cat a"], ["seq 9000 > /tmp/a", "tail /tmp/a"],
+            ["echo 2918 | rev | tee a", "cp a b", "grep 8 b"], ["echo $((8191 + 1)) > a", "cat a"],
         ])
     func typed(_ lines: [String]) throws {
         var tracker = GoalTracker(try lab())

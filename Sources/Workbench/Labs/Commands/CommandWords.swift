@@ -4,10 +4,14 @@
 /// lists of words, without redirections and assignments. Quotes are taken off.
 struct CommandWords {
     private(set) var commands: [[[String]]] = []
+    /// For each of `commands`, the files that it redirects its output to.
+    private(set) var targets: [[String]] = []
+    private var written: [String] = []
     private var pipeline: [[String]] = []
     private var words: [String] = []
     private var word: String?
-    private var skipsWord = false
+    /// `<` or `>`, if the next word is the file of a redirection.
+    private var redirection: Character?
 
     init(_ line: String) {
         var rest = line[...]
@@ -30,7 +34,7 @@ struct CommandWords {
                 if word?.allSatisfy(\.isNumber) == true { word = nil }
                 endWord()
                 rest = rest.drop { $0 == ">" || $0 == "<" || $0 == "&" }
-                skipsWord = true
+                redirection = character
             default: word = (word ?? "") + String(character)
             }
         }
@@ -65,8 +69,8 @@ struct CommandWords {
     private mutating func endWord() {
         guard let done = word else { return }
         word = nil
-        if skipsWord {
-            skipsWord = false
+        if let sign = redirection.take() {
+            if sign == ">" { written.append(done) }
         } else if words.isEmpty, Self.isAssignment(done) {
             // What is set for one command does not change what the command is.
         } else {
@@ -81,14 +85,17 @@ struct CommandWords {
 
     private mutating func endStage() {
         endWord()
-        skipsWord = false
+        redirection = nil
         pipeline.append(words)
         words = []
     }
 
     private mutating func endCommand() {
         endStage()
-        if pipeline != [[]] { commands.append(pipeline) }
-        pipeline = []
+        if pipeline != [[]] {
+            commands.append(pipeline)
+            targets.append(written)
+        }
+        (pipeline, written) = ([], [])
     }
 }

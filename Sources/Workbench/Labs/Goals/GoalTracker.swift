@@ -52,7 +52,7 @@ package struct GoalTracker {
         in view: any ClusterView
     ) -> Bool {
         wasTyped = false
-        typed.noteVariables(of: command)
+        typed.noteStores(of: command)
         defer { typed.add(command, written: written) }
         guard step != nil, !output.isEmpty, !command.isEditor, !typed.isMadeUp(command) else {
             return false

@@ -16,10 +16,24 @@ enum OutputSource: Comparable {
     /// A program reads a file, the machine or the cluster.
     case world
 
-    /// `depth`: how many shells have been started for this line already.
-    init(of line: String, depth: Int = 0) {
-        let sources = CommandWords(line).commands.joined().map { Self.source(of: $0, depth) }
-        self = Self.redirectsInput(line) ? .world : sources.max() ?? .nothing
+    /// `computed` are the names of files that hold only what was computed from arguments. `depth`
+    /// is how many shells have been started for this line already.
+    init(of line: String, computed: Set<String> = [], depth: Int = 0) {
+        let stages = Array(CommandWords(line).commands.joined())
+        self =
+            Self.redirectsInput(line) ? .world : Self(of: stages, computed: computed, depth: depth)
+    }
+
+    /// The source of the programs in `stages`, whatever their redirections are.
+    init(of stages: [[String]], computed: Set<String>, depth: Int = 0) {
+        let sources = stages.map { stage in
+            Self.source(
+                of: stage.prefix(1)
+                    + stage.dropFirst().filter {
+                        !computed.contains(Self.name($0))
+                    }, depth)
+        }
+        self = sources.max() ?? .nothing
     }
 
     /// Words that stand before the program that does the work.
@@ -63,7 +77,7 @@ enum OutputSource: Comparable {
     }
 
     /// A program's name without its folder and without the brackets of a subshell.
-    private static func name(_ word: String) -> String {
+    static func name(_ word: String) -> String {
         let plain = word.filter { $0 != "(" && $0 != ")" }
         return plain.split(separator: "/").last.map(String.init) ?? ""
     }

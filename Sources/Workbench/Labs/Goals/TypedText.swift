@@ -10,6 +10,7 @@ import Transcript
 /// kubectl get po | grep Running      the pattern chooses lines, it writes none
 /// echo $((8191 + 1)), seq 9000       made up: such a line proves nothing
 /// echo 2918 | rev                    the same: it reads no cluster, no file and no variable
+/// echo 2918 | rev > a; cat a         the same: the file holds only what was made up
 /// ```
 /// A line of one of the lab's own files does not count as written by the learner.
 ///
@@ -27,6 +28,8 @@ struct TypedText {
     private var bytes: [Place: Int] = [:]
     /// The shell's variables that the learner has set.
     private var assigned: Set<String> = []
+    /// The names of files that hold what was computed from typed words alone.
+    private var computed: Set<String> = []
     /// The lines of the lab's files: a learner who types one of these files has found nothing out.
     private let given: Set<String>
 
@@ -38,9 +41,26 @@ struct TypedText {
         }
     }
 
-    /// Notes the variables that a command sets: its own output can have them.
-    mutating func noteVariables(of command: Transcript.Command) {
-        assigned.formUnion(Self.assignments(in: command.input.joined(separator: "\n")))
+    /// Notes the variables and files that a command sets: its own output can have them.
+    mutating func noteStores(of command: Transcript.Command) {
+        let text = command.input.joined(separator: "\n")
+        assigned.formUnion(Self.assignments(in: text))
+        let line = CommandWords(text)
+        for (pipeline, targets) in zip(line.commands, line.targets) {
+            let words = pipeline.joined()
+            let copies = pipeline.filter { ["tee", "cp", "mv"].contains($0.first) }.compactMap(
+                \.last)
+            let names = (targets + copies).map(OutputSource.name)
+            // A plain `echo` or `cat` writes its words as they are, and `add` keeps those.
+            let isPlain = pipeline.count == 1 && ["echo", "cat"].contains(words.first)
+            let isComputed =
+                ["cp", "mv"].contains(words.first)
+                ? words.dropLast().contains { computed.contains(OutputSource.name($0)) }
+                : OutputSource(of: pipeline, computed: computed) == .arguments
+                    && !hasForeignValue(words.joined(separator: " ")) && !text.contains(" < ")
+                    && (!isPlain || isMadeUp(pipeline) || words.contains(where: computed.contains))
+            if isComputed { computed.formUnion(names) } else { computed.subtract(names) }
+        }
     }
 
     /// Takes a command that is over, with what was written into files meanwhile.
@@ -127,13 +147,15 @@ struct TypedText {
     /// Whether a command prints something that neither the cluster nor the learner has said: a
     /// number that was calculated, a text put together.
     func isMadeUp(_ command: Transcript.Command) -> Bool {
-        Self.pipelines(of: command).contains { pipeline in
-            guard let words = pipeline.first, let program = words.first else { return false }
-            if Self.inventors.contains(program) { return true }
-            guard Self.printers.contains(program) else { return false }
-            let text = words.dropFirst().joined(separator: " ")
-            return text.contains { "$\\%`{".contains($0) } && !hasForeignValue(text)
-        }
+        Self.pipelines(of: command).contains(where: isMadeUp)
+    }
+
+    private func isMadeUp(_ pipeline: [[String]]) -> Bool {
+        guard let words = pipeline.first, let program = words.first else { return false }
+        if Self.inventors.contains(program) { return true }
+        guard Self.printers.contains(program) else { return false }
+        let text = words.dropFirst().joined(separator: " ")
+        return text.contains { "$\\%`{".contains($0) } && !hasForeignValue(text)
     }
 
     /// Whether all that a command prints is computed from its own words.
@@ -141,7 +163,7 @@ struct TypedText {
         let text = command.input.joined(separator: "\n")
         // The lines of a here-document are not commands.
         let line = command.input.first.flatMap { $0.contains("<<") ? $0 : nil } ?? text
-        return OutputSource(of: line) == .arguments && !hasForeignValue(text)
+        return OutputSource(of: line, computed: computed) == .arguments && !hasForeignValue(text)
     }
 
     /// Whether a text has a variable that the learner has not set, or what another command shows.
@@ -155,7 +177,7 @@ struct TypedText {
                 if names.contains(where: isForeign) { return true }
             } else if rest.hasPrefix("(") {
                 let inner = rest.dropFirst().prefix(Self.mostInner).prefix { $0 != ")" }
-                if OutputSource(of: String(inner)) != .arguments { return true }
+                if OutputSource(of: String(inner), computed: computed) != .arguments { return true }
             } else if isForeign(rest.drop { $0 == "{" }.prefix(while: Self.isNamePart)) {
                 return true
             }

@@ -53,7 +53,7 @@ extension LabDraft {
         var shown: [String] = []
         var early: [String] = []
         for (index, command) in step.commands.enumerated() {
-            typed.noteVariables(of: command)
+            typed.noteStores(of: command)
             defer { typed.add(command, written: command.isEditor ? command.output : []) }
             if command.isEditor { continue }
             // A command that failed was a slip, unless the step ends with it.
