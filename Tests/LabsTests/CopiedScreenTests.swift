@@ -65,14 +65,16 @@ struct CopiedScreenTests {
     }
 
     /// The commands of `lines` as a window of 60 columns shows them, without blanks at the edge.
-    private func commands(wrapping lines: [String]) throws -> [Transcript.Command] {
+    private func commands(wrapping lines: [String], known: [Transcript.Command] = []) throws
+        -> [Transcript.Command]
+    {
         let full = Array(repeating: "# " + String(repeating: "x", count: 58), count: 3)
         let rows = (full + lines).flatMap { line in
             stride(from: 0, to: line.count, by: 60).map {
                 String(line.dropFirst($0).prefix(60)).withoutBlankEnd
             }
         }
-        let screen = try #require(CopiedScreen(rows.joined(separator: "\n")))
+        let screen = try #require(CopiedScreen(rows.joined(separator: "\n"), commands: known))
         #expect(screen.text.count { $0 == "\n" } == rows.count)
         return try Transcript(parsing: screen.text).commands
     }
@@ -95,6 +97,14 @@ struct CopiedScreenTests {
             let found = try commands(wrapping: [Self.host + line, "configmap/aaaaaaaaa created"])
             #expect(found.map(\.input) == [[line]])
         }
+    }
+
+    @Test("a command of the lab is joined although a plain word follows the cut blank")
+    func brokenBeforeWord() throws {
+        let line = "kubectl delete configmap aaaaaaaaa bbb"
+        let known = try Transcript(parsing: Self.host + line + "\n").commands
+        let found = try commands(wrapping: [Self.host + line, "deleted"], known: known)
+        #expect(found.map(\.input) == [[line]])
     }
 
     @Test("what an editor drew on its own screen is not a part of the file")

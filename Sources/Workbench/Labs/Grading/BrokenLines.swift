@@ -7,7 +7,8 @@ import Transcript
 /// beside those of the replay (`CopiedScreen.joined`).
 ///
 /// A row that fills the window goes on in the next. A row that is one column short may have lost a
-/// blank when it was copied, or may be complete: it is joined only if its words say so.
+/// blank when it was copied, or may be complete: it is joined only if its words say so, or if
+/// the lab has such a command.
 /// ```
 /// [root@server4-master ~]$ kubectl create configmap shop     joined: an option follows
 /// --from-literal=price=10
@@ -17,6 +18,8 @@ import Transcript
 struct BrokenLines {
     /// **Unit**: columns.
     let width: Int
+    /// The command lines of the lab.
+    let known: [String]
 
     private enum Kind { case own, command, file, output }
 
@@ -67,7 +70,7 @@ struct BrokenLines {
         if missing == 0 { return "" }
         // The whole line is read for each row, so its length has a limit.
         guard missing == 1, kind != .own, !row.hasSuffix(" "), line.utf8.count < 50 * width,
-            kind == .file ? Self.isYAML(line) : Self.continues(line, with: next)
+            kind == .file ? Self.isYAML(line) : continues(line, with: next)
         else { return nil }
         // A wide character does not fit into the last column.
         return next.first?.columns == 2 ? "" : " "
@@ -93,11 +96,12 @@ struct BrokenLines {
     // MARK: - Commands
 
     /// Whether `next` is the rest of a command line rather than the first line of its output.
-    private static func continues(_ line: String, with next: String) -> Bool {
+    private func continues(_ line: String, with next: String) -> Bool {
         // The shell asks for the rest of an unfinished line with `> `.
         guard !next.isEmpty, next != ">", !next.hasPrefix("> ") else { return false }
         let typed = Prompt.split(line)?.command ?? String(line.dropFirst(2))
-        return isUnfinished(typed) || beginsLikeArguments(next)
+        return Self.isUnfinished(typed) || Self.beginsLikeArguments(next)
+            || known.contains { $0.hasPrefix(typed + " " + next) }
     }
 
     private static func isUnfinished(_ typed: String) -> Bool {

@@ -25,12 +25,14 @@ struct CopiedScreen {
     /// The width at which a window has broken lines; nil if it has broken none.
     let window: Int?
 
-    /// Nil if the text has no prompt of the master.
-    init?(_ copied: String) {
+    /// Nil if the text has no prompt of the master. `commands` are those that the lab expects.
+    init?(_ copied: String, commands: [Transcript.Command] = []) {
         lines = SavedText.lines(Self.withoutEditorScreens(copied).withoutTerminalCodes).map(
             String.init)
         window = Self.brokenWidth(lines)
-        if let window { lines = BrokenLines(width: window).joined(lines) }
+        if let window {
+            lines = BrokenLines(width: window, known: commands.flatMap(\.input)).joined(lines)
+        }
         guard dropAround() else { return nil }
         markPastedLines()
         dropWhatWasNotRun()

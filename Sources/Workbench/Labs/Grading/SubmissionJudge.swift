@@ -30,7 +30,7 @@ package struct SubmissionJudge {
 
     /// Whether the text passes as a whole. **Order**: `console` is fresh.
     package func strict(_ text: String, on console: any Console) -> Strict {
-        guard let screen = CopiedScreen(text) else {
+        guard let screen = CopiedScreen(text, commands: lab.transcript.commands) else {
             return .decided(lostAll(.failed, texts.noPrompt, line: 1))
         }
         do {
@@ -83,7 +83,7 @@ package struct SubmissionJudge {
     package func partial(
         _ text: String, first: Finding, step: Int, on console: any Console
     ) -> Verdict {
-        guard let screen = CopiedScreen(text),
+        guard let screen = CopiedScreen(text, commands: lab.transcript.commands),
             let transcript = try? Transcript(parsing: screen.text), !lab.steps.isEmpty
         else { return lostAll(.failed, first.oneLine(texts), line: first.line) }
         var judge = PartialJudge(lab, on: console, texts: texts, window: screen.window)

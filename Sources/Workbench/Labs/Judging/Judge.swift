@@ -56,7 +56,7 @@ package struct Judge {
 
     /// Nil if the text passes; else the first thing that does not.
     package mutating func judge(_ text: String) -> Finding? {
-        guard let screen = CopiedScreen(text) else {
+        guard let screen = CopiedScreen(text, commands: lab.transcript.commands) else {
             return Finding(line: 1, message: texts.noPrompt, next: nextInput)
         }
         window = screen.window
