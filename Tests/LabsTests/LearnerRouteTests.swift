@@ -25,11 +25,10 @@ import Transcript
 /// something that Kubarium must have said since the last command. A route that begins with `lab`
 /// opens the lab itself, in a session that was used before. Every route ends with the lab done, and
 /// none of them needs `reset`.
-struct LearnerRoute: Sendable, CustomTestStringConvertible {
+struct LearnerRoute: Sendable {
     var lab: String
     var name: String
     var lines: [String]
-    var testDescription: String { "\(lab): \(name)" }
 
     private static let folder = URL(fileURLWithPath: RealLab.root + "/Tests/LabsTests/routes")
 
@@ -70,41 +69,40 @@ private final class Sayings: Sendable {
 private final class Learner {
     private let labSession: LabSession
     private let said = Sayings()
-    private let lab: Lab
+    /// What was expected and did not happen.
+    private(set) var problems: [String] = []
 
-    init(_ route: LearnerRoute) throws {
-        let library = LabLibrary(root: RealLab.root, language: .english)
-        lab = try library.lab(route.lab)
+    /// A learner on the cluster that `lab` starts on.
+    init(_ library: LabLibrary, clusterOf lab: Lab) throws {
         labSession = try LabSession(
             LabWorkbench(library: library, texts: Texts(.english)),
             recording: SessionRecording(seed: lab.seed, etcdMembers: lab.etcdMembers))
-        if route.lines.first?.hasPrefix("lab") != true { _ = labSession.open(lab) }
-        labSession.show { [said] shown in
-            if case .own(let text) = shown { said.add(text) }
-        }
     }
 
-    var progress: String {
+    private var progress: String {
         let lab = labSession.progress.lab?.name ?? "no lab"
         return
             "\(lab), step \(labSession.progress.step?.name ?? "none"); said: \(said.all)"
     }
 
-    var isDone: Bool {
-        labSession.progress.lab?.name == lab.name && labSession.progress.step == nil
-    }
-
-    func follow(_ lines: [String]) {
-        for line in lines {
+    func follow(_ route: LearnerRoute, through lab: Lab) {
+        if route.lines.first?.hasPrefix("lab") != true { _ = labSession.open(lab) }
+        labSession.show { [said] shown in
+            if case .own(let text) = shown { said.add(text) }
+        }
+        for line in route.lines {
             if line.hasPrefix("?? ") {
                 let text = String(line.dropFirst(3))
-                #expect(said.all.contains(text), "\(text) was not said; \(progress)")
+                if !said.all.contains(text) { problems.append("\(text) was not said; \(progress)") }
             } else if line == "solve" || line.hasPrefix("solve ") {
-                solve(until: String(line.dropFirst(6)))
+                solve(lab, until: String(line.dropFirst(6)))
             } else {
                 said.clear()
                 type(line)
             }
+        }
+        if labSession.progress.lab?.name != lab.name || labSession.progress.step != nil {
+            problems.append("the lab is not done; \(progress)")
         }
     }
 
@@ -121,7 +119,7 @@ private final class Learner {
     }
 
     /// Types the solutions of the open steps, up to the one called `end`.
-    private func solve(until end: String) {
+    private func solve(_ lab: Lab, until end: String) {
         while let step = labSession.progress.step, step.name != end {
             let index = labSession.progress.stepIndex
             labSession.whilePlaying {
@@ -145,10 +143,42 @@ private final class Learner {
 
 @Suite("Routes of learners")
 struct LearnerRouteTests {
-    @Test("every route ends with the lab done", arguments: LearnerRoute.all)
-    func reaches(_ route: LearnerRoute) throws {
-        let learner = try Learner(route)
-        learner.follow(route.lines)
-        #expect(learner.isDone, "\(learner.progress)")
+    /// The routes fork from one started cluster, which is safe only in a process where no other
+    /// test runs.
+    @Test("every route ends with the lab done")
+    func reaches() async {
+        await #expect(processExitsWith: .success) { try Self.followAll() }
+    }
+
+    private static func followAll() throws {
+        let library = LabLibrary(root: RealLab.root, language: .english)
+        let routes = LearnerRoute.all
+        let labs = try Dictionary(grouping: routes, by: \.lab).mapValues {
+            try library.lab($0[0].lab)
+        }
+        let starts = Dictionary(grouping: labs) { "\($1.seed) \($1.etcdMembers)" }
+        let pool = ForkPool(
+            limits: ForkPool.Limits(seconds: 600),
+            width: ProcessInfo.processInfo.activeProcessorCount)
+        var followed = 0
+        for (_, alike) in starts.sorted(by: { $0.key < $1.key }) {
+            let learner = try Learner(library, clusterOf: alike[0].value)
+            let jobs = alike.flatMap { name, lab in
+                routes.filter { $0.lab == name }.map { (route: $0, lab: lab) }
+            }
+            pool.run(jobs.count) { job in
+                learner.follow(jobs[job].route, through: jobs[job].lab)
+                return Array((["ended"] + learner.problems).joined(separator: "\n").utf8)
+            } finished: { job, answer in
+                followed += 1
+                let report =
+                    if case .bytes(let bytes) = answer {
+                        String(decoding: bytes, as: UTF8.self)
+                    } else { "\(answer)" }
+                let route = jobs[job].route
+                if report != "ended" { Issue.record("\(route.lab): \(route.name): \(report)") }
+            }
+        }
+        #expect(followed == routes.count)
     }
 }

@@ -75,12 +75,14 @@ struct VerifyCommand: ParsableCommand {
         } catch { throw Failure("\(error)") }
         for index in labs.indices { labs[index].seed = seed ?? labs[index].seed }
         var bar = ProgressBar("verify", of: labs.count)
-        let passed = all ? passing(labs, library, &bar) : []
+        let workbench = LabWorkbench(library: library, texts: language.texts)
+        // A lab that fails is replayed again, to report why.
+        let passed = all ? ParallelReplay.passing(labs, on: workbench) { bar.show($0) } : []
         for (index, lab) in labs.enumerated() {
             if !all { bar.show(index) }
             let outcome =
                 try passed.contains(index)
-                ? FileJudge.Outcome(finding: nil, points: lab.points) : judge(lab, library)
+                ? FileJudge.Outcome(finding: nil, points: lab.points) : judge(lab, workbench)
             hasFailed = hasFailed || outcome.finding != nil
             bar.clear()
             show(outcome, lab)
@@ -88,31 +90,10 @@ struct VerifyCommand: ParsableCommand {
         if hasFailed { throw ExitCode(1) }
     }
 
-    /// Replays the labs on all processors, and returns the positions of those that pass. The caller
-    /// replays the others again to report why they fail.
-    private func passing(_ labs: [Lab], _ library: LabLibrary, _ bar: inout ProgressBar) -> Set<Int>
-    {
-        var passed: Set<Int> = []
-        let pool = ForkPool(
-            limits: ForkPool.Limits(seconds: 3600),
-            width: ProcessInfo.processInfo.activeProcessorCount)
-        pool.run(labs.count) { index in
-            guard let outcome = try? judge(labs[index], library), outcome.finding == nil else {
-                return []
-            }
-            return [1]
-        } finished: { index, answer in
-            if case .bytes([1]) = answer { passed.insert(index) }
-            bar.show(passed.count)
-        }
-        return passed
-    }
-
     private func judge(
-        _ lab: Lab, _ library: LabLibrary
+        _ lab: Lab, _ workbench: LabWorkbench
     ) throws(Failure) -> FileJudge.Outcome {
         let text = try file.map { path throws(Failure) in try UserFile.text(path) }
-        let workbench = LabWorkbench(library: library, texts: language.texts)
         do {
             guard let text else {
                 return FileJudge.Outcome(finding: try proof(of: lab, workbench), points: lab.points)
@@ -123,7 +104,7 @@ struct VerifyCommand: ParsableCommand {
 
     /// Types the lab, then each of its other ways.
     private func proof(of lab: Lab, _ workbench: LabWorkbench) throws(ClusterError) -> Finding? {
-        for way in [lab] + lab.routes.map({ lab.on(route: $0) }) {
+        for way in lab.ways {
             let console = try workbench.console(for: way)
             let finding = LabRunner(way, on: console, texts: language.texts).run()
             if let finding { return finding }

@@ -41,10 +41,19 @@ package struct LabWorkbench: Sendable {
 
     /// A fresh console from the lab's seed, on a cluster as the lab wants it, with the lab's files in the master's home.
     package func console(for lab: Lab) throws(ClusterError) -> SessionConsole {
+        Self.console(for: lab, in: try session(for: lab))
+    }
+
+    /// The session in which `lab` starts, without the lab's files.
+    func session(for lab: Lab) throws(ClusterError) -> LearnerSession {
         var workbench = self
         workbench.topology.etcdMembers = lab.etcdMembers
-        let (session, _) = try workbench.session(seed: lab.seed, pace: .instant)
-        Self.layOut(lab, in: session)
+        return try workbench.session(seed: lab.seed, pace: .instant).session
+    }
+
+    /// The console of `lab` in an unused `session`.
+    static func console(for lab: Lab, in session: LearnerSession) -> SessionConsole {
+        layOut(lab, in: session)
         return SessionConsole(session)
     }
 

@@ -1,0 +1,41 @@
+import Cluster
+import Foundation
+import Session
+
+/// Replays many labs on all processors.
+///
+/// Starting a cluster takes as long as most labs do. The labs that start like the last one
+/// therefore run in forked copies of one cluster.
+package enum ParallelReplay {
+    /// The positions of the labs whose solution and other routes all pass.
+    ///
+    /// `progress` is told how many labs have passed. **Order**: as for `ForkPool`.
+    package static func passing(
+        _ labs: [Lab], on workbench: LabWorkbench, progress: (Int) -> Void
+    ) -> Set<Int> {
+        guard let model = labs.last else { return [] }
+        let shared = try? workbench.session(for: model)
+        let ways = labs.enumerated().flatMap { index, lab in lab.ways.map { (index, $0) } }
+        var open = labs.map(\.ways.count)
+        let pool = ForkPool(
+            limits: ForkPool.Limits(seconds: 3600),
+            width: ProcessInfo.processInfo.activeProcessorCount)
+        pool.run(ways.count) { job in
+            let way = ways[job].1
+            let isAlike = (way.seed, way.etcdMembers) == (model.seed, model.etcdMembers)
+            guard let session = (isAlike ? shared : nil) ?? (try? workbench.session(for: way))
+            else { return [] }
+            let console = LabWorkbench.console(for: way, in: session)
+            return LabRunner(way, on: console, texts: workbench.texts).run() == nil ? [1] : []
+        } finished: { job, answer in
+            if answer == .bytes([1]) { open[ways[job].0] -= 1 }
+            progress(open.count { $0 == 0 })
+        }
+        return Set(labs.indices.filter { open[$0] == 0 })
+    }
+}
+
+extension Lab {
+    /// The lab with its own solution, then with each of its other routes.
+    package var ways: [Lab] { [self] + routes.map { on(route: $0) } }
+}
