@@ -87,8 +87,12 @@ enum ClusterBenchmarks {
 
     /// What it costs to record the history that `why` reads.
     static let history = Benchmark("200 pods with their causes recorded", aim: "1.05 times") {
-        let pairs = try (0..<9).map { _ in
-            (with: try start(pods: 200), without: try start(pods: 200, recording: false))
+        // The second run of a pair finds another heap than the first, so they take turns.
+        let pairs = try (0..<21).map { index in
+            let isWithFirst = index.isMultiple(of: 2)
+            let first = try start(pods: 200, recording: isWithFirst)
+            let second = try start(pods: 200, recording: !isWithFirst)
+            return isWithFirst ? (with: first, without: second) : (with: second, without: first)
         }
         let ratio = pairs.map { $0.with / $0.without }.sorted()[pairs.count / 2]
         return Measurement(
