@@ -14,7 +14,7 @@ let inlinable = SwiftSetting.unsafeFlags(
     ["-cross-module-optimization"], .when(configuration: .release))
 
 /// The tests spend most of their time in these, so debug builds optimize them and keep assertions.
-let hotInTests = ["Simulation", "Encoding", "API", "Raft", "RaftSimulation"]
+let hotInTests = ["Simulation", "Encoding", "API", "Machine", "Raft", "RaftSimulation"]
 let optimizedInDebug = SwiftSetting.unsafeFlags(
     ["-O", "-assert-config", "Debug"], .when(configuration: .debug))
 

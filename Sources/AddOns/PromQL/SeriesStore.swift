@@ -1,3 +1,5 @@
+import Encoding
+
 /// Prometheus' database: for each set of labels, values in the order of time.
 ///
 /// **Unit**: all times are milliseconds since 1970.
@@ -71,11 +73,6 @@ package struct SeriesStore: Sendable {
 
     /// The first point at or after `time`.
     private static func index(of time: Int, in points: [Point]) -> Int {
-        var (low, high) = (0, points.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if points[middle].time < time { low = middle + 1 } else { high = middle }
-        }
-        return low
+        points.partitioningIndex { $0.time >= time }
     }
 }

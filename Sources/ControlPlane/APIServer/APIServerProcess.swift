@@ -150,7 +150,9 @@ package final class APIServerProcess: APITransport {
         paths = PathHandler(
             writer: writer, configuration: configuration, feed: registry.feed, registry: registry,
             flows: flows,
-            documents: OpenAPIDocuments(registry, writer: writer))
+            documents: OpenAPIDocuments(registry, writer: writer),
+            discovery: DiscoveryCache(
+                registry, serverAddress: "\(configuration.advertiseAddress):\(configuration.port)"))
         service = KubernetesService(
             registry: registry, configuration: configuration,
             clusterIP: serviceRange?.first ?? "10.96.0.1")

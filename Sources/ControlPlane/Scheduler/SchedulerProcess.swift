@@ -164,8 +164,9 @@ package final class SchedulerProcess: Sendable {
             state.value.cache.setNode(node)
             // A heartbeat changes nothing that a pod could have waited for.
             let isHeartbeat =
-                old.spec == node.spec && old.metadata.labels == node.metadata.labels
-                && old.status.allocatable == node.status.allocatable
+                old.spec == node.spec
+                && old.metadata.value["labels"] == node.metadata.value["labels"]
+                && old.status.value["allocatable"] == node.status.value["allocatable"]
             if isHeartbeat { return }
         }
         roomMayBeFree()

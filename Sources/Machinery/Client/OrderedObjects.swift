@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Objects indexed and sorted by name; the order is maintained on each change.
 ///
@@ -47,11 +48,6 @@ struct OrderedObjects<Kind: APIObject>: Sendable {
 
     /// The first position whose name is not before `name`.
     private func position(of name: NamespacedName) -> Int {
-        var (low, high) = (0, names.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if names[middle] < name { low = middle + 1 } else { high = middle }
-        }
-        return low
+        names.indices.partitioningIndex { !(names[$0] < name) }
     }
 }

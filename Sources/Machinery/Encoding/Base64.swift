@@ -5,19 +5,18 @@ package enum Base64 {
 
     /// With padding.
     package static func encode(_ bytes: [UInt8]) -> String {
-        var text: [UInt8] = []
-        text.reserveCapacity((bytes.count + 2) / 3 * 4)
-        for start in stride(from: 0, to: bytes.count, by: 3) {
-            let group = bytes[start..<min(start + 3, bytes.count)]
-            var bits: UInt32 = 0
-            for byte in group { bits = bits << 8 | UInt32(byte) }
-            bits <<= UInt32(8 * (3 - group.count))
-            for place in 0..<4 {
-                let sextet = Int(bits >> UInt32(18 - 6 * place) & 63)
-                text.append(place <= group.count ? alphabet[sextet] : UInt8(ascii: "="))
+        String(unsafeUninitializedCapacity: (bytes.count + 2) / 3 * 4) { [alphabet] text in
+            for start in stride(from: 0, to: bytes.count, by: 3) {
+                let count = min(3, bytes.count - start)
+                var bits = 0
+                for place in 0..<count { bits |= Int(bytes[start + place]) << (16 - 8 * place) }
+                for place in 0..<4 {
+                    text[start / 3 * 4 + place] =
+                        place <= count ? alphabet[bits >> (18 - 6 * place) & 63] : UInt8(ascii: "=")
+                }
             }
+            return (bytes.count + 2) / 3 * 4
         }
-        return String(decoding: text, as: UTF8.self)
     }
 
     /// Nil if `text` is not base64 with padding; line breaks are skipped, as Go's decoder does.
@@ -28,7 +27,7 @@ package enum Base64 {
 
     /// The URL-safe alphabet without padding, as tokens use it.
     package static func encodeURL(_ bytes: [UInt8]) -> String {
-        let standard = encode(bytes).utf8.prefix { $0 != UInt8(ascii: "=") }
+        let standard = Array(encode(bytes).utf8).prefix { $0 != UInt8(ascii: "=") }
         return String(decoding: standard.map(urlSafe), as: UTF8.self)
     }
 

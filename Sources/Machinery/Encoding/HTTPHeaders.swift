@@ -30,6 +30,7 @@ package struct HTTPHeaders: Sendable {
     /// Names are ASCII (RFC 9110), so their bytes are compared, without making strings.
     private static func areSame(_ left: String, _ right: String) -> Bool {
         guard left.utf8.count == right.utf8.count else { return false }
+        if left == right { return true }
         for (first, second) in zip(left.utf8, right.utf8) where first != second {
             let isLetter = 0x61...0x7a ~= first | 0x20
             guard isLetter, first | 0x20 == second | 0x20 else { return false }

@@ -66,15 +66,20 @@ package struct CertificateVerifier: Sendable {
     }
 
     /// Accepts a server's chain for `hostname`, a DNS name or a dotted quad.
+    ///
+    /// Returns an instant until which the same question has the same answer.
+    @discardableResult
     package func verifyServer(
         chain: [[UInt8]], hostname: String, now: SimulatedInstant
-    ) throws(Failure) {
+    ) throws(Failure) -> SimulatedInstant {
         let leaf = try verify(chain, now: now, usage: .serverAuth)
         let subject = Self.subject(of: leaf)
         let matches =
             subject.addresses.contains(hostname)
             || subject.dnsNames.contains { Self.matches($0.lowercased(), hostname.lowercased()) }
         if !matches { throw .nameMismatch(hostname: hostname) }
+        let issuers = roots + chain.dropFirst().compactMap { try? Certificate(derEncoded: $0) }
+        return issuers.reduce(subject.notAfter) { min($0, Self.subject(of: $1).notAfter) }
     }
 
     /// Verifies a client's chain and returns its subject.

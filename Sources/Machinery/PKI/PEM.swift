@@ -17,17 +17,23 @@ package enum PEM {
     package static func decode(_ text: String, type: String) -> [[UInt8]] {
         var blocks: [[UInt8]] = []
         var body: String?
-        for line in text.split(whereSeparator: \.isNewline) {
-            if line.hasPrefix("-----BEGIN \(type)-----") {
+        let (begin, end) = ("-----BEGIN \(type)-----", "-----END \(type)-----")
+        for line in text.parts(at: "\n").flatMap({ $0.parts(at: "\r") }) {
+            if line.hasPrefix(begin) {
                 body = ""
-            } else if line.hasPrefix("-----END \(type)-----") {
-                if let text = body, let bytes = Base64.decode(text) { blocks.append(bytes) }
+            } else if line.hasPrefix(end) {
+                if let text = body, let bytes = Self.bytes(of: text) { blocks.append(bytes) }
                 body = nil
             } else {
-                body?.append(contentsOf: line.filter { !$0.isWhitespace })
+                body?.append(line)
             }
         }
         return blocks
+    }
+
+    /// Looks for blanks only in a text that needs it, because reading characters is slow.
+    private static func bytes(of body: String) -> [UInt8]? {
+        Base64.decode(body) ?? Base64.decode(body.filter { !$0.isWhitespace })
     }
 
     /// The 32 bytes of an Ed25519 key in PKCS #8 PEM text; nil for any other key.

@@ -105,11 +105,16 @@ package struct CivilTime: Hashable, Sendable {
         // Every object and event carries times: bytes are several times faster than interpolation.
         var text: [UInt8] = []
         text.reserveCapacity(36)
+        func append(_ number: Int, _ width: Int) {
+            guard width == 2, 0..<100 ~= number else { return text += padded(number, width).utf8 }
+            text.append(UInt8(ascii: "0") + UInt8(number / 10))
+            text.append(UInt8(ascii: "0") + UInt8(number % 10))
+        }
         func append(_ mark: Unicode.Scalar, _ number: Int, _ width: Int) {
             text.append(UInt8(ascii: mark))
-            text += padded(number, width).utf8
+            append(number, width)
         }
-        text += padded(year, 4).utf8
+        append(year, 4)
         append("-", month, 2)
         append("-", day, 2)
         append("T", hour, 2)

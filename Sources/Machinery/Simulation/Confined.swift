@@ -15,7 +15,7 @@
 /// kernel's tables; give state with asynchronous users of its own an `actor`.
 package final class Confined<Value>: @unchecked Sendable {
     private let executor: SimulationExecutor
-    private var storage: Value
+    @usableFromInline var storage: Value
 
     package init(_ simulation: Simulation, _ value: Value) {
         executor = simulation.executor
@@ -28,14 +28,17 @@ package final class Confined<Value>: @unchecked Sendable {
         storage = value
     }
 
-    package var value: Value {
+    /// Inlined, because a call to generic code allocates memory for each access.
+    @inlinable package var value: Value {
         _read {
-            assert(executor.isCurrent, "cluster state touched from outside its simulation")
+            assert(isOnDrivingThread, "cluster state touched from outside its simulation")
             yield storage
         }
         _modify {
-            assert(executor.isCurrent, "cluster state touched from outside its simulation")
+            assert(isOnDrivingThread, "cluster state touched from outside its simulation")
             yield &storage
         }
     }
+
+    @usableFromInline var isOnDrivingThread: Bool { executor.isCurrent }
 }

@@ -68,6 +68,8 @@ package final class History: Sendable {
         guard case .reconcile(let id)? = Cause.current, let index = index(of: id),
             case .reconcile(var reconcile) = state.value.entries[index].action
         else { return }
+        // Lets go of the entry's lines, so that they are changed in place.
+        state.value.entries[index].action = .command("")
         change(&reconcile)
         state.value.entries[index].action = .reconcile(reconcile)
     }

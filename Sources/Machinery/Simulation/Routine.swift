@@ -62,11 +62,14 @@ package final class Routine: Sendable {
     }
 
     private struct State {
-        var last: (turn: Turn, start: SimulatedInstant, length: Duration)?
+        var lastTurn: Turn?
+        /// Of the last turn, in the form in which each skipped turn reads them.
+        var times: (start: SimulatedInstant, nanoseconds: Int64, expiry: SimulatedInstant)?
         var skipped: Skipped?
     }
 
     let kind: Kind
+    private let leadNanoseconds: Int64
     /// The time from the end of a turn to the start of the next; called once for each turn.
     package let pause: @Sendable () -> Duration
     private let simulation: Simulation
@@ -78,6 +81,7 @@ package final class Routine: Sendable {
         every pause: @escaping @autoclosure @Sendable () -> Duration
     ) {
         (self.simulation, self.kind, self.pause) = (simulation, kind, pause)
+        leadNanoseconds = kind.lead.nanoseconds
         state = Confined(simulation, State())
     }
 
@@ -90,7 +94,11 @@ package final class Routine: Sendable {
     /// Runs and records one turn, for loops that `run` does not fit.
     package func takeTurn<Result>(_ body: () async -> Result) async -> Result {
         let (turn, start) = (Turn(simulation, kind), simulation.now)
-        defer { state.value.last = (turn, start, start.duration(to: simulation.now)) }
+        defer {
+            state.value.lastTurn = turn
+            state.value.times =
+                (start, start.duration(to: simulation.now).nanoseconds, turn.expiry.value)
+        }
         return await Self.$turn.withValue(turn) { await body() }
     }
 
@@ -103,9 +111,9 @@ package final class Routine: Sendable {
     func end(
         ofTurnAt start: SimulatedInstant, in idle: ClosedRange<SimulatedInstant>
     ) -> SimulatedInstant? {
-        guard let last = state.value.last, last.start > idle.lowerBound else { return nil }
-        let end = start.advanced(by: last.length)
-        return end < last.turn.expiry.value && end.advanced(by: kind.lead) < idle.upperBound
+        guard let last = state.value.times, last.start > idle.lowerBound else { return nil }
+        let end = start.advanced(byNanoseconds: last.nanoseconds)
+        return end < last.expiry && end.advanced(byNanoseconds: leadNanoseconds) < idle.upperBound
             ? end : nil
     }
 
@@ -119,7 +127,7 @@ package final class Routine: Sendable {
     /// Applies the effects of the turns that were counted, and returns them.
     func applySkipped() -> Skipped? {
         guard let skipped = state.value.skipped.take() else { return nil }
-        for effect in state.value.last?.turn.effects.value ?? [] { effect(skipped) }
+        for effect in state.value.lastTurn?.effects.value ?? [] { effect(skipped) }
         return skipped
     }
 }

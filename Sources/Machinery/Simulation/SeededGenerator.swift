@@ -50,12 +50,14 @@ package final class RandomStream: Sendable {
         var bytes = bytes(16)
         bytes[6] = bytes[6] & 0x0f | 0x40
         bytes[8] = bytes[8] & 0x3f | 0x80
-        var text = ""
+        var text: [UInt8] = []
+        text.reserveCapacity(36)
         for (position, byte) in bytes.enumerated() {
-            if [4, 6, 8, 10].contains(position) { text += "-" }
-            text += hexDigits[Int(byte >> 4)] + hexDigits[Int(byte & 15)]
+            if 4...10 ~= position, position.isMultiple(of: 2) { text.append(UInt8(ascii: "-")) }
+            text.append(hexDigits[Int(byte >> 4)])
+            text.append(hexDigits[Int(byte & 15)])
         }
-        return text
+        return String(decoding: text, as: UTF8.self)
     }
 
     /// `length` characters for a generated name: no vowels, and no digits read as letters.
@@ -66,5 +68,5 @@ package final class RandomStream: Sendable {
     }
 }
 
-private let hexDigits = "0123456789abcdef".map(String.init)
+private let hexDigits = Array("0123456789abcdef".utf8)
 private let nameAlphabet = Array("bcdfghjklmnpqrstvwxz2456789")

@@ -27,8 +27,11 @@ package struct SimulatedInstant: InstantProtocol, Hashable, Sendable, Codable {
     }
 
     package func advanced(by duration: Duration) -> SimulatedInstant {
-        SimulatedInstant(
-            nanosecondsSinceEpoch: nanosecondsSinceEpoch.addingOrClamped(duration.nanoseconds))
+        advanced(byNanoseconds: duration.nanoseconds)
+    }
+
+    func advanced(byNanoseconds count: Int64) -> SimulatedInstant {
+        SimulatedInstant(nanosecondsSinceEpoch: nanosecondsSinceEpoch.addingOrClamped(count))
     }
 
     package func duration(to other: SimulatedInstant) -> Duration {
@@ -43,9 +46,7 @@ package struct SimulatedInstant: InstantProtocol, Hashable, Sendable, Codable {
 extension Duration {
     /// The duration in whole nanoseconds; what lies beyond 292 years is clamped.
     package var nanoseconds: Int64 {
-        let (seconds, attoseconds) = components
-        return seconds.multipliedOrClamped(by: 1_000_000_000)
-            .addingOrClamped(attoseconds / 1_000_000_000)
+        Int64(clamping: attoseconds / 1_000_000_000)
     }
 
     /// The duration as a fraction of seconds, for ratios and display.

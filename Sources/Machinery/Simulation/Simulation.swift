@@ -121,7 +121,7 @@ package final class Simulation: Sendable {
         async throws(CancellationError)
     {
         if Task.isCancelled { throw CancellationError() }
-        let timer = Timer(self, purpose)
+        let timer = Timer(purpose)
         state.value.timers.insert(timer, at: max(instant, now))
         let fired = await withTaskCancellationHandler {
             await timer.wait()

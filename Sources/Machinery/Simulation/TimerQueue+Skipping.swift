@@ -28,8 +28,8 @@ extension TimerQueue {
     ) -> Bool {
         turns.removeAll(keepingCapacity: true)
         var lastEnd = idle.lowerBound
-        while let entry = first(), turns.isEmpty || entry.instant <= lastEnd {
-            guard case .routine(let routine) = entry.timer.purpose,
+        while let instant = nextInstant(), turns.isEmpty || instant <= lastEnd {
+            guard let entry = first(), case .routine(let routine) = entry.timer.purpose,
                 let end = routine.end(ofTurnAt: entry.instant, in: idle)
             else {
                 for turn in turns { insert(turn.entry) }

@@ -1,16 +1,9 @@
 /// Timers in the order in which they fire: by instant, then by the order in which they were set.
 struct TimerQueue {
-    struct Entry: Comparable {
+    struct Entry {
         var instant: SimulatedInstant
         var sequence: UInt64
         var timer: Timer
-
-        static func < (left: Entry, right: Entry) -> Bool {
-            left.instant != right.instant
-                ? left.instant < right.instant : left.sequence < right.sequence
-        }
-
-        static func == (left: Entry, right: Entry) -> Bool { left.sequence == right.sequence }
     }
 
     /// A binary heap: the parent of `heap[i]` is `heap[(i - 1) / 2]` and fires no later.
@@ -18,17 +11,33 @@ struct TimerQueue {
     private var nextSequence: UInt64 = 0
 
     /// The instant of the first timer that has not been cancelled.
-    mutating func nextInstant() -> SimulatedInstant? { first()?.instant }
+    mutating func nextInstant() -> SimulatedInstant? {
+        dropCancelled()
+        return heap.isEmpty ? nil : heap[0].instant
+    }
 
     /// The first timer that has not been cancelled.
     mutating func first() -> Entry? {
-        while let first = heap.first, first.timer.isCancelled { removeFirst() }
+        dropCancelled()
         return heap.first
+    }
+
+    private mutating func dropCancelled() {
+        while !heap.isEmpty, heap[0].timer.isCancelled { removeFirst() }
     }
 
     /// The instant of the first timer that ends an idle span. O(n).
     var nextOrdinaryInstant: SimulatedInstant? {
-        heap.lazy.filter { $0.timer.isOrdinary && !$0.timer.isCancelled }.map(\.instant).min()
+        firstOrdinaryInstant(below: 0)
+    }
+
+    private func firstOrdinaryInstant(below parent: Int) -> SimulatedInstant? {
+        guard parent < heap.count else { return nil }
+        if heap[parent].timer.isOrdinary, !heap[parent].timer.isCancelled {
+            return heap[parent].instant
+        }
+        let right = firstOrdinaryInstant(below: 2 * parent + 2)
+        return firstOrdinaryInstant(below: 2 * parent + 1).map { min($0, right ?? $0) } ?? right
     }
 
     mutating func insert(_ timer: Timer, at instant: SimulatedInstant) {
@@ -38,11 +47,21 @@ struct TimerQueue {
 
     mutating func insert(_ entry: Entry) {
         heap.append(entry)
-        var child = heap.count - 1
-        while child > 0, heap[child] < heap[(child - 1) / 2] {
-            heap.swapAt(child, (child - 1) / 2)
-            child = (child - 1) / 2
+        heap.withUnsafeMutableBufferPointer { heap in
+            var child = heap.count - 1
+            while child > 0, Self.precedes(child, (child - 1) / 2, in: heap) {
+                heap.swapAt(child, (child - 1) / 2)
+                child = (child - 1) / 2
+            }
         }
+    }
+
+    /// Compares by position, which retains no timer.
+    private static func precedes(
+        _ left: Int, _ right: Int, in heap: UnsafeMutableBufferPointer<Entry>
+    ) -> Bool {
+        heap[left].instant != heap[right].instant
+            ? heap[left].instant < heap[right].instant : heap[left].sequence < heap[right].sequence
     }
 
     /// Takes the first timer that is due at `instant`.
@@ -53,26 +72,26 @@ struct TimerQueue {
 
     @discardableResult
     mutating func removeFirst() -> Timer {
-        let first = heap[0].timer
-        let last = heap.removeLast()
-        guard !heap.isEmpty else { return first }
-        heap[0] = last
-        var parent = 0
-        while true {
-            var least = parent
-            for child in 2 * parent + 1...2 * parent + 2
-            where child < heap.count && heap[child] < heap[least] {
-                least = child
+        heap.withUnsafeMutableBufferPointer { heap in
+            let count = heap.count - 1
+            heap.swapAt(0, count)
+            var (parent, child) = (0, 1)
+            while child < count {
+                if child + 1 < count, Self.precedes(child + 1, child, in: heap) { child += 1 }
+                guard Self.precedes(child, parent, in: heap) else { return }
+                heap.swapAt(parent, child)
+                (parent, child) = (child, 2 * child + 1)
             }
-            if least == parent { return first }
-            heap.swapAt(parent, least)
-            parent = least
         }
+        return heap.removeLast().timer
     }
 }
 
 /// One sleeping task; ends once, either because its time has come or because it was cancelled.
-final class Timer: Sendable {
+///
+/// Only the driving thread touches it. It does without `Confined`, which would be a second object
+/// for each wait.
+final class Timer: @unchecked Sendable {
     private enum State {
         case idle
         case waiting(UnsafeContinuation<Bool, Never>)
@@ -90,24 +109,21 @@ final class Timer: Sendable {
     }
 
     let purpose: Purpose
-    private let state: Confined<State>
+    private var state = State.idle
 
-    init(_ simulation: Simulation, _ purpose: Purpose = .ordinary) {
-        self.purpose = purpose
-        state = Confined(simulation, .idle)
-    }
+    init(_ purpose: Purpose = .ordinary) { self.purpose = purpose }
 
     var isOrdinary: Bool { if case .ordinary = purpose { true } else { false } }
 
     var isCancelled: Bool {
-        if case .over(fired: false) = state.value { true } else { false }
+        if case .over(fired: false) = state { true } else { false }
     }
 
     /// Waits; true if the time came, false if the timer was cancelled.
     func wait() async -> Bool {
         await withUnsafeContinuation { continuation in
-            switch state.value {
-            case .idle: state.value = .waiting(continuation)
+            switch state {
+            case .idle: state = .waiting(continuation)
             case .over(let fired): continuation.resume(returning: fired)
             case .waiting: preconditionFailure("one timer serves one task")
             }
@@ -115,10 +131,10 @@ final class Timer: Sendable {
     }
 
     func end(fired: Bool) {
-        switch state.value {
-        case .idle: state.value = .over(fired: fired)
+        switch state {
+        case .idle: state = .over(fired: fired)
         case .waiting(let continuation):
-            state.value = .over(fired: fired)
+            state = .over(fired: fired)
             continuation.resume(returning: fired)
         case .over: break
         }

@@ -39,6 +39,7 @@ package final class Cluster: Sendable {
     private let hosts: Confined<[ClusterNode]>
     private let positions: [String: Int]
     let server: ServerSlot
+    let serverTrust: ServerTrust
     /// The Internet, as far as there is one.
     let outside: OutsideWorld
     /// Those that run in pods.
@@ -78,6 +79,7 @@ package final class Cluster: Sendable {
                 birth: Self.birthplace(
                     external?.record.origin ?? etcdGroup?.origin ?? store.origin, simulation))
         } catch { throw ClusterError(error.description) }
+        serverTrust = ServerTrust(simulation, chain: pki.apiServer.chain)
         hosts = Confined(simulation, [])
         let networks = topology.machines.map { [network] in
             network.makeHost($0.name, addresses: [$0.address])

@@ -90,11 +90,9 @@ private struct KubectlDialer {
         _ config: KubectlConfig, _ address: ServerAddress
     ) throws(KubectlError) {
         let text = String(decoding: config.certificateAuthority ?? [], as: UTF8.self)
-        let verifier = CertificateVerifier(roots: PEM.decode(text, type: "CERTIFICATE"))
         do {
-            try verifier.verifyServer(
-                chain: cluster.pki.apiServer.chain,
-                hostname: config.tlsServerName ?? address.host, now: process.simulation.now)
+            try cluster.serverTrust.verify(
+                hostname: config.tlsServerName ?? address.host, authorities: text)
         } catch {
             throw .unreachable(
                 host: "\(address.host):\(address.port)", reason: error.goText)

@@ -39,7 +39,11 @@ package final class AdmissionChain: Sendable {
 
     package func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         for plugin in plugins {
-            try await observe(plugin, &request) { request async throws(Status) in
+            guard let trace = request.trace else {
+                try await plugin.mutate(&request)
+                continue
+            }
+            try await observe(plugin, &request, in: trace) { request async throws(Status) in
                 try await plugin.mutate(&request)
             }
         }
@@ -47,18 +51,21 @@ package final class AdmissionChain: Sendable {
 
     package func validate(_ request: inout AdmissionRequest) async throws(Status) {
         for plugin in plugins {
-            try await observe(plugin, &request) { request async throws(Status) in
+            guard let trace = request.trace else {
+                try await plugin.validate(&request)
+                continue
+            }
+            try await observe(plugin, &request, in: trace) { request async throws(Status) in
                 try await plugin.validate(&request)
             }
         }
     }
 
-    /// Has a plugin do its part, and notes what that was if the request is traced.
+    /// Runs one step of a plugin, and notes in `trace` what it did.
     private func observe(
-        _ plugin: any AdmissionPlugin, _ request: inout AdmissionRequest,
+        _ plugin: any AdmissionPlugin, _ request: inout AdmissionRequest, in trace: RequestTrace,
         _ step: (inout AdmissionRequest) async throws(Status) -> Void
     ) async throws(Status) {
-        guard let trace = request.trace else { return try await step(&request) }
         let (object, warned) = (request.object, request.warnings?.texts.count ?? 0)
         do throws(Status) { try await step(&request) } catch {
             trace.refused(by: plugin.name, error)

@@ -33,9 +33,10 @@ struct Authenticator: Sendable {
 
     private static func bearerToken(_ request: APIRequest) -> String? {
         guard let header = request.headers["Authorization"] else { return nil }
-        let parts = header.split(separator: " ", maxSplits: 1)
-        guard parts.count == 2, parts[0].lowercased() == "bearer" else { return nil }
-        let token = parts[1].drop { $0 == " " }
+        let space = UInt8(ascii: " ")
+        let parts = header.utf8.split(separator: space, maxSplits: 1)
+        guard parts.count == 2, Substring(parts[0]).lowercased() == "bearer" else { return nil }
+        let token = Substring(parts[1].drop { $0 == space })
         return token.isEmpty ? nil : String(token)
     }
 }

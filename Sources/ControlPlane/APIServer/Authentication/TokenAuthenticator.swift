@@ -1,5 +1,4 @@
 import API
-import PKI
 import Simulation
 
 /// Authenticates by service-account token.
@@ -13,12 +12,9 @@ final class TokenAuthenticator: Sendable {
     private let simulation: Simulation
     private let registry: Registry
     private let issuer: TokenIssuer
-    /// **Shape**: token to its claims, signature checked already.
-    private let known: Confined<[String: Value]>
 
     init(_ simulation: Simulation, registry: Registry, issuer: TokenIssuer) {
         (self.simulation, self.registry, self.issuer) = (simulation, registry, issuer)
-        known = Confined(simulation, [:])
     }
 
     /// Nil for a token that is not good here and now.
@@ -28,15 +24,7 @@ final class TokenAuthenticator: Sendable {
     }
 
     /// The claims of a token with a valid signature.
-    func claims(of token: String) -> Value? {
-        if let cached = known.value[token] { return cached }
-        guard let bytes = issuer.key.verify(token), let claims = try? JSONParser.parse(bytes) else {
-            return nil
-        }
-        if known.value.count >= 1024 { known.value.removeAll() }
-        known.value[token] = claims
-        return claims
-    }
+    func claims(of token: String) -> Value? { issuer.claims(of: token) }
 
     /// A token's audiences; without `aud`, this server.
     func audiences(of claims: Value) -> [String] {

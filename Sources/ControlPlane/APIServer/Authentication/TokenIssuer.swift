@@ -2,7 +2,7 @@ import API
 import PKI
 import Simulation
 
-/// Makes service-account tokens.
+/// Makes service-account tokens and checks their signatures.
 ///
 /// Source of the claims and their order: a recording of Kubernetes 1.36.
 struct TokenIssuer: Sendable {
@@ -10,6 +10,13 @@ struct TokenIssuer: Sendable {
     let key: SignedTokenKey
     /// The `iss` claim, and the audience of tokens for the API server.
     let issuer: String
+    /// **Shape**: token to its claims; checking a signature costs as much as several requests.
+    private let known: Confined<[String: Value]>
+
+    init(simulation: Simulation, key: SignedTokenKey, issuer: String) {
+        (self.simulation, self.key, self.issuer) = (simulation, key, issuer)
+        known = Confined(simulation, [:])
+    }
 
     /// A token's service account and the objects that the token is bound to.
     struct Subject: Sendable {
@@ -48,8 +55,24 @@ struct TokenIssuer: Sendable {
         ]
         do {
             let token = try key.sign(claims: JSONWriter.compact(claims))
+            remember(claims, of: token)
             return (token, SimulatedInstant(secondsSinceEpoch: end))
         } catch { throw .internalError("\(error)") }
+    }
+
+    /// The claims of a token with a valid signature.
+    func claims(of token: String) -> Value? {
+        if let claims = known.value[token] { return claims }
+        guard let bytes = key.verify(token), let claims = try? JSONParser.parse(bytes) else {
+            return nil
+        }
+        remember(claims, of: token)
+        return claims
+    }
+
+    private func remember(_ claims: Value, of token: String) {
+        if known.value.count >= 1024 { known.value.removeAll() }
+        known.value[token] = claims
     }
 
     private static func reference(_ object: (name: String, uid: String)) -> Value {

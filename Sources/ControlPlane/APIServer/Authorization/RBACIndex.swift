@@ -64,7 +64,8 @@ final class RBACIndex: Sendable {
         let tables = current()
         var grants = tables.grants["User \(user.username)"] ?? []
         for group in user.groups { grants += tables.grants["Group \(group)"] ?? [] }
-        return grants.filter { $0.namespace.isEmpty || $0.namespace == namespace }
+        grants.removeAll { !$0.namespace.isEmpty && $0.namespace != namespace }
+        return grants
     }
 
     /// The rules of a role; nil if there is none.

@@ -11,10 +11,10 @@ struct PathHandler: Sendable {
     let registry: Registry
     let flows: FlowControl
     let documents: OpenAPIDocuments
+    let discovery: DiscoveryCache
 
     func handle(_ context: RequestContext) async throws(Status) -> APIResponse {
         let request = context.request
-        let catalog = registry.catalog
         let path = context.info.path
         let health = Health(feed: feed)
         if let answer = health.answer(path, request) {
@@ -41,10 +41,7 @@ struct PathHandler: Sendable {
             flows: flows, context: context, now: registry.simulation.now
         ).text(at: path) {
             response = writer.text(table)
-        } else if let answer = Discovery.respond(
-            path: path, accept: request.headers["Accept"], catalog: catalog,
-            serverAddress: "\(configuration.advertiseAddress):\(configuration.port)")
-        {
+        } else if let answer = discovery.respond(path: path, accept: request.headers["Accept"]) {
             response = try discovered(answer, request)
         } else {
             return try unknown(context)

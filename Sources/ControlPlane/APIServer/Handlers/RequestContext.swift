@@ -35,7 +35,9 @@ package struct RequestContext: Sendable {
         warnings = WarningRecorder(simulation)
     }
 
-    package func record(_ stage: String, _ decision: String) { trace?.record(stage, decision) }
+    package func record(_ stage: String, _ decision: @autoclosure () -> String) {
+        trace?.record(stage, decision())
+    }
 
     package var userAgent: String { request.headers["User-Agent"] ?? "" }
 

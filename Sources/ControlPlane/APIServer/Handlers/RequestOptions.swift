@@ -47,9 +47,10 @@ struct RequestOptions: Sendable {
         var errors: FieldErrorList = []
         let manager = request.parameter("fieldManager") ?? ""
         if isPatch {
-            if !request.isApply, request.parameter("force") ?? "" != "" {
+            let isApply = request.isApply
+            if !isApply, request.parameter("force") ?? "" != "" {
                 errors.append(.forbidden("force", "may not be specified for non-apply patch"))
-            } else if request.isApply, manager.isEmpty {
+            } else if isApply, manager.isEmpty {
                 errors.append(.required("fieldManager", "is required for apply patch"))
             }
         }
@@ -57,9 +58,7 @@ struct RequestOptions: Sendable {
             errors.append(.tooLong("fieldManager", limit: MetadataRules.managerBytesMax))
         }
         for (index, scalar) in zip(manager.unicodeScalars.indices, manager.unicodeScalars)
-        where GoText.quoted(String(scalar)).hasPrefix("\"\\")
-            && !["\"", "\\"].contains(scalar)
-        {
+        where !(" "..."~").contains(scalar) && GoText.quoted(String(scalar)).hasPrefix("\"\\") {
             let place = manager.utf8.distance(from: manager.startIndex, to: index)
             let code = Hex.text(scalar.value, width: 4).uppercased()
             errors.append(
@@ -78,8 +77,9 @@ struct RequestOptions: Sendable {
 extension APIRequest {
     /// The type of the body, without parameters.
     var bodyType: String {
-        let type = headers["Content-Type"] ?? ""
-        return type.split(separator: ";").first.map { String($0).lowercased() } ?? ""
+        let type = headers["Content-Type"]?.parts(at: ";", omittingEmpty: true).first ?? ""
+        // Changing the case is slow, and hardly any client sends capitals.
+        return type.utf8.contains { $0 >= 0x80 || 0x41...0x5a ~= $0 } ? type.lowercased() : type
     }
 
     /// Whether the body is a configuration for server-side apply.

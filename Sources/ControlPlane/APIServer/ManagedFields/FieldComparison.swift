@@ -16,7 +16,7 @@ struct FieldComparison {
     var isSame: Bool { changed.isEmpty && removed.isEmpty }
 
     /// Metadata that the server decides; nobody is its manager.
-    private static let unmanaged: Set<String> = [
+    private static let unmanaged = [
         "name", "namespace", "creationTimestamp", "selfLink", "uid", "generation",
         "managedFields", "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds",
     ]
@@ -47,14 +47,17 @@ struct FieldComparison {
         if let items = new.array { return compareItems(old?.array ?? [], items, shape, depth) }
         var difference: Difference = (FieldSet(), FieldSet())
         let (before, after) = (old?.object ?? Object(), new.object ?? Object())
+        var keptCount = 0
         for (name, value) in after {
             let past = before[name]
+            if past != nil { keptCount += 1 }
             // Nearly everything is as it was, and shares its memory with what was.
             if past == value { continue }
             let member = shape.member(name) ?? MergeMember(.untyped)
             let isWritten = member.isAlwaysWritten || depth == 0 && name == "metadata"
             compare("f:" + name, past, value, member.shape, isWritten, &difference, depth)
         }
+        if keptCount == before.count { return difference }
         for (name, _) in before where after[name] == nil { difference.removed["f:" + name] = .leaf }
         return difference
     }
@@ -82,7 +85,7 @@ struct FieldComparison {
     ) {
         if old == new { return }
         // What is always written was there before, with nothing in it.
-        if old == nil, isWritten, ["", 0, false].contains(new) { return }
+        if old == nil, isWritten, new == "" || new == 0 || new == false { return }
         // An empty list differs from null.
         let isNewList = old == .null && new == []
         guard old != nil || isWritten, !isNewList, shape.isContainer(new), depth < 64 else {

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// A set of fields, as `fieldsV1` writes it.
 ///
@@ -48,12 +49,9 @@ struct FieldSet: Sendable, Equatable {
 
     /// Where the child called `name` is or would be.
     private func place(of name: String) -> Int {
-        var (low, high) = (0, children.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if children[middle].name < name { low = middle + 1 } else { high = middle }
-        }
-        return low
+        // Sets are mostly built in the order of their names.
+        if children.isEmpty || children[children.count - 1].name < name { return children.count }
+        return children.indices.partitioningIndex { children[$0].name >= name }
     }
 
     mutating func formUnion(_ other: FieldSet) {
@@ -64,11 +62,11 @@ struct FieldSet: Sendable, Equatable {
             return
         }
         for child in other.children {
-            if var own = self[child.name] {
-                own.formUnion(child.set)
-                self[child.name] = own
+            let place = place(of: child.name)
+            if place < children.count, children[place].name == child.name {
+                children[place].set.formUnion(child.set)
             } else {
-                self[child.name] = child.set
+                children.insert(child, at: place)
             }
         }
     }
@@ -118,6 +116,7 @@ struct FieldSet: Sendable, Equatable {
     init(_ value: Value) {
         let members = value.object ?? Object()
         isMember = members.isEmpty
+        if !isMember { children.reserveCapacity(members.count) }
         for (name, child) in members {
             if name == "." { isMember = true } else { self[name] = FieldSet(child) }
         }

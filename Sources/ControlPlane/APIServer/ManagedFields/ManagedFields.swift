@@ -51,13 +51,12 @@ struct ManagedFields: Equatable {
 
     /// Joins the oldest updaters into one entry for each version when there are too many.
     mutating func capUpdaters() {
+        guard entries.count > Self.updatersMax else { return }
         let updaters = entries.enumerated().filter { !$0.element.isApply }
         let excess = updaters.count - Self.updatersMax
         guard excess > 0 else { return }
         // One more, because the joined entry counts too.
-        let oldest = updaters.sorted {
-            ($0.element.order, $0.offset) < ($1.element.order, $1.offset)
-        }.prefix(excess + 1)
+        let oldest = updaters.sorted { $0.element.precedes($1.element) }.prefix(excess + 1)
         entries = entries.enumerated()
             .filter { place, _ in !oldest.contains { $0.offset == place } }.map(\.element)
         for (_, entry) in oldest {
@@ -74,10 +73,8 @@ struct ManagedFields: Equatable {
 
     /// As it is written; nil if nobody owns anything.
     var value: Value? {
-        let sorted = entries.enumerated().sorted {
-            ($0.element.order, $0.offset) < ($1.element.order, $1.offset)
-        }
-        return entries.isEmpty ? nil : .array(sorted.map(\.element.value))
+        let order = entries.indices.sorted { entries[$0].precedes(entries[$1]) }
+        return entries.isEmpty ? nil : .array(order.map { entries[$0].value })
     }
 
     /// One manager's part.
@@ -138,7 +135,10 @@ struct ManagedFields: Equatable {
         }
 
         /// Applied before updated, then by time, then by name.
-        var order: String { "\(operation) \(time) \(manager) \(apiVersion) \(subresource)" }
+        func precedes(_ other: Entry) -> Bool {
+            (operation, time, manager, apiVersion, subresource)
+                < (other.operation, other.time, other.manager, other.apiVersion, other.subresource)
+        }
 
         /// `"kubectl" with subresource "scale" using apps/v1`.
         var text: String {

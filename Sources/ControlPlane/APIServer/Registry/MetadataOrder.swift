@@ -15,12 +15,10 @@ enum MetadataOrder {
 
     static func arranged(_ object: Value) -> Value {
         guard let members = object["metadata"].object else { return object }
-        var last = -1
-        var isInOrder = true
-        for member in members {
-            let position = positions[member.name] ?? names.count
-            if position < last { isInOrder = false }
-            last = position
+        var cursor = 0
+        let isInOrder = members.allSatisfy { member in
+            while cursor < names.count, names[cursor] != member.name { cursor += 1 }
+            return cursor < names.count
         }
         if isInOrder { return object }
         let sorted = members.enumerated().sorted { left, right in

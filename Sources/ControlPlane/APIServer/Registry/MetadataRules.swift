@@ -78,7 +78,7 @@ enum MetadataRules {
     private static func common(_ meta: ObjectMeta) -> FieldErrorList {
         var errors = generation(meta)
         errors += labelProblems(meta.value["labels"], metadata.child("labels"))
-        errors += annotationProblems(meta.annotations, metadata.child("annotations"))
+        errors += annotationProblems(meta.value["annotations"], metadata.child("annotations"))
         errors += ownerProblems(meta.ownerReferences, metadata.child("ownerReferences"))
         for entry in Field(meta.value, metadata)["managedFields"].items
         where entry["manager"].text.utf8.count > managerBytesMax {
@@ -95,7 +95,8 @@ enum MetadataRules {
     /// Upstream shows the whole path of the map, and the key or the value as what is invalid.
     static func labelProblems(_ labels: Value?, _ path: FieldPath) -> FieldErrorList {
         var errors: FieldErrorList = []
-        for (key, value) in labels.stringMap?.sorted(by: { $0.key < $1.key }) ?? [] {
+        for (key, value) in (labels.object ?? Object()).sorted {
+            guard let value = value.string else { continue }
             errors += Names.qualifiedName(key).map { .invalid(path, .string(key), $0) }
             errors += Names.labelValue(value).map { .invalid(path, .string(value), $0) }
         }
@@ -103,13 +104,16 @@ enum MetadataRules {
     }
 
     private static func annotationProblems(
-        _ annotations: [String: String], _ path: FieldPath
+        _ annotations: Value?, _ path: FieldPath
     ) -> FieldErrorList {
         var errors: FieldErrorList = []
         var size = 0
-        for (key, value) in annotations.sorted(by: { $0.key < $1.key }) {
-            errors += Names.qualifiedName(key.lowercased()).map {
-                .invalid(path, .string(key), $0)
+        for (key, value) in (annotations.object ?? Object()).sorted {
+            guard let value = value.string else { continue }
+            if !Names.qualifiedName(key).isEmpty {
+                errors += Names.qualifiedName(key.lowercased()).map {
+                    .invalid(path, .string(key), $0)
+                }
             }
             size += key.utf8.count + value.utf8.count
         }

@@ -65,11 +65,8 @@ package final class Registry: Sendable {
             state.value.kinds[resource.groupVersionKind] = resource.resource
         }
         state.value.stores[resource.resource] = ResourceStore(
-            resource: resource, strategy: strategy, cache: feed.cache(for: resource), feed: feed,
-            store: keyValues, eventLease: eventLease, admission: admission, simulation: simulation,
-            metrics: metrics,
-            random: simulation.random("objects of \(resource.groupResource)"),
-            conversion: VersionConversion(resource))
+            resource: resource, strategy: strategy, feed: feed, store: keyValues,
+            eventLease: eventLease, admission: admission, simulation: simulation, metrics: metrics)
     }
 
     /// Serves `resource` no longer; its objects stay in etcd. `keepsObjects` if it will be served
@@ -213,7 +210,7 @@ package final class Registry: Sendable {
 
     /// All objects of a resource as the cache has them, in the order of their keys.
     package func cachedList(_ resource: GroupVersionResource, namespace: String = "") -> [Value] {
-        guard let store = store(resource) else { return [] }
+        guard let store = store(resource), store.cache.count > 0 else { return [] }
         return store.cache.entries(prefix: store.resource.keyPrefix(namespace: namespace))
             .map(\.object)
     }

@@ -15,7 +15,7 @@ import Simulation
 ///    in the version that `resource` serves.
 ///
 /// Upstream: kubernetes apiserver/pkg/registry/generic/registry/store.go.
-struct ResourceStore: Sendable {
+final class ResourceStore: Sendable {
     let resource: ServedResource
     let strategy: any Strategy
     let cache: WatchCache
@@ -28,6 +28,19 @@ struct ResourceStore: Sendable {
     /// Uids and generated names are drawn from here.
     let random: RandomStream
     let conversion: VersionConversion
+
+    init(
+        resource: ServedResource, strategy: any Strategy, feed: CacheFeed,
+        store: any KeyValueStore, eventLease: EventLease, admission: AdmissionChain,
+        simulation: Simulation, metrics: ServerMetrics
+    ) {
+        (self.resource, self.strategy, self.feed, self.store) = (resource, strategy, feed, store)
+        (self.eventLease, self.admission) = (eventLease, admission)
+        (self.simulation, self.metrics) = (simulation, metrics)
+        cache = feed.cache(for: resource)
+        random = simulation.random("objects of \(resource.groupResource)")
+        conversion = VersionConversion(resource)
+    }
 
     /// An object as it is now, in the served version, and the revision that it was read at.
     struct Current: Sendable {

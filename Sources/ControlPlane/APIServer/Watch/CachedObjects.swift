@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// The newest state of a resource's objects, in the order of their keys.
 ///
@@ -48,7 +49,7 @@ struct CachedObjects: Sendable {
     /// The first position whose key is not before `key`.
     private func position(of key: String) -> Int {
         // Objects often come in the order of their names.
-        if let last = entries.last, last.key < key { return entries.count }
-        return entries.partitioningIndex { $0.key >= key }
+        if entries.isEmpty || entries[entries.count - 1].key < key { return entries.count }
+        return entries.indices.partitioningIndex { entries[$0].key >= key }
     }
 }

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// One change of an object, with the old and new state so that any selector can be applied.
@@ -48,12 +49,7 @@ struct EventWindow: Sendable {
     /// The events after `revision`; nil if some of them are forgotten.
     func events(after revision: Int64) -> ArraySlice<CacheEvent>? {
         guard revision >= horizon else { return nil }
-        var low = head
-        var high = events.count
-        while low < high {
-            let middle = (low + high) / 2
-            if events[middle].revision <= revision { low = middle + 1 } else { high = middle }
-        }
+        let low = (head..<events.count).partitioningIndex { events[$0].revision > revision }
         return events[low...]
     }
 }

@@ -10,14 +10,12 @@ enum DaemonPlan {
 
     /// Whether a daemon belongs on this node, and whether one that is there may stay.
     static func suits(_ set: DaemonSet, _ node: Node) -> (shouldRun: Bool, mayStay: Bool) {
-        var spec = set.template.spec
-        guard spec.wants(node),
-            set.template.spec.nodeName ?? node.metadata.name == node.metadata.name
-        else { return (false, false) }
-        if !node.spec.taints.isEmpty { addTolerations(&spec) }
+        let (spec, name) = (set.template.spec, node.metadata.name)
+        guard spec.wants(node), spec.nodeName ?? name == name else { return (false, false) }
         let refusing = node.spec.taints.filter { taint in
             taint.effect != "PreferNoSchedule"
                 && !spec.tolerations.contains { $0.tolerates(taint) }
+                && !automaticTolerations(of: spec).contains { $0.tolerates(taint) }
         }
         return (refusing.isEmpty, !refusing.contains { $0.effect == "NoExecute" })
     }
@@ -71,23 +69,25 @@ enum DaemonPlan {
         spec.value["affinity"] = affinity
     }
 
-    /// Adds the tolerations that daemon pods get automatically.
     private static func addTolerations(_ spec: inout PodSpec) {
-        var wanted: [(key: String, effect: String)] = [
-            ("not-ready", "NoExecute"), ("unreachable", "NoExecute"),
-            ("disk-pressure", "NoSchedule"), ("memory-pressure", "NoSchedule"),
-            ("pid-pressure", "NoSchedule"), ("unschedulable", "NoSchedule"),
-        ]
-        if spec.hostNetwork { wanted.append(("network-unavailable", "NoSchedule")) }
-        var tolerations = spec.tolerations
-        for (key, effect) in wanted {
-            let toleration = Toleration([
-                "key": .string("node.kubernetes.io/\(key)"), "operator": "Exists",
-                "effect": .string(effect),
-            ])
-            if !tolerations.contains(toleration) { tolerations.append(toleration) }
-        }
-        spec.tolerations = tolerations
+        let own = spec.tolerations
+        spec.tolerations = own + automaticTolerations(of: spec).filter { !own.contains($0) }
+    }
+
+    /// The tolerations that daemon pods get without asking; the last only on the host's network.
+    private static func automaticTolerations(of spec: PodSpec) -> ArraySlice<Toleration> {
+        tolerations.dropLast(spec.hostNetwork ? 0 : 1)
+    }
+
+    private static let tolerations = [
+        ("not-ready", "NoExecute"), ("unreachable", "NoExecute"), ("disk-pressure", "NoSchedule"),
+        ("memory-pressure", "NoSchedule"), ("pid-pressure", "NoSchedule"),
+        ("unschedulable", "NoSchedule"), ("network-unavailable", "NoSchedule"),
+    ].map { (key: String, effect: String) in
+        Toleration([
+            "key": .string("node.kubernetes.io/\(key)"), "operator": "Exists",
+            "effect": .string(effect),
+        ])
     }
 
     // MARK: - What to do

@@ -43,7 +43,6 @@ struct ClusterRoleAggregation: Reconciler {
     private func gathered(for role: ClusterRole) -> [Value] {
         let selectors = role.value["aggregationRule"]["clusterRoleSelectors"].array ?? []
         let others = roles.list().filter { $0.metadata.name != role.metadata.name }
-            .sorted { $0.metadata.name < $1.metadata.name }
         var rules: [Value] = []
         var known: Set<Value> = []
         for selector in selectors {

@@ -70,7 +70,7 @@ struct KeyIndex: Sendable {
         }
         guard let seen = generations[0].last(at: main) else { return }
         kept.insert(seen)
-        generations[0].revisions.removeAll { $0 < seen }
+        if generations[0].revisions[0] < seen { generations[0].revisions.removeAll { $0 < seen } }
     }
 }
 

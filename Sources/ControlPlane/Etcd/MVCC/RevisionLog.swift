@@ -1,3 +1,5 @@
+import Encoding
+
 /// One write: the key and value it left, or the key it deleted.
 struct Record: Sendable {
     var revision: Revision
@@ -46,15 +48,10 @@ struct RevisionLog: Sendable {
     /// The position of the first record that is not before `revision`.
     func firstIndex(notBefore revision: Revision) -> Int {
         // Most readers want something recent, most often the very last.
-        guard let last = records.last, revision <= last.revision else { return records.count }
-        return records.withUnsafeBufferPointer { records in
-            var (low, high) = (0, records.count)
-            while low < high {
-                let middle = (low + high) / 2
-                if records[middle].revision < revision { low = middle + 1 } else { high = middle }
-            }
-            return low
+        guard !records.isEmpty, revision <= records[records.count - 1].revision else {
+            return records.count
         }
+        return records.indices.partitioningIndex { records[$0].revision >= revision }
     }
 
     /// Drops the records up to `main` that are not in `kept`; returns their revisions in order.

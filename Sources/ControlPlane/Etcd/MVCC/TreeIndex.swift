@@ -1,3 +1,5 @@
+import Encoding
+
 /// The keys of the store in order, each with its `KeyIndex`.
 ///
 /// The keys lie in sorted chunks of a few hundred; a lookup is a binary search for the chunk and
@@ -74,7 +76,7 @@ struct TreeIndex: Sendable {
 
     /// Compacts every key; returns the revisions up to `main` that must stay.
     mutating func compact(to main: Int64) -> Set<Revision> {
-        var kept: Set<Revision> = []
+        var kept = Set<Revision>(minimumCapacity: count)
         for chunk in chunks.indices {
             for position in chunks[chunk].indices {
                 chunks[chunk][position].compact(to: main, kept: &kept)
@@ -90,19 +92,11 @@ struct TreeIndex: Sendable {
 
     private func place(of key: Key) -> Place {
         // The last chunk whose first key is not after `key`.
-        var (low, high) = (0, chunks.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if key.precedes(chunks[middle][0].key) { high = middle } else { low = middle + 1 }
-        }
-        guard low > 0 else { return Place(chunk: 0, position: 0, isFound: false) }
-        let chunk = low - 1
-        (low, high) = (0, chunks[chunk].count)
-        while low < high {
-            let middle = (low + high) / 2
-            if chunks[chunk][middle].key.precedes(key) { low = middle + 1 } else { high = middle }
-        }
-        let isFound = low < chunks[chunk].count && chunks[chunk][low].key == key
+        let chunk = chunks.indices.partitioningIndex { key.precedes(chunks[$0][0].key) } - 1
+        guard chunk >= 0 else { return Place(chunk: 0, position: 0, isFound: false) }
+        let keys = chunks[chunk]
+        let low = keys.indices.partitioningIndex { !keys[$0].key.precedes(key) }
+        let isFound = low < keys.count && keys[low].key == key
         return Place(chunk: chunk, position: low, isFound: isFound)
     }
 

@@ -27,7 +27,8 @@ package struct Field {
 
     /// The items of a list.
     package var items: [Field] {
-        (value.array ?? []).enumerated().map { Field($0.element, path.index($0.offset)) }
+        guard let items = value.array else { return [] }
+        return items.indices.map { Field(items[$0], path.index($0)) }
     }
 
     /// The keys of a map, sorted.
@@ -88,8 +89,11 @@ package enum Findings {
     package static func buildExpression(_ error: FieldError) -> [FieldError] { [error] }
     package static func buildExpression(_ errors: [FieldError]) -> [FieldError] { errors }
     package static func buildBlock() -> [FieldError] { [] }
-    package static func buildBlock(_ parts: [FieldError]...) -> [FieldError] {
-        parts.allSatisfy(\.isEmpty) ? [] : Array(parts.joined())
+    package static func buildPartialBlock(first: [FieldError]) -> [FieldError] { first }
+    package static func buildPartialBlock(accumulated: [FieldError], next: [FieldError])
+        -> [FieldError]
+    {
+        next.isEmpty ? accumulated : accumulated + next
     }
     package static func buildOptional(_ part: [FieldError]?) -> [FieldError] { part ?? [] }
     package static func buildEither(first: [FieldError]) -> [FieldError] { first }
@@ -107,8 +111,8 @@ package final class Seen {
 
     /// Reports `field` as a duplicate if it was seen before; `key` identifies a non-string value.
     package func mustBeNew(
-        _ field: Field, as key: String? = nil, showing shown: Value? = nil
+        _ field: Field, as key: String? = nil, showing shown: @autoclosure () -> Value? = nil
     ) -> [FieldError] {
-        known.insert(key ?? field.text).inserted ? [] : [field.duplicate(shown)]
+        known.insert(key ?? field.text).inserted ? [] : [field.duplicate(shown())]
     }
 }

@@ -29,11 +29,13 @@ package struct NodeInfo: Sendable {
 
     package mutating func update(_ node: Node) {
         // A heartbeat leaves most of a node as it was.
-        if node.value["status"]["images"] != self.node.value["status"]["images"] {
-            imageBytes = Self.imageBytes(of: node)
+        let old = exchange(&self.node, with: node).value
+        func isChanged(_ part: String, _ name: String) -> Bool {
+            node.value[part][name] != old[part][name]
         }
-        self.node = node
-        labels = node.metadata.labels
+        if isChanged("status", "images") { imageBytes = Self.imageBytes(of: node) }
+        if isChanged("metadata", "labels") { labels = node.metadata.labels }
+        guard isChanged("status", "allocatable") else { return }
         allocatable = Resources(node.status.allocatable)
         podsMax = node.status.allocatable["pods"]?.value ?? 110
     }

@@ -11,7 +11,9 @@
 struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
     func preFilter(_ pod: PodInfo, _ cluster: Snapshot) -> (any FilterPlugin)? {
         var filter = InterPodAffinityFilter()
-        for node in cluster.nodes {
+        // By position, which copies only the few nodes that have such pods.
+        for index in cluster.nodes.indices where !cluster.nodes[index].podsWithAffinity.isEmpty {
+            let node = cluster.nodes[index]
             for neighbour in node.podsWithAffinity.values {
                 let terms = neighbour.affinity?.requiredAntiAffinity ?? []
                 for term in terms where term.matches(pod, cluster) {

@@ -1,4 +1,5 @@
 package import API
+import Encoding
 package import Simulation
 
 /// The queue of pods that are waiting to be scheduled.
@@ -156,14 +157,14 @@ package struct SchedulingQueue: Sendable {
 
     private mutating func setTimer(for name: NamespacedName) {
         guard let due = due(name) else { return }
-        timers.insert((due, name), at: timers.firstPlace { $0.due > due })
+        timers.insert((due, name), at: timers.partitioningIndex { $0.due > due })
     }
 
     private mutating func activate(_ name: NamespacedName, _ waiting: Waiting) {
         active[name] = waiting
         let new = Turn(
             name: name, priority: waiting.pod.spec.priority, sequence: waiting.sequence)
-        turn.insert(new, at: turn.firstPlace { !$0.isAfter(new) })
+        turn.insert(new, at: turn.partitioningIndex { !$0.isAfter(new) })
     }
 
     /// Activates the pods that are due; it does not look at the others.
@@ -186,17 +187,5 @@ package struct SchedulingQueue: Sendable {
         let doublings = min(max(waiting.attempts - 1, 0), 10)
         let pause = min(Defaults.backoffFirst * (1 << doublings), Defaults.backoffLimit)
         return waiting.lastAttempt.advanced(by: pause)
-    }
-}
-
-extension RandomAccessCollection where Index == Int {
-    /// The first position that `isBehind` holds for, by bisection; it must hold for all later ones.
-    fileprivate func firstPlace(where isBehind: (Element) -> Bool) -> Int {
-        var (low, high) = (startIndex, endIndex)
-        while low < high {
-            let middle = (low + high) / 2
-            if isBehind(self[middle]) { high = middle } else { low = middle + 1 }
-        }
-        return low
     }
 }

@@ -4,21 +4,46 @@ import Encoding
 package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
     ExpressibleByStringLiteral
 {
-    package private(set) var description: String
+    /// Validation makes a path for each field that it checks, and reads the text of very few.
+    private indirect enum Step: Sendable {
+        case root(String)
+        case child(Step, String)
+        case index(Step, Int)
+        case key(Step, String)
 
-    package init(_ description: String = "") { self.description = description }
-    package init(stringLiteral text: String) { description = text }
+        var text: String {
+            switch self {
+            case .root(let text): return text
+            case .child(let parent, let name):
+                let text = parent.text
+                return text.isEmpty ? name : "\(text).\(name)"
+            case .index(let parent, let index): return "\(parent.text)[\(index)]"
+            case .key(let parent, let key): return "\(parent.text)[\(key)]"
+            }
+        }
+    }
+    private let last: Step
+
+    package init(_ description: String = "") { last = .root(description) }
+    package init(stringLiteral text: String) { last = .root(text) }
+    private init(last: Step) { self.last = last }
+
+    package var description: String { last.text }
 
     /// A member of the object at this path.
-    package func child(_ name: String) -> FieldPath {
-        FieldPath(description.isEmpty ? name : "\(description).\(name)")
-    }
+    package func child(_ name: String) -> FieldPath { FieldPath(last: .child(last, name)) }
 
     /// An item of the list at this path.
-    package func index(_ index: Int) -> FieldPath { FieldPath("\(description)[\(index)]") }
+    package func index(_ index: Int) -> FieldPath { FieldPath(last: .index(last, index)) }
 
     /// A member of the map at this path.
-    package func key(_ key: String) -> FieldPath { FieldPath("\(description)[\(key)]") }
+    package func key(_ key: String) -> FieldPath { FieldPath(last: .key(last, key)) }
+
+    package static func == (left: FieldPath, right: FieldPath) -> Bool {
+        left.description == right.description
+    }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(description) }
 }
 
 /// A validation error for one field, with upstream's message.

@@ -91,6 +91,7 @@ package struct NamespacedName: Hashable, Sendable, Comparable, CustomStringConve
     package var description: String { namespace.isEmpty ? name : "\(namespace)/\(name)" }
 
     package static func < (left: NamespacedName, right: NamespacedName) -> Bool {
-        (left.namespace, left.name) < (right.namespace, right.name)
+        left.namespace == right.namespace
+            ? left.name < right.name : left.namespace < right.namespace
     }
 }

@@ -1,3 +1,5 @@
+import Encoding
+
 /// Validates names. Each check returns upstream's messages, or an empty list for a valid name.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/validation/validation.go.
@@ -9,8 +11,7 @@ package enum Names {
 
     private static func subdomain(_ name: String) -> [String] {
         unless(
-            name.utf8.split(separator: dot, omittingEmptySubsequences: false)
-                .allSatisfy { isLabel($0) },
+            isSubdomain(name),
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters,"
                 + " '-' or '.', and must start and end with an alphanumeric character",
             examples: ["example.com"], pattern: label + "(\\." + label + ")*")
@@ -33,7 +34,7 @@ package enum Names {
 
     /// A name without dots, as namespaces and containers have.
     package static func dns1123Label(_ name: String) -> [String] {
-        if isLabel(name.utf8[...]) { return tooLong(name, limit: 63) }
+        if isLabel(name) { return tooLong(name, limit: 63) }
         // Upstream gives a shorter message if the name is a valid subdomain.
         if dns1123Subdomain(name).isEmpty {
             return tooLong(name, limit: 63) + ["must not contain dots"]
@@ -52,7 +53,7 @@ package enum Names {
         let startsWithLetter = name.utf8.first.map(isLower) ?? false
         return tooLong(name, limit: 63)
             + unless(
-                startsWithLetter && isLabel(name.utf8[...]),
+                startsWithLetter && isLabel(name),
                 "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start"
                     + " with an alphabetic character, and end with an alphanumeric character",
                 examples: ["my-name", "abc-123"], pattern: "[a-z]([-a-z0-9]*[a-z0-9])?")
@@ -60,7 +61,7 @@ package enum Names {
 
     /// The key of a label or annotation: `app`, `example.com/app`.
     package static func qualifiedName(_ key: String) -> [String] {
-        let parts = key.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+        let parts = key.parts(at: "/")
         var problems: [String] = []
         if parts.count > 2 {
             let text = described(
@@ -108,7 +109,7 @@ package enum Names {
     package static func configMapKey(_ key: String) -> [String] {
         var problems = tooLong(key, limit: 253)
         let isGood =
-            !key.isEmpty && key.utf8.allSatisfy { isAlphanumeric($0) || "-_.".utf8.contains($0) }
+            !key.isEmpty && key.utf8.allSatisfy(isNameCharacter)
         problems += unless(
             isGood,
             "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
@@ -186,7 +187,9 @@ package enum Names {
     /// A part of a URL's path, as the names of RBAC objects must be.
     package static func pathSegment(_ name: String) -> [String] {
         if name == "." || name == ".." { return ["may not be '\(name)'"] }
-        return ["/", "%"].filter { name.contains($0) }.map { "may not contain '\($0)'" }
+        let marks: [Unicode.Scalar] = ["/", "%"]
+        return marks.filter { name.utf8.contains(UInt8(ascii: $0)) }
+            .map { "may not contain '\($0)'" }
     }
 }
 
@@ -207,16 +210,39 @@ extension Names {
         isLower(byte) || (byte >= 0x41 && byte <= 0x5a) || isDigit(byte)
     }
 
-    private static func isLabel(_ text: Substring.UTF8View) -> Bool {
-        guard let first = text.first, let last = text.last else { return false }
-        return first != dash && last != dash
-            && text.allSatisfy { isLower($0) || isDigit($0) || $0 == dash }
+    private static func isLabel(_ text: String) -> Bool {
+        isSubdomain(text) && !text.utf8.contains(dot)
+    }
+
+    /// Labels between dots, each of which starts and ends with a small letter or a digit.
+    private static func isSubdomain(_ text: String) -> Bool {
+        var (text, previous) = (text, dot)
+        return text.withUTF8 { bytes in
+            for byte in bytes {
+                let fits =
+                    switch byte {
+                    case dot: previous != dot && previous != dash
+                    case dash: previous != dot
+                    default: isLower(byte) || isDigit(byte)
+                    }
+                guard fits else { return false }
+                previous = byte
+            }
+            return previous != dot && previous != dash
+        }
     }
 
     private static func isAlphanumericName(_ text: String) -> Bool {
-        guard let first = text.utf8.first, let last = text.utf8.last else { return false }
-        return isAlphanumeric(first) && isAlphanumeric(last)
-            && text.utf8.allSatisfy { isAlphanumeric($0) || "-_.".utf8.contains($0) }
+        var text = text
+        return text.withUTF8 { bytes in
+            guard let first = bytes.first, let last = bytes.last else { return false }
+            return isAlphanumeric(first) && isAlphanumeric(last)
+                && bytes.allSatisfy(isNameCharacter)
+        }
+    }
+
+    private static func isNameCharacter(_ byte: UInt8) -> Bool {
+        isAlphanumeric(byte) || byte == dash || byte == dot || byte == UInt8(ascii: "_")
     }
 
     /// Upstream counts bytes everywhere, and since 1.36 says so of labels and their like.
@@ -227,9 +253,10 @@ extension Names {
     }
 
     private static func unless(
-        _ isGood: Bool, _ rule: String, examples: [String], pattern: String
+        _ isGood: Bool, _ rule: @autoclosure () -> String, examples: @autoclosure () -> [String],
+        pattern: @autoclosure () -> String
     ) -> [String] {
-        isGood ? [] : [described(rule, examples: examples, pattern: pattern)]
+        isGood ? [] : [described(rule(), examples: examples(), pattern: pattern())]
     }
 
     /// `rule (e.g. 'a',  or 'b', regex used for validation is 'p')`, with upstream's two spaces.

@@ -18,8 +18,9 @@ package enum QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
 enum QuantityParser {
     private struct Parts {
         var isNegative = false
-        var whole: [UInt8] = []
-        var fraction: [UInt8] = []
+        /// Digits, in ASCII.
+        var whole: ArraySlice<UInt8> = []
+        var fraction: ArraySlice<UInt8> = []
         var suffix = ""
     }
 
@@ -29,6 +30,9 @@ enum QuantityParser {
         var twos = 0
         var format = Quantity.Format.decimalSI
     }
+
+    private static let letters = Array("eEinumkKMGTP".utf8)
+    private static let zero = UInt8(ascii: "0")
 
     static func parse(_ text: String) throws(QuantityError) -> Quantity {
         let parts = try split(text)
@@ -52,7 +56,6 @@ enum QuantityParser {
         }
         if parts.whole.isEmpty, parts.fraction.isEmpty { throw .wrongFormat }
         parts.suffix = String(decoding: rest, as: UTF8.self)
-        let letters = Array("eEinumkKMGTP".utf8)
         var tail = rest.drop { letters.contains($0) }
         if let sign = tail.first, sign == UInt8(ascii: "+") || sign == UInt8(ascii: "-") {
             tail.removeFirst()
@@ -62,10 +65,10 @@ enum QuantityParser {
         return parts
     }
 
-    private static func takeDigits(_ rest: inout ArraySlice<UInt8>) -> [UInt8] {
+    private static func takeDigits(_ rest: inout ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         let digits = rest.prefix { $0 >= UInt8(ascii: "0") && $0 <= UInt8(ascii: "9") }
         rest = rest.dropFirst(digits.count)
-        return digits.map { $0 - UInt8(ascii: "0") }
+        return digits
     }
 
     private static func multiplier(of suffix: String) throws(QuantityError) -> Multiplier {
@@ -100,10 +103,10 @@ enum QuantityParser {
         // Digits finer than a billionth only decide whether to round up.
         let kept = multiplier.twos > 0 ? 18 : min(max(9 + multiplier.tens, 0), 27)
         let fraction = parts.fraction.prefix(kept)
-        var hasMore = parts.fraction.dropFirst(kept).contains { $0 != 0 }
+        var hasMore = parts.fraction.dropFirst(kept).contains { $0 != zero }
         var amount: Int128 = 0
-        for digit in parts.whole + fraction {
-            guard let more = product(amount, 10).flatMap({ sum($0, Int128(digit)) })
+        for digit in fraction.isEmpty ? parts.whole : parts.whole + fraction {
+            guard let more = product(amount, 10).flatMap({ sum($0, Int128(digit - zero)) })
             else { return .max }
             amount = more
         }

@@ -1,3 +1,5 @@
+import Encoding
+
 /// What a request asks for, read from its method, path and query alone.
 ///
 /// ```
@@ -35,23 +37,22 @@ package struct RequestInfo: Hashable, Sendable {
         method: String, path: String, query: [(name: String, value: String)] = []
     ) {
         self.path = URLQuery.decode(path) ?? path
-        verb = method.lowercased()
+        verb = ""
+        defer { if !isResourceRequest { verb = method.lowercased() } }
         // No resource path begins with two slashes.
         if self.path.hasPrefix("//") { return }
         // An encoded slash separates segments like a plain one. An empty segment counts as a name,
         // which matches nothing.
-        let inner = self.path.utf8.drop { $0 == UInt8(ascii: "/") }
-        let end = inner.lastIndex { $0 != UInt8(ascii: "/") }.map(inner.index(after:))
-        let segments = inner[..<(end ?? inner.startIndex)].split(
-            separator: UInt8(ascii: "/"), omittingEmptySubsequences: false
-        ).map { String(Substring($0)) }
-        guard var rest = readGroup(segments), !rest.isEmpty else { return }
+        var segments = self.path.parts(at: "/")[...]
+        if segments.first == "" { segments.removeFirst() }
+        while segments.last == "" { segments.removeLast() }
+        guard var rest = readGroup(Array(segments)), !rest.isEmpty else { return }
         isResourceRequest = true
         verb = Self.verb(for: method)
         if rest[0] == "watch" || rest[0] == "proxy" {
             // The deprecated form `/api/v1/watch/pods`.
             guard rest.count > 1 else {
-                (isResourceRequest, verb) = (false, method.lowercased())
+                isResourceRequest = false
                 return
             }
             verb = rest.removeFirst()

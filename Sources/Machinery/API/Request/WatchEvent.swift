@@ -24,12 +24,15 @@ package final class WatchStream: Sendable {
     private let events: Mailbox<WatchEvent>
     private let onStop: @Sendable () -> Void
     private let feedsCache: Confined<Bool>
+    /// A level-based reader needs a bookmark only to open its next watch, so it gets the last one.
+    private let heldBookmark: Confined<WatchEvent?>
 
     /// `onStop` is called when the watcher leaves, so that the server forgets it.
     package init(_ simulation: Simulation, onStop: @escaping @Sendable () -> Void = {}) {
         events = Mailbox(simulation)
         self.onStop = onStop
         feedsCache = Confined(simulation, false)
+        heldBookmark = Confined(simulation, nil)
     }
 
     /// Whether the reader keeps only the latest state, so that it can miss skipped heartbeats.
@@ -48,14 +51,21 @@ package final class WatchStream: Sendable {
     package var backlog: Int { events.count }
 
     /// For the server: one more event.
-    package func send(_ event: WatchEvent) { events.send(event) }
+    package func send(_ event: WatchEvent) {
+        let isHeld = event.type == .bookmark && isLevelBased
+        heldBookmark.value = isHeld ? event : nil
+        if !isHeld { events.send(event) }
+    }
 
     /// For the server: ends the stream.
-    package func end() { events.finish() }
+    package func end() {
+        if let bookmark = heldBookmark.value.take() { events.send(bookmark) }
+        events.finish()
+    }
 
     /// For the watcher: stops the watch.
     package func stop() {
-        events.finish()
+        end()
         onStop()
     }
 }

@@ -26,7 +26,7 @@ struct CanonicalCheck {
             cursor += 1
         }
         guard fillsZeros, form.hasWrittenFields else { return true }
-        return !form.fields[cursor...].contains { $0.zero.isWritten }
+        return !(cursor..<form.fields.count).contains { form.fields[$0].zero.isWritten }
     }
 
     private func isCanonical(
@@ -61,7 +61,8 @@ struct CanonicalCheck {
             return isCanonical(object, form, like: known?.object)
         case (.array(let item), .array(let items)):
             return areCanonical(items, item, like: known?.array)
-        case (.map(let item), .object(let object)): return isSorted(object, item)
+        case (.map(let item), .object(let object)):
+            return known?.object?.sharesMembers(with: object) == true || isSorted(object, item)
         case (.scalar(let type), _):
             if case .null = value { return false }
             do throws(TypeMismatch) {

@@ -11,11 +11,13 @@ final class CanonicalForm: Sendable {
         let type: FieldForm
     }
 
+    let schema: TypeSchema
     let fields: [Field]
     /// Whether some field is written even if it was not given.
     let hasWrittenFields: Bool
 
     init(of schema: TypeSchema) {
+        self.schema = schema
         fields = schema.fields.map {
             Field(name: $0.name, zero: $0.zero, type: FieldForm($0))
         }

@@ -81,7 +81,9 @@ extension Schema {
         fillsZeros: Bool = true, keepsEmptyLists: Bool = false, like known: Value? = nil,
         isTree: Bool = false
     ) throws(Status) -> DecodedObject {
-        let strictErrors = StrictErrors(unknown: [], duplicates: duplicates, in: value).texts
+        let strictErrors =
+            duplicates.isEmpty
+            ? [] : StrictErrors(unknown: [], duplicates: duplicates, in: value).texts
         guard let entry = entry(of: kind) else {
             return DecodedObject(value: value, strictErrors: strictErrors)
         }

@@ -140,7 +140,7 @@ struct ObjectDecoder {
             cursor += 1
         }
         guard fillsZeros else { return true }
-        return !type.fields[cursor...].contains { $0.zero.isWritten }
+        return !(cursor..<type.fields.count).contains { type.fields[$0].zero.isWritten }
     }
 
     private mutating func rebuilt(
@@ -160,11 +160,14 @@ struct ObjectDecoder {
         }
         var members: [Object.Member] = []
         members.reserveCapacity(object.count + 2)
-        for (field, slot) in zip(type.fields, slots) {
-            if let slot {
-                members.append((field.name, slot))
-            } else if fillsZeros, let zero = zero(of: field) {
-                members.append((field.name, zero))
+        // By position: a field's schema is too large to be copied.
+        for index in slots.indices {
+            if let slot = slots[index] {
+                members.append((type.fields[index].name, slot))
+            } else if fillsZeros, type.fields[index].zero.isWritten,
+                let zero = zero(of: type.fields[index])
+            {
+                members.append((type.fields[index].name, zero))
             }
         }
         return Object(uniqueMembers: members)

@@ -50,7 +50,7 @@ enum ScalarDecoder {
     }
 
     private static func time(_ text: String, fractionDigits: Int) throws(TypeMismatch) -> Value? {
-        if fractionDigits == 0, isPlainUTC(text) { return nil }
+        if isPlainUTC(text, fractionDigits: fractionDigits) { return nil }
         func mismatch(_ rest: Substring, _ expected: String) -> TypeMismatch {
             let layout =
                 fractionDigits > 0
@@ -72,17 +72,21 @@ enum ScalarDecoder {
     }
 
     /// `2023-03-15T14:12:07Z`, the form of nearly every time there is, told without a parse.
-    private static func isPlainUTC(_ text: String) -> Bool {
-        let shape: StaticString = "0000-00-00T00:00:00Z"
-        guard text.utf8.count == shape.utf8CodeUnitCount else { return false }
-        for (index, byte) in text.utf8.enumerated() {
-            let expected = shape.utf8Start[index]
-            let isDigit = 0x30...0x39 ~= byte
-            if 0x30...0x39 ~= expected ? !isDigit : byte != expected { return false }
+    private static func isPlainUTC(_ text: String, fractionDigits: Int) -> Bool {
+        var text = text
+        return text.withUTF8 { bytes in
+            let shape: StaticString = "0000-00-00T00:00:00.000000"
+            let end = 19 + (fractionDigits > 0 ? 1 + fractionDigits : 0)
+            guard bytes.count == end + 1, bytes[end] == UInt8(ascii: "Z") else { return false }
+            for index in 0..<end {
+                let (byte, expected) = (bytes[index], shape.utf8Start[index])
+                guard expected == 0x30 ? 0x30...0x39 ~= byte : byte == expected else {
+                    return false
+                }
+            }
+            func number(at index: Int) -> UInt8 { (bytes[index] - 48) * 10 + bytes[index + 1] - 48 }
+            return 1...12 ~= number(at: 5) && 1...28 ~= number(at: 8) && number(at: 11) < 24
+                && number(at: 14) < 60 && number(at: 17) < 60
         }
-        let digits = text.utf8.map { Int($0) - 48 }
-        let (month, day) = (digits[5] * 10 + digits[6], digits[8] * 10 + digits[9])
-        let (hour, minute) = (digits[11] * 10 + digits[12], digits[14] * 10 + digits[15])
-        return 1...12 ~= month && 1...28 ~= day && hour < 24 && minute < 60 && digits[17] < 6
     }
 }

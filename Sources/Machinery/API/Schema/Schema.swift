@@ -1,54 +1,49 @@
+import Encoding
+
 /// Every type of the API: the one source for decoding, patches, protobuf and `explain`.
 ///
 /// Types are named by the first label of their group: `core/v1.Pod`, `rbac/v1.Role`,
-/// `meta/v1.ObjectMeta`. A group's types are read when the first of them is asked for.
+/// `meta/v1.ObjectMeta`. A type is parsed when it is first asked for.
 package struct Schema: SchemaLookup {
     /// The release of Kubernetes that the cluster reports.
     package static let kubernetesVersion = "v1.36.2"
 
     /// The built-in types of Kubernetes 1.36.
     package static let shared = Schema(
-        groups: SchemaData.groups.map { label in
-            SchemaGroup(label) {
-                SchemaText(group: label, text: SchemaData.text(of: label) ?? "").types
-            }
+        entries: SchemaData.groups.flatMap {
+            SchemaText.entries(group: $0, text: SchemaData.text(of: $0) ?? "")
         })
 
-    /// By label: `core/v1`.
-    private let groups: [String: SchemaGroup]
+    private var byName: [String: SchemaEntry] = [:]
+    /// The group is the label that the name starts with: `core`, `rbac`.
+    private var byKind: [GroupVersionKind: SchemaEntry] = [:]
 
     /// A schema of these types alone, as tests want it.
     package init(types: [TypeSchema]) {
-        let byLabel = Dictionary(grouping: types) { Self.label(of: $0.name) }
-        self.init(groups: byLabel.map { label, types in SchemaGroup(label) { types } })
+        self.init(entries: types.map { type in SchemaEntry(type.name) { type } })
     }
 
     /// The types of one group, in the form that `SchemaText` reads. Used for files that are typed
     /// like API objects but are not served by the API.
     package init(group: String, text: String) {
-        self.init(groups: [
-            SchemaGroup(group) { SchemaText(group: group, text: text).types }
-        ])
+        self.init(entries: SchemaText.entries(group: group, text: text))
     }
 
-    private init(groups: [SchemaGroup]) {
-        self.groups = Dictionary(
-            groups.map { ($0.label, $0) }, uniquingKeysWith: { first, _ in first })
-    }
-
-    /// `core/v1` of `core/v1.Pod`; empty for a name without a group.
-    private static func label(of name: String) -> String {
-        guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")) else { return "" }
-        return String(Substring(name.utf8[..<dot]))
+    private init(entries: [SchemaEntry]) {
+        for entry in entries {
+            byName[entry.name] = entry
+            let parts = entry.name.parts(at: ".")
+            if parts.count == 2 {
+                byKind[GroupVersionKind(apiVersion: parts[0], kind: parts[1])] = entry
+            }
+        }
     }
 
     /// The type with this unique name; nil if there is none.
     package func type(named name: String) -> TypeSchema? { entry(named: name)?.schema }
 
     /// The type with this unique name and what is derived from it.
-    func entry(named name: String) -> SchemaGroup.Entry? {
-        groups[Self.label(of: name)]?.entries[name]
-    }
+    func entry(named name: String) -> SchemaEntry? { byName[name] }
 
     /// The type of objects of this kind; nil for custom resources.
     ///
@@ -56,11 +51,12 @@ package struct Schema: SchemaLookup {
     package func type(of kind: GroupVersionKind) -> TypeSchema? { entry(of: kind)?.schema }
 
     /// The type of objects of this kind and what is derived from it.
-    func entry(of kind: GroupVersionKind) -> SchemaGroup.Entry? {
+    func entry(of kind: GroupVersionKind) -> SchemaEntry? {
         guard kind.group.isEmpty || Self.isBuiltIn(kind.group) else { return nil }
-        let group = kind.group.isEmpty ? "core" : Substring(kind.group.utf8.prefix { $0 != 0x2e })
-        let label = "\(group)/\(kind.version)"
-        if let entry = groups[label]?.entries["\(label).\(kind.kind)"] { return entry }
+        var labelled = kind
+        labelled.group =
+            kind.group.isEmpty ? "core" : String(Substring(kind.group.utf8.prefix { $0 != 0x2e }))
+        if let entry = byKind[labelled] { return entry }
         return Self.machineryKinds.contains(kind.kind) ? entry(named: "meta/v1.\(kind.kind)") : nil
     }
 
@@ -75,5 +71,5 @@ package struct Schema: SchemaLookup {
     }
 
     /// The unique names of all types, sorted.
-    package var names: [String] { groups.values.flatMap { $0.entries.keys }.sorted() }
+    package var names: [String] { byName.keys.sorted() }
 }

@@ -13,35 +13,30 @@
 /// the rule for zero values, `enum:values`, `default:json`.
 struct SchemaText {
     private let group: String
-    private(set) var types: [TypeSchema] = []
-    private var fields: [FieldSchema] = []
-    private var name: Substring?
-    private var isAtomic = false
 
-    init(group: String, text: String) {
-        self.group = group
-        for line in text.utf8.split(separator: UInt8(ascii: "\n")) { read(Substring(line)) }
-        finishType()
-    }
-
-    private mutating func read(_ line: Substring) {
-        let words = line.utf8.split(separator: UInt8(ascii: " ")).map(Substring.init)
-        guard let first = words.first else { return }
-        if line.utf8.first == UInt8(ascii: " ") {
-            if words.count >= 3 { fields.append(field(words)) }
-        } else {
-            finishType()
-            name = first
-            isAtomic = words.count > 1
+    /// The types in `text`; only their names are read now.
+    static func entries(group: String, text: String) -> [SchemaEntry] {
+        let (reader, bytes) = (SchemaText(group: group), Array(text.utf8))
+        let (newline, space) = (UInt8(ascii: "\n"), UInt8(ascii: " "))
+        let starts = bytes.indices.filter {
+            ($0 == 0 || bytes[$0 - 1] == newline) && bytes[$0] > space
+        }
+        return zip(starts, starts.dropFirst() + [bytes.count]).map { start, end in
+            let lines = bytes[start..<end]
+            let name = group + "." + String(decoding: lines.prefix { $0 > space }, as: UTF8.self)
+            return SchemaEntry(name) {
+                reader.type(name, lines: String(decoding: lines, as: UTF8.self))
+            }
         }
     }
 
-    private mutating func finishType() {
-        if let name {
-            types.append(
-                TypeSchema(name: "\(group).\(name)", fields: fields, isAtomic: isAtomic))
+    private func type(_ name: String, lines: String) -> TypeSchema {
+        let words = lines.utf8.split(separator: UInt8(ascii: "\n")).map {
+            $0.split(separator: UInt8(ascii: " ")).map(Substring.init)
         }
-        fields = []
+        return TypeSchema(
+            name: name, fields: words.dropFirst().filter { $0.count >= 3 }.map(field),
+            isAtomic: words[0].count > 1)
     }
 
     private func field(_ words: [Substring]) -> FieldSchema {

@@ -1,3 +1,5 @@
+import Encoding
+
 /// The members of a JSON object, in a definite order.
 ///
 /// Two objects are equal when they have the same members, in any order. The order matters only for
@@ -6,7 +8,7 @@ package struct Object: Sendable {
     package typealias Member = (name: String, value: Value)
 
     /// Few enough in practice that a walk beats a hash: half of all objects have under six members.
-    private var members: [Member]
+    @usableFromInline private(set) var members: [Member]
     /// Set for many members in the order of their names, as in a large ConfigMap; they are bisected.
     private var isSorted = false
 
@@ -17,7 +19,7 @@ package struct Object: Sendable {
         self.members = []
         self.members.reserveCapacity(members.count)
         guard members.count > Self.few else {
-            for (name, value) in members { self[name] = value }
+            for (name, value) in members { put(value, name, at: position(of: name)) }
             return
         }
         var places: [String: Int] = [:]
@@ -39,39 +41,47 @@ package struct Object: Sendable {
     }
 
     private mutating func noteOrder() {
-        isSorted =
-            members.count > Self.few
-            && members.indices.dropFirst().allSatisfy { members[$0 - 1].name < members[$0].name }
+        isSorted = members.count > Self.few && isInOrder
     }
 
-    package var count: Int { members.count }
-    package var isEmpty: Bool { members.isEmpty }
+    private var isInOrder: Bool {
+        members.indices.dropFirst().allSatisfy { members[$0 - 1].name < members[$0].name }
+    }
+
+    @inlinable package var count: Int { members.count }
+    @inlinable package var isEmpty: Bool { members.isEmpty }
     package var names: [String] { members.map(\.name) }
 
     /// The value called `name`; assigning nil removes it, assigning to a new name appends it.
     package subscript(name: String) -> Value? {
         get { position(of: name).map { members[$0].value } }
+        set { put(newValue, name, at: position(of: name)) }
         // In place: a copy of the member would make a change inside it copy its whole path.
         _modify {
             let index = position(of: name)
             var value = index.map { exchange(&members[$0].value, with: .null) }
-            defer {
-                switch (index, value) {
-                case (let index?, let value?): members[index].value = value
-                case (let index?, nil): members.remove(at: index)
-                case (nil, let value?):
-                    isSorted = isSorted && members.last?.name ?? "" < name
-                    members.append((name, value))
-                    if members.count == Self.few + 1 { noteOrder() }
-                case (nil, nil): break
-                }
-            }
+            defer { put(value, name, at: index) }
             yield &value
         }
     }
 
+    /// Replaces or removes the member at `index`, or appends one if there is none.
+    private mutating func put(_ value: Value?, _ name: String, at index: Int?) {
+        guard let value else {
+            if let index { members.remove(at: index) }
+            return
+        }
+        if let index { return members[index].value = value }
+        isSorted = isSorted && members.last?.name ?? "" < name
+        members.append((name, value))
+        if members.count == Self.few + 1 { noteOrder() }
+    }
+
     private func position(of name: String) -> Int? {
-        if isSorted { return bisect(for: name) }
+        if isSorted {
+            let index = members.indices.partitioningIndex { members[$0].name >= name }
+            return index < members.count && members[index].name == name ? index : nil
+        }
         // By position, which retains no member; lengths are compared first, which needs no call.
         let length = name.utf8.count
         for index in members.indices
@@ -81,26 +91,20 @@ package struct Object: Sendable {
         return nil
     }
 
-    private func bisect(for name: String) -> Int? {
-        var (low, high) = (0, members.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if members[middle].name < name { low = middle + 1 } else { high = middle }
-        }
-        return low < members.count && members[low].name == name ? low : nil
-    }
-
     /// Up to this many members are simply walked through.
     private static let few = 32
 
     /// The same members in the order of their names.
-    package var sorted: Object { Object(uniqueMembers: members.sorted { $0.name < $1.name }) }
+    package var sorted: Object {
+        isInOrder ? self : Object(uniqueMembers: members.sorted { $0.name < $1.name })
+    }
 }
 
+// Inlined, because a loop in another module would make several calls for each member.
 extension Object: RandomAccessCollection {
-    package var startIndex: Int { 0 }
-    package var endIndex: Int { members.count }
-    package subscript(position: Int) -> Member { members[position] }
+    @inlinable package var startIndex: Int { 0 }
+    @inlinable package var endIndex: Int { members.count }
+    @inlinable package subscript(position: Int) -> Member { members[position] }
 }
 
 extension Object: Hashable {

@@ -20,6 +20,12 @@ extension Value {
     /// an object, so that `pod["metadata"]["labels"]["app"] = "web"` builds what it needs.
     package subscript(name: String) -> Value? {
         get { if case .object(let object) = self { object[name] } else { nil } }
+        set {
+            var object = self.object ?? Object()
+            self = .null
+            object[name] = newValue
+            self = .object(object)
+        }
         _modify {
             var object = self.object ?? Object()
             self = .null
@@ -70,6 +76,11 @@ extension Value? {
     /// Reading and building through missing members: `value["spec"]["nodeName"]`.
     package subscript(name: String) -> Value? {
         get { if case .some(let value) = self { value[name] } else { nil } }
+        set {
+            var value = take() ?? .object(Object())
+            value[name] = newValue
+            self = value
+        }
         _modify {
             var value = take() ?? .object(Object())
             defer { self = value }

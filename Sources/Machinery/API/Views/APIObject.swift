@@ -42,7 +42,8 @@ extension APIObject {
     }
 
     package var namespacedName: NamespacedName {
-        NamespacedName(namespace: metadata.namespace, name: metadata.name)
+        let metadata = metadata
+        return NamespacedName(namespace: metadata.namespace, name: metadata.name)
     }
 }
 

@@ -105,9 +105,11 @@ struct NodeReporter: Sendable {
             tellOfReboot(old: node.status, new: status)
             Routine.turn?.expire(at: due)
             guard now >= due || !isSame(node.status, status) else { return }
+            let changes = MergePatch.create(
+                from: node.status.value.object ?? Object(), to: status.value.object ?? Object())
             let written = try? await context.client.patch(
                 Node.self, name: name, subresource: "status", type: MediaType.mergePatch,
-                ["status": status.value])
+                ["status": .object(changes)])
             if written == nil { return }
             due = now.advanced(by: Defaults.nodeStatusReportFrequency)
             reportTransitions(of: node, to: status)

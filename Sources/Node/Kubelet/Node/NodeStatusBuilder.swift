@@ -69,7 +69,8 @@ struct NodeStatusBuilder: Sendable {
             "memory": .string(configuration.memory),
             "pods": .string(String(configuration.podsMax)),
         ]
-        for (name, amount) in old["capacity"].object ?? Object() where name.contains("/") {
+        for (name, amount) in old["capacity"].object ?? Object()
+        where name.utf8.contains(UInt8(ascii: "/")) {
             capacity[name] = amount
         }
         var allocatable = capacity
@@ -99,6 +100,7 @@ struct NodeStatusBuilder: Sendable {
     }
 
     private func conditions(old: NodeStatus, now: SimulatedInstant) -> [Value] {
+        let time = CivilTime(now).rfc3339
         let relaxed = [
             (
                 "MemoryPressure", "KubeletHasSufficientMemory",
@@ -108,17 +110,17 @@ struct NodeStatusBuilder: Sendable {
             ("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available"),
         ]
         var conditions = relaxed.map {
-            condition($0.0, isTrue: false, $0.1, $0.2, old: old, now: now)
+            condition($0.0, isTrue: false, $0.1, $0.2, old: old, time: time)
         }
         if context.isUnderPressure(.memory) {
             conditions[0] = condition(
                 "MemoryPressure", isTrue: true, "KubeletHasInsufficientMemory",
-                "kubelet has insufficient memory available", old: old, now: now)
+                "kubelet has insufficient memory available", old: old, time: time)
         }
         if context.isUnderPressure(.disk) {
             conditions[1] = condition(
                 "DiskPressure", isTrue: true, "KubeletHasDiskPressure", "kubelet has disk pressure",
-                old: old, now: now)
+                old: old, time: time)
         }
         if let problem = context.runtime.isServing
             ? context.networkProblem : "container runtime is down"
@@ -126,23 +128,22 @@ struct NodeStatusBuilder: Sendable {
             conditions.append(
                 condition(
                     "Ready", isTrue: false, "KubeletNotReady", problem,
-                    old: old, now: now))
+                    old: old, time: time))
         } else {
             conditions.append(
                 condition(
                     "Ready", isTrue: true, "KubeletReady", "kubelet is posting ready status",
-                    old: old, now: now))
+                    old: old, time: time))
         }
-        let names = Set(conditions.compactMap { $0["type"].string })
+        let names = conditions.compactMap { $0["type"].string }
         return old.conditions.filter { !names.contains($0.type) }.map(\.value) + conditions
     }
 
     private func condition(
         _ type: String, isTrue: Bool, _ reason: String, _ message: String, old: NodeStatus,
-        now: SimulatedInstant
+        time: String
     ) -> Value {
         let status = isTrue ? "True" : "False"
-        let time = CivilTime(now).rfc3339
         let before = old[condition: type]
         let since = before?.status == status ? before?.lastTransitionTime : nil
         return [

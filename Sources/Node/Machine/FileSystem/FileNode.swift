@@ -38,7 +38,8 @@ struct FileNode: Sendable {
     }
 
     subscript(name: String) -> FileNode? {
-        if case .view(let make)? = entries?[name]?.kind { make() } else { entries?[name] }
+        let node = entries?[name]
+        return if case .view(let make)? = node?.kind { make() } else { node }
     }
 
     /// The size of all `zeros` files in the tree. **Unit**: bytes.
@@ -70,9 +71,8 @@ struct FileNode: Sendable {
         // Lets go of the dictionary, so that it is changed in place if nobody else has it.
         kind = .null
         defer { kind = .directory(entries) }
-        guard var child = entries.removeValue(forKey: name) else { throw .notFound }
-        defer { entries[name] = child }
-        try child.change(at: path.dropFirst(), body)
+        guard let index = entries.index(forKey: name) else { throw .notFound }
+        try entries.values[index].change(at: path.dropFirst(), body)
     }
 
     /// Makes the whole tree owned and readable by `newGroup`; new files in it inherit that group.

@@ -1,3 +1,4 @@
+import Encoding
 import Simulation
 
 /// Path resolution: follows symbolic links and crosses mount points.
@@ -18,19 +19,15 @@ extension FileSystem {
         var status: FileStatus { node.status(isInMemory: isInMemory) }
     }
 
-    /// Split by bytes: every look at a file comes through here, and breaking text into
-    /// characters is slow.
-    static func components(_ path: String) -> [String] {
-        var path = path
-        return path.withUTF8 {
-            $0.split(separator: UInt8(ascii: "/")).map {
-                String(decoding: UnsafeBufferPointer(rebasing: $0), as: UTF8.self)
-            }
-        }
-    }
+    static func components(_ path: String) -> [String] { path.parts(at: "/", omittingEmpty: true) }
 
     static func join(_ components: some Sequence<String>) -> String {
-        "/" + components.joined(separator: "/")
+        var path = ""
+        for name in components {
+            path += "/"
+            path += name
+        }
+        return path.isEmpty ? "/" : path
     }
 
     /// One step of a walk: the node reached, and the file system that owns it.
@@ -52,64 +49,68 @@ extension FileSystem {
     ///
     /// **Throws** `.notFound`, `.notDirectory`, `.tooManyLinks` or `.nameTooLong`, as Linux does.
     func walk(_ path: String, followsLast: Bool = true) throws(FileError) -> Place {
+        try walk(path, followsLast: followsLast, keepsTrail: false)
+    }
+
+    /// Only `..` needs the earlier steps, so a walk that meets it starts again with `keepsTrail`.
+    private func walk(_ path: String, followsLast: Bool, keepsTrail: Bool) throws(FileError)
+        -> Place
+    {
         guard path.utf8.count <= Defaults.pathLengthMax else { throw .nameTooLong }
         var pending = Self.components(path)
         pending.reverse()
-        let root = Step(owner: self, node: rootNode, isReadOnly: isRootReadOnly)
-        var (trail, names, key) = ([root], [String](), "")
-        trail.reserveCapacity(pending.count + 1)
+        var step = rootStep
+        var (trail, names, key) = ([Step](), [String](), "")
         names.reserveCapacity(pending.count)
         var linksLeft = Defaults.linkDepthMax
         while let name = pending.popLast() {
             if name == "." { continue }
             if name == ".." {
-                if trail.count > 1 {
-                    trail.removeLast()
-                    names.removeLast()
-                    key = String(
-                        decoding: key.utf8.prefix(trail.last?.keyLength ?? 0), as: UTF8.self)
-                }
+                if !keepsTrail { return try walk(path, followsLast: followsLast, keepsTrail: true) }
+                guard let parent = trail.popLast() else { continue }
+                step = parent
+                names.removeLast()
+                key = String(decoding: key.utf8.prefix(step.keyLength), as: UTF8.self)
                 continue
             }
-            let last = trail.last ?? root
-            guard case .directory(let entries) = last.node.kind else { throw .notDirectory }
+            guard case .directory(let entries) = step.node.kind else { throw .notDirectory }
             guard let node = entries[name] else { throw .notFound }
             if case .link(let target) = node.kind, followsLast || !pending.isEmpty {
                 linksLeft -= 1
                 guard linksLeft > 0 else { throw .tooManyLinks }
-                if target.hasPrefix("/") { (trail, names, key) = ([root], [], "") }
+                if target.hasPrefix("/") { (step, trail, names, key) = (rootStep, [], [], "") }
                 pending += Self.components(target).reversed()
                 continue
             }
-            key += "/" + name
+            if hasMounts { key += "/" + name }
             names.append(name)
-            trail.append(step(from: last, to: node, at: key, names))
+            if keepsTrail { trail.append(step) }
+            advance(&step, to: node, at: key, names)
         }
-        let end = trail.last ?? root
-        if path.hasSuffix("/"), end.node.entries == nil { throw .notDirectory }
+        if path.utf8.last == UInt8(ascii: "/"), step.node.entries == nil { throw .notDirectory }
+        let isAtRoot = step.mountRoot.isEmpty && step.depth == names.count
         return Place(
-            owner: end.owner, path: end.mountRoot + names.suffix(end.depth), node: end.node,
-            visible: names, isReadOnly: end.isReadOnly, isMountPoint: end.isMountPoint,
-            isInMemory: end.isInMemory)
+            owner: step.owner, path: isAtRoot ? names : step.mountRoot + names.suffix(step.depth),
+            node: step.node, visible: names, isReadOnly: step.isReadOnly,
+            isMountPoint: step.isMountPoint, isInMemory: step.isInMemory)
     }
 
-    private func step(
-        from last: Step, to node: FileNode, at key: String, _ names: [String]
-    ) -> Step {
-        var next = last
-        next.node = node
-        if case .view(let make) = node.kind { (next.node, next.isReadOnly) = (make(), true) }
-        next.isMountPoint = false
-        next.depth += 1
-        next.keyLength = key.utf8.count
-        if let mount = mount(at: key) { enter(mount, &next) }
+    private var rootStep: Step { Step(owner: self, node: rootNode, isReadOnly: isRootReadOnly) }
+
+    /// `key` is the path so far, and empty in a file system without mounts.
+    private func advance(_ step: inout Step, to node: FileNode, at key: String, _ names: [String]) {
+        step.node = node
+        if case .view(let make) = node.kind { (step.node, step.isReadOnly) = (make(), true) }
+        step.isMountPoint = false
+        step.depth += 1
+        step.keyLength = key.utf8.count
+        if let mount = mount(at: key) { enter(mount, &step) }
         // A host directory that is mounted may itself have something mounted in it.
-        if next.owner !== self, next.owner.hasMounts,
-            let inner = next.owner.mount(at: Self.join(next.mountRoot + names.suffix(next.depth)))
+        if step.owner !== self, step.owner.hasMounts,
+            let inner = step.owner.mount(at: Self.join(step.mountRoot + names.suffix(step.depth)))
         {
-            enter(inner, &next)
+            enter(inner, &step)
         }
-        return next
     }
 
     private func enter(_ mount: MountPoint, _ step: inout Step) {

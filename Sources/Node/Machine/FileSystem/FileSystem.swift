@@ -245,6 +245,7 @@ package final class FileSystem: Sendable {
     ) throws(FileError) {
         guard withParents else { return try add(path, .directory([:]), mode: mode) }
         guard path.utf8.count <= Defaults.pathLengthMax else { throw .nameTooLong }
+        if (try? walk(path))?.node.entries != nil { return }
         var partial = ""
         for part in Self.components(path) {
             partial += "/" + part

@@ -65,6 +65,10 @@ enum YAMLResolver {
     }
 
     private static func plain(_ text: String) throws(YAMLError) -> Value {
+        // A longer text that starts with a letter is none of the words below.
+        if text.utf8.count > 5, let first = text.utf8.first, first >= UInt8(ascii: "A") {
+            return .string(text)
+        }
         if nullWords.contains(text) { return .null }
         if trueWords.contains(text) { return .bool(true) }
         if falseWords.contains(text) { return .bool(false) }

@@ -1,7 +1,8 @@
 extension RandomAccessCollection {
     /// Binary search for the first element that satisfies the predicate; all such elements must be
     /// at the end.
-    func partitioningIndex(where belongsInSecondPart: (Element) -> Bool) -> Index {
+    @inlinable
+    package func partitioningIndex(where belongsInSecondPart: (Element) -> Bool) -> Index {
         var low = startIndex
         var count = self.count
         while count > 0 {

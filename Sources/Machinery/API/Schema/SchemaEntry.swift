@@ -1,0 +1,21 @@
+import Synchronization
+
+/// One type of a `Schema`, parsed on first use.
+///
+/// A cluster needs a third of the types, and a command such as `kubectl version` almost none. There
+/// is no lock: if two threads arrive at once, both parse and one result is kept.
+final class SchemaEntry: Sendable {
+    /// `core/v1.Pod`.
+    let name: String
+    private let read: @Sendable () -> TypeSchema
+    private let form = AtomicLazyReference<CanonicalForm>()
+
+    init(_ name: String, _ read: @escaping @Sendable () -> TypeSchema) {
+        (self.name, self.read) = (name, read)
+    }
+
+    var schema: TypeSchema { canonicalForm.schema }
+
+    /// What `CanonicalCheck` knows of the type.
+    var canonicalForm: CanonicalForm { form.load() ?? form.storeIfNil(CanonicalForm(of: read())) }
+}
