@@ -103,10 +103,7 @@ struct NodeRestriction: AdmissionPlugin {
                 "node \(GoText.quoted(node)) is not allowed to modify node "
                     + GoText.quoted(name))
         }
-        let old = request.oldObject["metadata"]["labels"].stringMap ?? [:]
-        let new = request.object["metadata"]["labels"].stringMap ?? [:]
-        let changed = Set(old.keys).union(new.keys).filter { old[$0] != new[$0] }
-        let forbidden = changed.filter(Self.isRestricted).sorted()
+        let forbidden = Self.changedLabels(request).filter(Self.isRestricted).sorted()
         if !forbidden.isEmpty {
             throw request.forbidden(
                 "is not allowed to modify labels: \(forbidden.joined(separator: ", "))")
@@ -116,6 +113,12 @@ struct NodeRestriction: AdmissionPlugin {
         {
             throw request.forbidden("is not allowed to modify taints")
         }
+    }
+
+    private static func changedLabels(_ request: AdmissionRequest) -> [String] {
+        let old = request.oldObject["metadata"]["labels"].object ?? Object()
+        let new = request.object["metadata"]["labels"].object ?? Object()
+        return old == new ? [] : Set(old.names + new.names).filter { old[$0] != new[$0] }
     }
 
     private static func isRestricted(_ label: String) -> Bool {

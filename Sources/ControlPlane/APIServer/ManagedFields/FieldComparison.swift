@@ -66,7 +66,9 @@ struct FieldComparison {
         _ old: [Value], _ new: [Value], _ shape: MergeShape, _ depth: Int
     ) -> Difference {
         var difference: Difference = (FieldSet(), FieldSet())
-        let (before, after) = (named(old, shape), named(new, shape))
+        let names = shape.itemNames(new)
+        let oldNames = shape.haveSameKeys(old, new) ? names : shape.itemNames(old)
+        let (before, after) = (named(old, oldNames), named(new, names))
         for (name, items) in after {
             let past = before[name] ?? []
             if items.count == 1, past.count < 2 {
@@ -105,16 +107,17 @@ struct FieldComparison {
             set["f:" + name] = added(
                 member, shape.member(name)?.shape ?? .untyped, depth: depth + 1)
         }
-        for (name, items) in named(value.array ?? [], shape) {
+        guard let list = value.array else { return set }
+        for (name, items) in named(list, shape.itemNames(list)) {
             set[name] = items.count > 1 ? .leaf : added(items[0], shape.item, depth: depth + 1)
         }
         return set
     }
 
     /// The items of a list by name. Several with one name are compared as a whole.
-    private mutating func named(_ items: [Value], _ shape: MergeShape) -> [String: [Value]] {
+    private mutating func named(_ items: [Value], _ names: [String?]) -> [String: [Value]] {
         var result: [String: [Value]] = [:]
-        for (name, item) in zip(shape.itemNames(items), items) {
+        for (name, item) in zip(names, items) {
             if let name {
                 result[name, default: []].append(item)
             } else {

@@ -129,6 +129,22 @@ struct FieldSet: Sendable, Equatable {
         return set
     }
 
+    /// Whether the `fieldsV1` value `written` has something at or below a member of this set.
+    func mayOverlap(_ written: Value) -> Bool {
+        children.contains { child in
+            written[child.name].map { child.set.isMember || child.set.mayOverlap($0) } ?? false
+        }
+    }
+
+    /// Whether the `fieldsV1` value `written` has every field below the root of this set.
+    func isSubset(of written: Value) -> Bool {
+        children.allSatisfy { child in
+            guard let part = written[child.name] else { return false }
+            let isMember = part.object?.isEmpty ?? true || part["."] != nil
+            return (isMember || !child.set.isMember) && child.set.isSubset(of: part)
+        }
+    }
+
     var value: Value {
         var members: [Object.Member] = []
         members.reserveCapacity(children.count + 1)

@@ -79,21 +79,16 @@ enum FieldTracking {
         // Events are served by two groups, and neither knows the other's fields.
         let group = writer.group
         result.entries.removeAll { $0.group != group }
-        if !writer.fields.isEmpty, let own = result.remove(writer) {
-            var fields = own.fields
-            fields.formUnion(writer.fields)
-            fields.subtractWhole(comparison.removed)
-            writer.fields = fields
+        if !writer.isEmpty, let own = result.remove(writer) {
+            writer = own.writing(comparison.changed, at: writer.time)
+            writer.lose(changed: FieldSet(), removed: comparison.removed)
         }
         for index in result.entries.indices {
             // Somebody else has changed or removed these fields.
-            var fields = result.entries[index].fields
-            fields.subtract(comparison.changed)
-            fields.subtractWhole(comparison.removed)
-            result.entries[index].fields = fields
+            result.entries[index].lose(changed: comparison.changed, removed: comparison.removed)
         }
         result.entries.append(writer)
-        result.entries.removeAll(where: \.fields.isEmpty)
+        result.entries.removeAll { $0.isEmpty }
         return result
     }
 }

@@ -33,6 +33,6 @@ extension ManagedFields {
             (entry.fields, entry.time) = (replicas, "")
             entries.append(entry)
         }
-        entries.removeAll(where: \.fields.isEmpty)
+        entries.removeAll(where: \.isEmpty)
     }
 }

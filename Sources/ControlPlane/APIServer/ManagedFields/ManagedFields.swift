@@ -84,16 +84,22 @@ struct ManagedFields: Equatable {
         var apiVersion: String
         var time: String
         var subresource: String
-        var fields: FieldSet { didSet { if fields != oldValue { source = nil } } }
         /// As it stands in the object; nil once it is another one.
         private var source: Value?
+        /// `fieldsV1`. Most updates change no manager's fields, so it is parsed only when asked for.
+        private var writtenFields: Value
+
+        var fields: FieldSet {
+            get { .root(writtenFields) }
+            set { if newValue != fields { (writtenFields, source) = (newValue.value, nil) } }
+        }
 
         init(
             manager: String, operation: String, apiVersion: String, time: String,
             subresource: String, fields: FieldSet
         ) {
             (self.manager, self.operation, self.apiVersion) = (manager, operation, apiVersion)
-            (self.time, self.subresource, self.fields) = (time, subresource, fields)
+            (self.time, self.subresource, writtenFields) = (time, subresource, fields.value)
         }
 
         /// What `manager` does now to an object of `resource`.
@@ -117,8 +123,29 @@ struct ManagedFields: Equatable {
                 manager: value["manager"].string ?? "", operation: operation,
                 apiVersion: value["apiVersion"].string ?? "", time: value["time"].string ?? "",
                 subresource: value["subresource"].string ?? "",
-                fields: .root(value["fieldsV1"]))
-            source = value
+                fields: FieldSet())
+            (source, writtenFields) = (value, value["fieldsV1"] ?? writtenFields)
+        }
+
+        /// Whether it owns no field.
+        var isEmpty: Bool { writtenFields.object?.allSatisfy { $0.name == "." } ?? true }
+
+        /// Takes `changed` away from this manager, and `removed` with all that is below it.
+        mutating func lose(changed: FieldSet, removed: FieldSet) {
+            guard changed.mayOverlap(writtenFields) || removed.mayOverlap(writtenFields) else {
+                return
+            }
+            var rest = fields.subtracting(changed)
+            rest.subtractWhole(removed)
+            fields = rest
+        }
+
+        /// The entry after its manager has written `changed` at `time`.
+        func writing(_ changed: FieldSet, at time: String) -> Entry {
+            var entry = self
+            (entry.time, entry.source) = (time, nil)
+            if !changed.isSubset(of: writtenFields) { entry.fields.formUnion(changed) }
+            return entry
         }
 
         var isApply: Bool { operation == "Apply" }
@@ -155,7 +182,7 @@ struct ManagedFields: Equatable {
             ]
             if !time.isEmpty { entry["time"] = .string(time) }
             entry["fieldsType"] = "FieldsV1"
-            entry["fieldsV1"] = fields.value
+            entry["fieldsV1"] = writtenFields
             if !subresource.isEmpty { entry["subresource"] = .string(subresource) }
             return entry
         }

@@ -99,6 +99,13 @@ extension MergeShape {
         return items.map { Self.name(of: $0, identity, item) }
     }
 
+    /// Whether two lists have items with equal keys at each position, and so the same names.
+    func haveSameKeys(_ left: [Value], _ right: [Value]) -> Bool {
+        guard case .list(.keys(let keys), _) = self, left.count == right.count else { return false }
+        return keys.allSatisfy { key in left.indices.allSatisfy { left[$0][key] == right[$0][key] }
+        }
+    }
+
     private static func name(
         of value: Value, _ identity: ItemIdentity, _ item: MergeShape
     ) -> String? {

@@ -43,7 +43,7 @@ struct ServerSideApply {
         var fields = fields
         let last = fields.remove(manager)
         var object = ObjectMerge.merged(live, config, shape)
-        if let last, !last.fields.isEmpty {
+        if let last, !last.isEmpty {
             // The whole configuration counts here: its name keeps the metadata alive.
             object = pruned(object, last: last.fields, FieldSet(of: config, shape), fields)
         }
@@ -56,7 +56,7 @@ struct ServerSideApply {
         var own = manager
         own.fields = Self.fields(of: part(config), shape)
         if !hasChanged { own.time = last?.time ?? "" }
-        if !own.fields.isEmpty { fields.entries.append(unchanged(own, last)) }
+        if !own.isEmpty { fields.entries.append(unchanged(own, last)) }
         return Outcome(object: object, fields: fields, hasChanged: hasChanged)
     }
 
@@ -107,7 +107,7 @@ struct ServerSideApply {
             others.entries[index].fields = left
         }
         if !isForced, !conflict.isEmpty { throw conflict }
-        others.entries.removeAll(where: \.fields.isEmpty)
+        others.entries.removeAll(where: \.isEmpty)
         return others
     }
 }

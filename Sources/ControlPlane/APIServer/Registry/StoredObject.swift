@@ -71,13 +71,15 @@ private let namesBeforeVersion = ["name", "generateName", "namespace", "selfLink
 extension Value {
     /// More bytes than this value takes in protobuf or, nothing being escaped, in JSON.
     fileprivate var byteBound: Int {
+        var sum = 10
         switch self {
-        case .null, .bool, .int, .double: 20
-        case .string(let text): text.utf8.count + 10
-        case .array(let items): items.reduce(10) { $0 + $1.byteBound }
+        case .null, .bool, .int, .double: sum += 10
+        case .string(let text): sum += text.utf8.count
+        case .array(let items): for item in items { sum += item.byteBound }
         case .object(let object):
-            object.reduce(10) { $0 + $1.name.utf8.count + 10 + $1.value.byteBound }
+            for (name, value) in object { sum += name.utf8.count + 10 + value.byteBound }
         }
+        return sum
     }
 }
 
