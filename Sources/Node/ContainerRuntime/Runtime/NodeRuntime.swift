@@ -72,7 +72,9 @@ package final class NodeRuntime: RuntimeService, Sendable {
         var sandboxes: [String: Sandbox] = [:]
         var containers: [String: Container] = [:]
         var pods: [String: PodIndex] = [:]
-        var images: [ImageReference: Image] = [:]
+        var images: [ImageReference: Image] = [:] { didSet { imageList = nil } }
+        /// What `images()` answered last; the kubelet asks for each report of the node's status.
+        var imageList: [CRI.ImageStatus]?
         var isServing = true
     }
 
@@ -397,7 +399,10 @@ package final class NodeRuntime: RuntimeService, Sendable {
     }
 
     package func images() -> [CRI.ImageStatus] {
-        state.value.images.values.map(status).sorted { $0.image < $1.image }
+        if let list = state.value.imageList { return list }
+        let list = state.value.images.values.map(status).sorted { $0.image < $1.image }
+        state.value.imageList = list
+        return list
     }
 
     private func status(of image: Image) -> CRI.ImageStatus {
