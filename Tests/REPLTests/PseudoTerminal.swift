@@ -57,6 +57,8 @@ final class PseudoTerminal {
     deinit {
         kill(child, SIGKILL)
         close(master)
+        // While a zombie of ours is left, Swift Testing never sees the end of an exit test.
+        waitpid(child, nil, 0)
     }
 
     func send(_ text: String) {
