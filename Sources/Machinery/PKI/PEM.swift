@@ -18,14 +18,14 @@ package enum PEM {
         var blocks: [[UInt8]] = []
         var body: String?
         let (begin, end) = ("-----BEGIN \(type)-----", "-----END \(type)-----")
-        for line in text.parts(at: "\n").flatMap({ $0.parts(at: "\r") }) {
+        for line in SavedText.lines(text) {
             if line.hasPrefix(begin) {
                 body = ""
             } else if line.hasPrefix(end) {
                 if let text = body, let bytes = Self.bytes(of: text) { blocks.append(bytes) }
                 body = nil
             } else {
-                body?.append(line)
+                body?.append(contentsOf: line)
             }
         }
         return blocks

@@ -87,7 +87,7 @@ enum ClusterBenchmarks {
 
     /// What it costs to record the history that `why` reads.
     static let history = Benchmark("200 pods with their causes recorded", aim: "1.05 times") {
-        // The second run of a pair finds another heap than the first, so they take turns.
+        // The first run of a pair changes the heap for the second, so the order alternates.
         let pairs = try (0..<21).map { index in
             let isWithFirst = index.isMultiple(of: 2)
             let first = try start(pods: 200, recording: isWithFirst)

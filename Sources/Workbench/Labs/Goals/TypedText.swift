@@ -47,20 +47,30 @@ struct TypedText {
         assigned.formUnion(Self.assignments(in: text))
         let line = CommandWords(text)
         for (pipeline, targets) in zip(line.commands, line.targets) {
-            let words = pipeline.joined()
-            let copies = pipeline.filter { ["tee", "cp", "mv"].contains($0.first) }.compactMap(
-                \.last)
-            let names = (targets + copies).map(OutputSource.name)
-            // A plain `echo` or `cat` writes its words as they are, and `add` keeps those.
-            let isPlain = pipeline.count == 1 && ["echo", "cat"].contains(words.first)
-            let isComputed =
-                ["cp", "mv"].contains(words.first)
-                ? words.dropLast().contains { computed.contains(OutputSource.name($0)) }
-                : OutputSource(of: pipeline, computed: computed) == .arguments
-                    && !hasForeignValue(words.joined(separator: " ")) && !text.contains(" < ")
-                    && (!isPlain || isMadeUp(pipeline) || words.contains(where: computed.contains))
-            if isComputed { computed.formUnion(names) } else { computed.subtract(names) }
+            let copiers = pipeline.filter { ["tee", "cp", "mv"].contains($0.first) }
+            let names = (targets + copiers.compactMap(\.last)).map(OutputSource.name)
+            if names.isEmpty { continue }
+            if writesComputedText(pipeline, in: text) {
+                computed.formUnion(names)
+            } else {
+                computed.subtract(names)
+            }
         }
+    }
+
+    /// Whether `pipeline`, a part of the command line `text`, writes only what it has computed
+    /// from typed words.
+    private func writesComputedText(_ pipeline: [[String]], in text: String) -> Bool {
+        let words = pipeline.joined()
+        if ["cp", "mv"].contains(words.first) {
+            return words.dropLast().contains { computed.contains(OutputSource.name($0)) }
+        }
+        guard OutputSource(of: pipeline, computed: computed) == .arguments,
+            !hasForeignValue(words.joined(separator: " ")), !text.contains(" < ")
+        else { return false }
+        // A plain `echo` or `cat` writes its words unchanged, and `add` has stored those.
+        let isPlain = pipeline.count == 1 && ["echo", "cat"].contains(words.first)
+        return !isPlain || isMadeUp(pipeline) || words.contains(where: computed.contains)
     }
 
     /// Takes a command that is over, with what was written into files meanwhile.

@@ -4,8 +4,8 @@ import Session
 
 /// Replays many labs on all processors.
 ///
-/// Starting a cluster takes as long as most labs do. The labs that start like the last one
-/// therefore run in forked copies of one cluster.
+/// Starting a cluster takes as long as most labs do. So all labs with the seed and the etcd
+/// size of the last lab run in forked copies of one cluster.
 package enum ParallelReplay {
     /// The positions of the labs whose solution and other routes all pass.
     ///
