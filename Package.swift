@@ -9,10 +9,6 @@ let settings: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
 ]
 
-/// Every module reads value trees and the clock; without this flag each access is a call.
-let inlinable = SwiftSetting.unsafeFlags(
-    ["-cross-module-optimization"], .when(configuration: .release))
-
 /// The tests spend most of their time in these, so debug builds optimize them and keep assertions.
 let hotInTests = ["Simulation", "Encoding", "API", "Machine", "Raft", "RaftSimulation"]
 let optimizedInDebug = SwiftSetting.unsafeFlags(
@@ -33,8 +29,7 @@ func component(
         .target(
             name: name, dependencies: imports, path: "Sources/\(tier)/\(name)",
             exclude: ["README.md"], resources: resources,
-            swiftSettings: settings + (tier == "Machinery" ? [inlinable] : [])
-                + (hotInTests.contains(name) ? [optimizedInDebug] : [])
+            swiftSettings: settings + (hotInTests.contains(name) ? [optimizedInDebug] : [])
                 + (hotAtThePrompt.contains(name) ? [optimizedInQuick] : []))
     ]
     if let tests {
