@@ -77,7 +77,7 @@ struct RequestOptions: Sendable {
 extension APIRequest {
     /// The type of the body, without parameters.
     var bodyType: String {
-        let type = headers["Content-Type"]?.parts(at: ";", omittingEmpty: true).first ?? ""
+        let type = headers["Content-Type"]?.parts(between: ";", omittingEmpty: true).first ?? ""
         // Changing the case is slow, and hardly any client sends capitals.
         return type.utf8.contains { $0 >= 0x80 || 0x41...0x5a ~= $0 } ? type.lowercased() : type
     }

@@ -61,7 +61,7 @@ package enum Names {
 
     /// The key of a label or annotation: `app`, `example.com/app`.
     package static func qualifiedName(_ key: String) -> [String] {
-        let parts = key.parts(at: "/")
+        let parts = key.parts(between: "/")
         var problems: [String] = []
         if parts.count > 2 {
             let text = described(

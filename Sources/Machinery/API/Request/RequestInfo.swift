@@ -43,7 +43,7 @@ package struct RequestInfo: Hashable, Sendable {
         if self.path.hasPrefix("//") { return }
         // An encoded slash separates segments like a plain one. An empty segment counts as a name,
         // which matches nothing.
-        var segments = self.path.parts(at: "/")[...]
+        var segments = self.path.parts(between: "/")[...]
         if segments.first == "" { segments.removeFirst() }
         while segments.last == "" { segments.removeLast() }
         guard var rest = readGroup(Array(segments)), !rest.isEmpty else { return }

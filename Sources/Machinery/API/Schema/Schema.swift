@@ -32,7 +32,7 @@ package struct Schema: SchemaLookup {
     private init(entries: [SchemaEntry]) {
         for entry in entries {
             byName[entry.name] = entry
-            let parts = entry.name.parts(at: ".")
+            let parts = entry.name.parts(between: ".")
             if parts.count == 2 {
                 byKind[GroupVersionKind(apiVersion: parts[0], kind: parts[1])] = entry
             }

@@ -2,7 +2,7 @@ import Synchronization
 
 /// One type of a `Schema`, parsed on first use.
 ///
-/// A cluster needs a third of the types, and a command such as `kubectl version` almost none. There
+/// A cluster needs only some of the types, and a command such as `kubectl version` almost none. There
 /// is no lock: if two threads arrive at once, both parse and one result is kept.
 final class SchemaEntry: Sendable {
     /// `core/v1.Pod`.

@@ -19,7 +19,9 @@ extension FileSystem {
         var status: FileStatus { node.status(isInMemory: isInMemory) }
     }
 
-    static func components(_ path: String) -> [String] { path.parts(at: "/", omittingEmpty: true) }
+    static func components(_ path: String) -> [String] {
+        path.parts(between: "/", omittingEmpty: true)
+    }
 
     static func join(_ components: some Sequence<String>) -> String {
         var path = ""
