@@ -43,8 +43,8 @@ final class RequestCounter: Sendable {
     }
 
     private func count(_ code: String, _ request: APIRequest) {
-        let labels = [code, host, request.method]
-        family.value.add(1, labels)
-        Routine.turn?.onSkip { [family] in family.value.add(Double($0.count), labels) }
+        let series = MetricFamily.Series([code, host, request.method])
+        family.value.add(1, to: series)
+        Routine.turn?.onSkip { [family] in family.value.add(Double($0.count), to: series) }
     }
 }

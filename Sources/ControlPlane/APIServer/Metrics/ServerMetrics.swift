@@ -84,10 +84,11 @@ final class ServerMetrics: Sendable {
         ]
         let seconds = ["WATCH", "CONNECT"].contains(verb) ? nil : seconds(since: context.received)
         let labels = ["apiserver"] + asked
-        let labelsWithCode = [String(status)] + labels
+        let series = MetricFamily.Series(labels)
+        let seriesWithCode = MetricFamily.Series([String(status)] + labels)
         count { state, times in
-            state.requests.add(Double(times), labelsWithCode)
-            if let seconds { state.durations.observe(seconds, labels, times: times) }
+            state.requests.add(Double(times), to: seriesWithCode)
+            if let seconds { state.durations.observe(seconds, in: series, times: times) }
         }
     }
 
@@ -101,10 +102,10 @@ final class ServerMetrics: Sendable {
     func askedStorage(
         _ operation: String, _ resource: GroupResource, since instant: SimulatedInstant
     ) {
-        let labels = [resource.group, operation, resource.resource]
+        let series = MetricFamily.Series([resource.group, operation, resource.resource])
         count { [seconds = seconds(since: instant)] state, times in
-            state.storageRequests.add(Double(times), labels)
-            state.storageDurations.observe(seconds, labels, times: times)
+            state.storageRequests.add(Double(times), to: series)
+            state.storageDurations.observe(seconds, in: series, times: times)
         }
     }
 

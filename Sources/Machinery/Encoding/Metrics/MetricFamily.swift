@@ -14,13 +14,32 @@ package struct MetricFamily: Sendable {
         /// How many observations were at most as large as each of the bounds, in rising order.
         case histogram(bounds: [Double])
     }
+
+    /// The label values of one series. They are hashed once, for several uses.
+    package struct Series: Hashable, Sendable {
+        private let digest: UInt64
+        fileprivate let values: [String]
+
+        /// `values` are those of the family's `labels`, in that order.
+        package init(_ values: [String]) {
+            var hash = FNV1a64()
+            for var value in values {
+                value.withUTF8 { for byte in $0 { hash.combine(number: UInt64(byte)) } }
+                hash.combine(number: .max)
+            }
+            (digest, self.values) = (hash.value, values)
+        }
+
+        package func hash(into hasher: inout Hasher) { hasher.combine(digest) }
+    }
+
     package let name: String
     /// One sentence, with its stability before it: `[STABLE] Requests that were answered.`
     package let help: String
     package let kind: Kind
     /// In the order of their names, as the text shows them.
     package let labels: [String]
-    private var samples: [[String]: Sample] = [:]
+    private var samples: [Series: Sample] = [:]
     /// What each combination begins with.
     private let empty: Sample
 
@@ -43,18 +62,28 @@ package struct MetricFamily: Sendable {
 
     /// Adds to a counter or gauge. `values` are those of `labels`, in that order.
     package mutating func add(_ amount: Double = 1, _ values: [String] = []) {
+        add(amount, to: Series(values))
+    }
+
+    /// Adds to one series of a counter or gauge.
+    package mutating func add(_ amount: Double, to series: Series) {
         let empty = empty
-        samples[values, default: empty].sum += amount
+        samples[series, default: empty].sum += amount
     }
 
     /// Sets a gauge.
     package mutating func set(_ value: Double, _ values: [String] = []) {
         let empty = empty
-        samples[values, default: empty].sum = value
+        samples[Series(values), default: empty].sum = value
     }
 
-    /// Takes one observation into a histogram, or the same one several `times`.
-    package mutating func observe(_ value: Double, _ values: [String] = [], times: Int = 1) {
+    /// Takes one observation into a histogram.
+    package mutating func observe(_ value: Double, _ values: [String] = []) {
+        observe(value, in: Series(values), times: 1)
+    }
+
+    /// Takes the same observation several `times` into one series of a histogram.
+    package mutating func observe(_ value: Double, in series: Series, times: Int) {
         guard case .histogram(let bounds) = kind else { return }
         let place = bounds.firstIndex { value <= $0 }
         // In place: every request comes here, and a copy would take its buckets along.
@@ -64,7 +93,7 @@ package struct MetricFamily: Sendable {
             if let place { sample.buckets[place] += times }
         }
         let empty = empty
-        take(&samples[values, default: empty])
+        take(&samples[series, default: empty])
     }
 
     /// The same measurements under another name and without one of the labels.
@@ -73,14 +102,14 @@ package struct MetricFamily: Sendable {
     ) -> MetricFamily {
         var family = MetricFamily(name, kind, labels: labels.filter { $0 != label }, help: help)
         let position = labels.firstIndex(of: label)
-        for (values, sample) in samples {
-            var values = values
+        for (series, sample) in samples {
+            var values = series.values
             if let position { values.remove(at: position) }
-            var sum = family.samples[values, default: family.empty]
+            var sum = family.samples[Series(values), default: family.empty]
             sum.sum += sample.sum
             sum.count += sample.count
             for index in sum.buckets.indices { sum.buckets[index] += sample.buckets[index] }
-            family.samples[values] = sum
+            family.samples[Series(values)] = sum
         }
         return family
     }
@@ -92,8 +121,9 @@ package struct MetricFamily: Sendable {
     package var text: String {
         guard !samples.isEmpty else { return "" }
         var text = "# HELP \(name) \(help)\n# TYPE \(name) \(typeName)\n"
-        for (values, sample) in samples.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
-            let pairs = zip(labels, values).map { "\($0)=\"\(Self.escaped($1))\"" }
+        let sorted = samples.sorted { $0.key.values.lexicographicallyPrecedes($1.key.values) }
+        for (series, sample) in sorted {
+            let pairs = zip(labels, series.values).map { "\($0)=\"\(Self.escaped($1))\"" }
             guard case .histogram(let bounds) = kind else {
                 text += line("", pairs, sample.sum)
                 continue
