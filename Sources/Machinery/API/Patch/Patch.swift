@@ -37,17 +37,20 @@ package enum Patch: Sendable {
     package func apply(
         to object: Value, type: TypeSchema?, in schema: some SchemaLookup
     ) throws(Status) -> Value {
-        let patched: Value
+        func shallow(_ value: Value) throws(Status) -> Value {
+            if ValueDepth.exceeds(value, limit: PatchLimits.depth) { throw .unprocessable }
+            return value
+        }
+        // A merge is no deeper than its patch or its object; a JSON patch can copy into itself.
         switch self {
-        case .json(let patch): patched = try patch.apply(to: object)
-        case .merge(let patch): patched = MergePatch.apply(.object(patch), to: object)
+        case .json(let patch): return try shallow(patch.apply(to: object))
+        case .merge(let patch): return MergePatch.apply(try shallow(.object(patch)), to: object)
         case .strategic(let patch):
             guard let original = object.object else { throw .unprocessable }
+            _ = try shallow(.object(patch))
             let merger = StrategicMergePatch(schema: schema)
-            patched = .object(try merger.apply(patch, to: original, type: type))
+            return .object(try merger.apply(patch, to: original, type: type))
         }
-        if ValueDepth.exceeds(patched, limit: PatchLimits.depth) { throw .unprocessable }
-        return patched
     }
 
     private static func notAnObject(_ body: Value) -> String {
