@@ -16,9 +16,11 @@ struct KeyIndexTests {
             case "delete": index.tombstone(at: Revision(main: main))
             case "at": return index.revision(at: main).map(\.description) ?? "nothing"
             default:
-                var kept: Set<Revision> = []
-                index.compact(to: main, kept: &kept)
-                let names = kept.sorted().map(\.description).joined(separator: " ")
+                let before = index.generations.flatMap(\.revisions)
+                var dropped: [Revision] = []
+                index.compact(to: main, dropped: &dropped)
+                let kept = before.filter { $0.main <= main && !dropped.contains($0) }
+                let names = kept.map(\.description).joined(separator: " ")
                 return "\(index)\nkept \(names.isEmpty ? "nothing" : names)"
             }
             return index.description

@@ -87,6 +87,25 @@ struct StateMachineTests {
         }
     }
 
+    @Test("a deletion at the compacted revision is dropped by the first compaction after a restart")
+    func restoredTombstone() throws {
+        func record(_ key: String, at main: Int64, isTombstone: Bool = false) -> Record {
+            Record(
+                revision: Revision(main: main), isTombstone: isTombstone,
+                keyValue: KeyValue(
+                    key: Key(key), value: BytesPayload([]), createRevision: main, modRevision: main,
+                    version: 1))
+        }
+        var contents = DiskContents(
+            records: [
+                record("a", at: 3, isTombstone: true), record("b", at: 4), record("b", at: 5),
+            ])
+        (contents.header.compactRevision, contents.header.revision) = (3, 5)
+        var store = try MVCCStore(restoring: contents, now: Self.now)
+        #expect(try store.compact(to: 5).map(\.main) == [3, 4])
+        #expect(store.log.records.map(\.revision.main) == [5])
+    }
+
     /// The numbers were printed by `etcdctl endpoint hashkv` of etcd 3.4.23.
     @Test("a hash is the number that a real etcd has for the same history")
     func realHash() throws {

@@ -59,18 +59,19 @@ struct KeyIndex: Sendable {
         return nil
     }
 
-    /// Forgets what no reader at `main` or later can see; adds to `kept` what at or before `main`
-    /// must stay.
-    mutating func compact(to main: Int64, kept: inout Set<Revision>) {
+    /// Forgets what no reader at `main` or later can see, and adds those revisions to `dropped`.
+    mutating func compact(to main: Int64, dropped: inout [Revision]) {
         // Generations that ended before `main` are no longer needed.
         while generations.count > 1, let tombstone = generations[0].revisions.last,
             tombstone.main < main
         {
-            generations.removeFirst()
+            dropped += generations.removeFirst().revisions
         }
-        guard let seen = generations[0].last(at: main) else { return }
-        kept.insert(seen)
-        if generations[0].revisions[0] < seen { generations[0].revisions.removeAll { $0 < seen } }
+        guard generations[0].revisions.count > 1,
+            let seen = generations[0].revisions.lastIndex(where: { $0.main <= main })
+        else { return }
+        dropped += generations[0].revisions[..<seen]
+        generations[0].revisions.removeFirst(seen)
     }
 }
 

@@ -42,7 +42,7 @@ struct MVCCStore: Sendable {
         guard main > compactRevision else { throw .compacted(compactRevision: compactRevision) }
         guard main <= revision else { throw .futureRevision }
         compactRevision = main
-        return log.compact(to: main, keeping: index.compact(to: main))
+        return log.compact(to: main, dropping: index.compact(to: main))
     }
 
     /// Counts `count` puts to `key` without storing them; they would be compacted before any read.

@@ -54,11 +54,17 @@ struct RevisionLog: Sendable {
         return records.indices.partitioningIndex { records[$0].revision >= revision }
     }
 
-    /// Drops the records up to `main` that are not in `kept`; returns their revisions in order.
-    mutating func compact(to main: Int64, keeping kept: Set<Revision>) -> [Revision] {
+    /// Drops the records of `revisions`, which are in order, and the tombstones before `main`;
+    /// returns the revisions of all that it dropped.
+    ///
+    /// After a restart the index lacks a tombstone whose key's earlier records are compacted.
+    mutating func compact(to main: Int64, dropping revisions: [Revision]) -> [Revision] {
+        var rest = revisions[...]
         var dropped: [Revision] = []
         records.removeAll { record in
-            guard record.revision.main <= main, !kept.contains(record.revision) else {
+            if record.revision == rest.first {
+                rest.removeFirst()
+            } else if !record.isTombstone || record.revision.main >= main {
                 return false
             }
             dropped.append(record.revision)

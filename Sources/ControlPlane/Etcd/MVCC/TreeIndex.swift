@@ -74,18 +74,18 @@ struct TreeIndex: Sendable {
         }
     }
 
-    /// Compacts every key; returns the revisions up to `main` that must stay.
-    mutating func compact(to main: Int64) -> Set<Revision> {
-        var kept = Set<Revision>(minimumCapacity: count)
+    /// Compacts every key; returns the revisions that are no longer needed, in order.
+    mutating func compact(to main: Int64) -> [Revision] {
+        var dropped: [Revision] = []
         for chunk in chunks.indices {
             for position in chunks[chunk].indices {
-                chunks[chunk][position].compact(to: main, kept: &kept)
+                chunks[chunk][position].compact(to: main, dropped: &dropped)
             }
             chunks[chunk].removeAll { $0.isEmpty }
         }
         chunks.removeAll { $0.isEmpty }
         count = chunks.reduce(0) { $0 + $1.count }
-        return kept
+        return dropped.sorted()
     }
 
     // MARK: - Chunks
