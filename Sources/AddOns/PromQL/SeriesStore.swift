@@ -59,15 +59,15 @@ package struct SeriesStore: Sendable {
     )] {
         let name = matchers.first { $0.name == Labels.name && $0.isEquality }?.value
         let candidates = name.map { [series[$0] ?? [:]] } ?? Array(series.values)
-        return candidates.joined().filter { entry in matchers.allSatisfy { $0.matches(entry.key) } }
-            .sorted { $0.key < $1.key }.map {
-                (
-                    $0,
-                    $1[
-                        Self.index(
-                            of: span.lowerBound, in: $1)..<Self.index(
-                                of: span.upperBound + 1, in: $1)]
-                )
+        let found = candidates.joined().filter { entry in
+            matchers.allSatisfy { $0.matches(entry.key) }
+        }
+        // `Labels.<` would sort the pairs of both sides for each comparison.
+        return found.map { (order: $0.key.pairs, labels: $0.key, points: $0.value) }
+            .sorted { $0.order.lexicographicallyPrecedes($1.order, by: <) }
+            .map { _, labels, points in
+                let first = Self.index(of: span.lowerBound, in: points)
+                return (labels, points[first..<Self.index(of: span.upperBound + 1, in: points)])
             }
     }
 
