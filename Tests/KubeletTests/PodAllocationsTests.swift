@@ -11,7 +11,8 @@ struct PodAllocationsTests {
 
     init() {
         allocations = PodAllocations(
-            simulation, allocatable: ["cpu": Quantity(2), "memory": Quantity(1 << 30)])
+            simulation,
+            allocatable: ["cpu": Quantity(2), "memory": Quantity(1 << 30), "pods": Quantity(3)])
     }
 
     private func pod(_ name: String, cpu: Value, _ spec: Value = [:]) -> Pod {
@@ -63,6 +64,16 @@ struct PodAllocationsTests {
         #expect(told.value == ["a"])
         #expect(cpu("1500m") == "1500m")
         #expect(allocations.pending("a") == nil)
+    }
+
+    @Test("a node refuses more pods than it offers, also pods that request nothing")
+    func podCount() {
+        for name in ["a", "b", "c"] { _ = allocations.granted(pod(name, cpu: "0")) }
+        let refusal = allocations.refusal(of: pod("d", cpu: "0"), node: nil)
+        #expect(refusal?.reason == "OutOfpods")
+        #expect(refusal?.message.hasSuffix("pods, requested: 1, used: 3, capacity: 3") == true)
+        allocations.forget("a")
+        #expect(allocations.refusal(of: pod("d", cpu: "0"), node: nil) == nil)
     }
 
     @Test("a pod that the scheduler did not choose the node for may be refused")
