@@ -15,6 +15,10 @@ struct NodeTests {
             try await cluster.simulation.sleep(for: .seconds(1))
             let node: Node = try await cluster.admin.get(name: "node-1")
             #expect(node.metadata.annotations["node.alpha.kubernetes.io/ttl"] == "0")
+            for number in 4...101 { try await cluster.admin.create(Node(name: "node-\(number)")) }
+            try await cluster.simulation.sleep(for: .seconds(20))
+            let later: Node = try await cluster.admin.get(name: "node-1")
+            #expect(later.metadata.annotations["node.alpha.kubernetes.io/ttl"] == "15")
         }
     }
 

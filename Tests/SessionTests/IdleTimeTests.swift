@@ -22,6 +22,7 @@ struct IdleTimeTests {
     /// Everything that skipped turns could have left different.
     private static let looks = [
         "etcdctl get --prefix /registry/leases -w json",
+        "etcdctl get --prefix /registry/minions -w json",
         "etcdctl endpoint hashkv -w json",
         "etcdctl endpoint status -w json",
         "kubectl get --raw /metrics",
@@ -70,6 +71,12 @@ struct IdleTimeTests {
         let count = "grep -acE '^(/registry.*/)?server5-node1' seen"
         let output = try play([command + " > seen &", "clock advance 20m", count]).output
         #expect(try #require(output.last.flatMap { Int($0) }) >= 120)
+    }
+
+    @Test("a watcher of nodes gets an unchanged status every five minutes")
+    func nodeStatus() throws {
+        let watch = "kubectl get node server5-node1 --watch-only --no-headers > seen &"
+        #expect(try play([watch, "clock advance 62m", "wc -l < seen"]).output.last == "12")
     }
 
     @Test("input after an interrupted jump finds the leases renewed")

@@ -5,6 +5,9 @@ import Simulation
 ///
 /// Reading costs nothing and never waits; what is read may be a moment old. All informers of a
 /// component share the objects' trees with the API server: nothing is copied.
+///
+/// Differs: a node's heartbeat updates an informer's cache but calls no handler, so that an idle
+/// cluster can skip it.
 package final class Informer<Kind: APIObject>: Sendable {
     /// One change to the cache.
     package enum Change: Sendable {
@@ -101,9 +104,10 @@ package final class Informer<Kind: APIObject>: Sendable {
         let name = object.namespacedName
         let old = state.value.objects.put(object, name)
         guard let old else { return tell(.added(object)) }
-        if old.metadata.resourceVersion != object.metadata.resourceVersion {
-            tell(.updated(old: old, new: object))
-        }
+        guard old.metadata.resourceVersion != object.metadata.resourceVersion,
+            !object.isHeartbeat(after: old)
+        else { return }
+        tell(.updated(old: old, new: object))
     }
 
     private func remove(_ object: Kind) {

@@ -27,8 +27,8 @@ package enum Defaults {
     static let settleTime = Duration.seconds(150)
     /// How long before the end of an idle span polls run again: longer than their longest period.
     static let pollLead = Duration.seconds(95)
-    /// The same for heartbeats: two of etcd's compaction intervals and a lease's renewal period.
-    static let heartbeatLead = Duration.seconds(615)
+    /// The same for heartbeats, without their period: over two of etcd's compaction intervals.
+    static let heartbeatLead = Duration.seconds(605)
 
     /// **Unit**: entries of the `History`; starting a pod takes about twenty.
     static let historyEntries = 12_000

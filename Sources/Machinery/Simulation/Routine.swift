@@ -23,8 +23,6 @@ package final class Routine: Sendable {
         case poll
         /// Overwrites a timestamp in one object. etcd keeps the old values for ten minutes.
         case heartbeat
-
-        var lead: Duration { self == .poll ? Defaults.pollLead : Defaults.heartbeatLead }
     }
 
     /// Consecutive turns that were skipped.
@@ -69,19 +67,23 @@ package final class Routine: Sendable {
     }
 
     let kind: Kind
+    /// How long before the end of an idle span the turns run again.
+    let lead: Duration
     private let leadNanoseconds: Int64
     /// The time from the end of a turn to the start of the next; called once for each turn.
     package let pause: @Sendable () -> Duration
     private let simulation: Simulation
     private let state: Confined<State>
 
-    /// `pause` may draw random numbers, from a generator that no other routine uses.
+    /// `pause` may draw random numbers, from a generator that no other routine uses. A heartbeat
+    /// that pauses longer than a lease does must give its `longestPause`.
     package init(
-        _ simulation: Simulation, _ kind: Kind = .poll,
+        _ simulation: Simulation, _ kind: Kind = .poll, longestPause: Duration = .seconds(10),
         every pause: @escaping @autoclosure @Sendable () -> Duration
     ) {
         (self.simulation, self.kind, self.pause) = (simulation, kind, pause)
-        leadNanoseconds = kind.lead.nanoseconds
+        lead = kind == .poll ? Defaults.pollLead : Defaults.heartbeatLead + longestPause
+        leadNanoseconds = lead.nanoseconds
         state = Confined(simulation, State())
     }
 

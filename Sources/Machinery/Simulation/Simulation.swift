@@ -121,7 +121,7 @@ package final class Simulation: Sendable {
         async throws(CancellationError)
     {
         if Task.isCancelled { throw CancellationError() }
-        let timer = Timer(purpose)
+        let timer = Timer(executor, purpose)
         state.value.timers.insert(timer, at: max(instant, now))
         let fired = await withTaskCancellationHandler {
             await timer.wait()
@@ -352,7 +352,7 @@ package final class Simulation: Sendable {
             guard let skipped = routine.applySkipped() else { continue }
             state.value.skippedTurns += skipped.count
             state.value.freshFrom = max(
-                state.value.freshFrom, skipped.end.advanced(by: routine.kind.lead))
+                state.value.freshFrom, skipped.end.advanced(by: routine.lead))
         }
     }
 

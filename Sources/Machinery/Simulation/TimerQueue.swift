@@ -109,9 +109,12 @@ final class Timer: @unchecked Sendable {
     }
 
     let purpose: Purpose
+    private let executor: SimulationExecutor
     private var state = State.idle
 
-    init(_ purpose: Purpose = .ordinary) { self.purpose = purpose }
+    init(_ executor: SimulationExecutor, _ purpose: Purpose = .ordinary) {
+        (self.executor, self.purpose) = (executor, purpose)
+    }
 
     var isOrdinary: Bool { if case .ordinary = purpose { true } else { false } }
 
@@ -131,6 +134,7 @@ final class Timer: @unchecked Sendable {
     }
 
     func end(fired: Bool) {
+        assert(executor.isCurrent, "a task was woken or cancelled from outside its simulation")
         switch state {
         case .idle: state = .over(fired: fired)
         case .waiting(let continuation):

@@ -18,7 +18,7 @@ package final class WaitQueue: Sendable {
     /// **Throws** `CancellationError` as soon as the task is cancelled.
     package func wait() async throws(CancellationError) {
         if Task.isCancelled { throw CancellationError() }
-        let turn = Timer()
+        let turn = Timer(simulation.executor)
         waiting.value.append(turn)
         let woken = await withTaskCancellationHandler {
             await turn.wait()
@@ -38,7 +38,7 @@ package final class WaitQueue: Sendable {
         async throws(CancellationError) -> Bool
     {
         let expired = Confined(simulation, false)
-        let turn = Timer()
+        let turn = Timer(simulation.executor)
         waiting.value.append(turn)
         let alarm = simulation.spawn("wait limit") { [simulation] in
             let end = simulation.now.advanced(by: duration)

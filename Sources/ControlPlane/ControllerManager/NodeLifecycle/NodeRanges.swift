@@ -36,6 +36,9 @@ struct NodeRanges: Reconciler {
             if case .deleted(let node) = change {
                 reconciler.given.value[node.metadata.name] = nil
                 reconciler.free.value = nil
+                for waiting in informers.nodes.list() where waiting.spec.podCIDRs.isEmpty {
+                    queue.add(waiting.namespacedName)
+                }
             } else {
                 if let range = change.object.spec.podCIDRs.first,
                     range != reconciler.given.value[change.object.metadata.name]

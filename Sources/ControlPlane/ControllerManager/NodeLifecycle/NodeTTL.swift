@@ -1,5 +1,6 @@
 import API
 import Client
+import Simulation
 
 /// Annotates nodes with how many seconds their kubelets may cache a Secret or a ConfigMap; the
 /// larger the cluster, the longer.
@@ -22,7 +23,12 @@ struct NodeTTL: Reconciler {
             "ttl-controller", of: Node.kind, simulation: client.simulation,
             reconciler: Self(nodes: informers.nodes, client: client))
         let queue = controller.queue
-        informers.nodes.onChange { queue.add($0.object.namespacedName) }
+        let current = Confined(client.simulation, 0)
+        informers.nodes.onChange { [nodes = informers.nodes] change in
+            let wanted = seconds(nodeCount: nodes.count)
+            let isNew = exchange(&current.value, with: wanted) != wanted
+            for node in isNew ? nodes.list() : [change.object] { queue.add(node.namespacedName) }
+        }
         controller.start(informers, in: &group)
     }
 

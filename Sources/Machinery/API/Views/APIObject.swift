@@ -19,9 +19,13 @@ package protocol APIObject: ValueView {
     static var resource: GroupVersionResource { get }
     static var kind: String { get }
     static var isNamespaced: Bool { get }
+    /// Whether the change from `old` only shows that the object's writer is alive.
+    func isHeartbeat(after old: Self) -> Bool
 }
 
 extension APIObject {
+    package func isHeartbeat(after old: Self) -> Bool { false }
+
     package static var groupVersionKind: GroupVersionKind {
         GroupVersionKind(resource.groupVersion, kind: kind)
     }

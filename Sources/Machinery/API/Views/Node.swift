@@ -31,6 +31,20 @@ package struct NodeStatus: ValueView {
         set { conditions.replace(newValue, where: { $0.type == type }) }
     }
 
+    /// Whether two statuses differ in nothing but `lastHeartbeatTime`.
+    package func isSameButForHeartbeats(as other: NodeStatus) -> Bool {
+        func timeless(_ status: NodeStatus) -> Value {
+            var status = status
+            status.conditions = status.conditions.map { condition in
+                var condition = condition
+                condition.lastHeartbeatTime = nil
+                return condition
+            }
+            return status.value
+        }
+        return self == other || timeless(self) == timeless(other)
+    }
+
     /// The address of this type (`InternalIP`, `Hostname`).
     package func address(_ type: String) -> String? { addresses.first { $0.type == type }?.address }
 }
@@ -62,4 +76,14 @@ package struct ContainerImage: ValueView {
 extension Node {
     /// The port of every kubelet's HTTPS server. Upstream: `KubeletPort`.
     package static let kubeletPort = 10_250
+
+    package func isHeartbeat(after old: Node) -> Bool {
+        func fixed(_ node: Node) -> [Object.Member] {
+            (node.value["metadata"].object ?? Object()).filter {
+                $0.name != "resourceVersion" && $0.name != "managedFields"
+            }
+        }
+        return spec == old.spec && status.isSameButForHeartbeats(as: old.status)
+            && fixed(self).elementsEqual(fixed(old), by: ==)
+    }
 }

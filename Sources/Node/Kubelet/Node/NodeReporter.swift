@@ -94,26 +94,60 @@ struct NodeReporter: Sendable {
     }
 
     /// Writes the node's status until the task is cancelled.
+    ///
+    /// Two routines share the work, because only one that always does the same can be skipped.
     func reportStatus() async {
         guard (try? await context.informers.waitUntilSynced()) != nil else { return }
-        var due = simulation.now
+        let written = Confined<SimulatedInstant?>(simulation, nil)
+        await withTaskGroup(of: Void.self) { group in
+            group.addTask { await repeatStatus(written) }
+            await reportChanges(written)
+        }
+    }
+
+    /// Writes the first status and each change, and notes in `written` when it did.
+    private func reportChanges(_ written: Confined<SimulatedInstant?>) async {
         let routine = Routine(simulation, every: Defaults.nodeStatusUpdateFrequency)
         await routine.run(startingNow: true) {
             guard let node = context.node else { return }
             let now = simulation.now
             let status = builder.status(old: node.status, now: now)
             tellOfReboot(old: node.status, new: status)
-            Routine.turn?.expire(at: due)
-            guard now >= due || !isSame(node.status, status) else { return }
-            let changes = MergePatch.create(
-                from: node.status.value.object ?? Object(), to: status.value.object ?? Object())
-            let written = try? await context.client.patch(
-                Node.self, name: name, subresource: "status", type: MediaType.mergePatch,
-                ["status": .object(changes)])
-            if written == nil { return }
-            due = now.advanced(by: Defaults.nodeStatusReportFrequency)
+            guard written.value == nil || !status.isSameButForHeartbeats(as: node.status),
+                await write(status, over: node)
+            else { return }
+            written.value = now
             reportTransitions(of: node, to: status)
         }
+    }
+
+    /// Writes an unchanged status again once the last one is five minutes old.
+    private func repeatStatus(_ written: Confined<SimulatedInstant?>) async {
+        let period = Defaults.nodeStatusReportFrequency
+        let pause = Confined(simulation, period)
+        await Routine(simulation, .heartbeat, longestPause: period, every: pause.value).run {
+            let now = simulation.now
+            let age = written.value?.duration(to: now) ?? .zero
+            pause.value = age < period ? period - age : Defaults.nodeStatusUpdateFrequency
+            if age >= period, let node = context.node {
+                let status = builder.status(old: node.status, now: now)
+                if status.isSameButForHeartbeats(as: node.status), await write(status, over: node) {
+                    (written.value, pause.value) = (now, period)
+                    return
+                }
+            }
+            Routine.turn?.expire()
+        }
+    }
+
+    /// Patches the node's status; false if that fails.
+    private func write(_ status: NodeStatus, over node: Node) async -> Bool {
+        let changes = MergePatch.create(
+            from: node.status.value.object ?? Object(), to: status.value.object ?? Object())
+        let written = try? await context.client.patch(
+            Node.self, name: name, subresource: "status", type: MediaType.mergePatch,
+            ["status": .object(changes)])
+        return written != nil
     }
 
     /// Differs: a node's first change to Ready after it registers has no Event.
@@ -143,19 +177,5 @@ struct NodeReporter: Sendable {
         context.recorder.record(
             Node(name: name), .warning, reason: "Rebooted",
             message: "Node \(name) has been rebooted, boot id: \(now)")
-    }
-
-    /// Whether two statuses differ in nothing but the times of their heartbeats.
-    private func isSame(_ left: NodeStatus, _ right: NodeStatus) -> Bool {
-        func timeless(_ status: NodeStatus) -> Value {
-            var status = status
-            status.conditions = status.conditions.map { condition in
-                var condition = condition
-                condition.lastHeartbeatTime = nil
-                return condition
-            }
-            return status.value
-        }
-        return timeless(left) == timeless(right)
     }
 }
