@@ -31,6 +31,12 @@ struct HoleFinderTests {
         #expect(try line("echo ${HOME:int}", "echo ${HOME:int}") == "echo $${HOME:int}")
     }
 
+    @Test("a pod's address is a hole even if it is the same everywhere")
+    func podAddress() throws {
+        #expect(try line("at 10.244.1.7:80", "at 10.244.1.7:80") == "at ${:ip}:80")
+        #expect(try line("at 10.96.0.1:443", "at 10.96.0.1:443") == "at 10.96.0.1:443")
+    }
+
     @Test("what differs is a hole of the narrowest type")
     func narrow() throws {
         #expect(try line("IP: 10.0.0.1", "IP: 10.244.3.77") == "IP: ${:ip}")

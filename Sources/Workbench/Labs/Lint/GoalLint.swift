@@ -51,6 +51,11 @@ struct GoalLint {
     /// The address of a pod in a line.
     private static func varying(in line: String) -> String? {
         line.split { !($0.isASCII && ($0.isNumber || $0 == ".")) }.map(String.init)
-            .first { HoleType.ip.accepts($0[...]) && $0.hasPrefix("10.244.") }
+            .first(where: isPodAddress)
+    }
+
+    /// Whether `word` is an address in the pods' network, which a transcript may not spell out.
+    static func isPodAddress(_ word: String) -> Bool {
+        word.hasPrefix("10.244.") && HoleType.ip.accepts(word[...])
     }
 }

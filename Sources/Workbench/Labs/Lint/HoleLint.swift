@@ -49,6 +49,8 @@ struct HoleLint {
         if hole.reference != nil { return nil }
         let values = found.compactMap(\.first)
         guard let first = values.first else { return nil }
+        // A pod that a learner makes again has another address, whatever the seed.
+        if hole.type == .ip, GoalLint.isPodAddress(first) { return nil }
         if isConstant { return texts.constantHole(hole.source, first) }
         let fitting = hole.type.narrower.first { type in
             values.allSatisfy { type.accepts($0[...]) }

@@ -35,7 +35,8 @@ struct HoleFinder {
         var drafts: [(lines: [[Piece]?], words: [Transcript.Word])] = []
         for index in inputs.indices {
             let outputs = takes.compactMap { index < $0.count ? $0[index] : nil }
-            drafts.append(draft(outputs, inputs[index]))
+            let (lines, words) = draft(outputs, inputs[index])
+            drafts.append((lines.map { $0?.flatMap(Self.hidingPodAddresses) }, words))
         }
         bind(drafts.flatMap { $0.lines.compactMap { $0 }.flatMap { $0 } })
         return drafts.map { draft in
@@ -45,6 +46,13 @@ struct HoleFinder {
                 },
                 words: draft.words)
         }
+    }
+
+    /// A pod's address becomes a hole even if all takes agree: a learner's pod may have another.
+    private static func hidingPodAddresses(in piece: Piece) -> [Piece] {
+        guard case .literal(let text) = piece, cut(text).contains(where: GoalLint.isPodAddress)
+        else { return [piece] }
+        return cut(text).map { GoalLint.isPodAddress($0) ? .hole(.ip, [$0]) : .literal($0) }
     }
 
     // MARK: - Lines
