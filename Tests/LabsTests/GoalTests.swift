@@ -99,6 +99,7 @@ struct GoalTests {
             ["(echo 7081 | tr 7081 8192)"], ["echo $(awk 'BEGIN{print 2^13}')"],
             ["echo 2918 | rev > a; cat a"], ["seq 9000 > /tmp/a", "tail /tmp/a"],
             ["echo 2918 | rev | tee a", "cp a b", "grep 8 b"], ["echo $((8191 + 1)) > a", "cat a"],
+            ["echo 2918 | rev > a", "sh -c 'cat a'"],
         ])
     func typed(_ lines: [String]) throws {
         var tracker = GoalTracker(try lab())

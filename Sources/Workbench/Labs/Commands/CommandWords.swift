@@ -35,7 +35,7 @@ struct CommandWords {
                 endWord()
                 rest = rest.drop { $0 == ">" || $0 == "<" || $0 == "&" }
                 redirection = character
-            default: word = (word ?? "") + String(character)
+            default: if word?.append(character) == nil { word = String(character) }
             }
         }
         endCommand()

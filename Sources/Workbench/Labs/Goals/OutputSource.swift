@@ -31,7 +31,7 @@ enum OutputSource: Comparable {
                 of: stage.prefix(1)
                     + stage.dropFirst().filter {
                         !computed.contains(Self.name($0))
-                    }, depth)
+                    }, computed, depth)
         }
         self = sources.max() ?? .nothing
     }
@@ -58,7 +58,9 @@ enum OutputSource: Comparable {
     private static let scripted: Set<String> = ["awk", "sed", "jq", "grep", "egrep", "fgrep"]
     private static let mostDepth = 4
 
-    private static func source(of stage: [String], _ depth: Int) -> OutputSource {
+    private static func source(of stage: [String], _ computed: Set<String>, _ depth: Int)
+        -> OutputSource
+    {
         let words = stage.drop { prefixes.contains(name($0)) }
         guard let first = words.first else { return .nothing }
         let (program, arguments) = (name(first), Array(words.dropFirst()))
@@ -70,10 +72,11 @@ enum OutputSource: Comparable {
         if scripted.contains(program) { return readsFile(program, arguments) ? .world : .arguments }
         guard depth < mostDepth else { return .world }
         if ["sh", "bash"].contains(program), arguments.count > 1, arguments[0] == "-c" {
-            return OutputSource(of: arguments[1], depth: depth + 1)
+            return OutputSource(of: arguments[1], computed: computed, depth: depth + 1)
         }
         // `eval` takes a whole line as one word.
-        return first.contains(" ") ? OutputSource(of: first, depth: depth + 1) : .world
+        return first.contains(" ")
+            ? OutputSource(of: first, computed: computed, depth: depth + 1) : .world
     }
 
     /// A program's name without its folder and without the brackets of a subshell.

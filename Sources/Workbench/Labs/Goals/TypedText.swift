@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Transcript
 
@@ -205,7 +206,7 @@ struct TypedText {
 
     /// The names before `=`, and those that `read` and `for` set.
     private static func assignments(in line: String) -> [String] {
-        var names = line.split(separator: "=").dropLast().map { part in
+        var names = line.parts(between: "=", omittingEmpty: true).dropLast().map { part in
             String(part.reversed().prefix(while: isNamePart).reversed())
         }
         let words = line.split { $0 == " " || $0 == ";" }.map(String.init)
