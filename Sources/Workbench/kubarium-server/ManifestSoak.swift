@@ -15,8 +15,9 @@ struct ManifestSoak {
 
     private static let steps = 40
     private static let afterwards = Duration.minutes(3)
-    /// **Unit**: seconds of the processor for each seed.
-    private static let secondsMax = 120
+    /// **Unit**: seconds of the processor for each seed. The heaviest seeds, in which a Job replaces
+    /// failing pods without pause, need half of it on a slow machine.
+    private static let secondsMax = 300
 
     /// Returns whether every seed left the cluster well.
     func run(seeds: UInt64, from first: UInt64) throws -> Bool {
