@@ -1,5 +1,6 @@
 import API
 
+/// Checks of the standard conditions that many kinds have in their status.
 extension Field {
     /// Validates a list of `meta/v1` conditions; each type may appear only once.
     ///

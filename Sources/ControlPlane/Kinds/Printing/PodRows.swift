@@ -1,7 +1,7 @@
 package import API
 import Simulation
 
-/// Pods and pod templates.
+/// The `kubectl get` tables for Pods and PodTemplates.
 ///
 /// Upstream: kubernetes pkg/printers/internalversion/printers.go printPod.
 enum PodRows {

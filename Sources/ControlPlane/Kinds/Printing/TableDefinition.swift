@@ -1,34 +1,6 @@
 package import API
 package import Simulation
 
-/// One column of a table.
-package struct TableColumn: Sendable {
-    var name: String
-    /// `string`, `integer`, `boolean` or `date`: how a client may sort it.
-    package var type: String
-    /// `name` marks the column by which `kubectl` knows an object.
-    var format: String
-    /// 0 is always shown, 1 only by `-o wide`.
-    var priority: Int
-    /// Differs: the table columns of built-in kinds have an empty description.
-    var description: String
-
-    package init(
-        name: String, type: String, format: String, priority: Int, description: String = ""
-    ) {
-        (self.name, self.type, self.format) = (name, type, format)
-        (self.priority, self.description) = (priority, description)
-    }
-
-    /// As a member of `columnDefinitions`.
-    var value: Value {
-        [
-            "name": .string(name), "type": .string(type), "format": .string(format),
-            "description": .string(description), "priority": .int(Int64(priority)),
-        ]
-    }
-}
-
 /// How objects of one resource become rows.
 package struct TableDefinition: Sendable {
     /// Makes the cells of one object, as many as there are columns.
@@ -57,5 +29,33 @@ package struct TableDefinition: Sendable {
                 format: name == "Name" ? "name" : "", priority: priority)
         }
         (self.areInOrder, self.cells) = (areInOrder, cells)
+    }
+}
+
+/// One column of a table.
+package struct TableColumn: Sendable {
+    var name: String
+    /// `string`, `integer`, `boolean` or `date`: how a client may sort it.
+    package var type: String
+    /// `name` marks the column by which `kubectl` knows an object.
+    var format: String
+    /// 0 is always shown, 1 only by `-o wide`.
+    var priority: Int
+    /// Differs: the table columns of built-in kinds have an empty description.
+    var description: String
+
+    package init(
+        name: String, type: String, format: String, priority: Int, description: String = ""
+    ) {
+        (self.name, self.type, self.format) = (name, type, format)
+        (self.priority, self.description) = (priority, description)
+    }
+
+    /// As a member of `columnDefinitions`.
+    var value: Value {
+        [
+            "name": .string(name), "type": .string(type), "format": .string(format),
+            "description": .string(description), "priority": .int(Int64(priority)),
+        ]
     }
 }

@@ -1,32 +1,6 @@
 package import API
 package import Simulation
 
-/// The options that a client can set when it requests objects as a table.
-package struct TableOptions: Sendable {
-    /// How much of each object its row carries.
-    package enum IncludeObject: String, Sendable {
-        case none = "None"
-        case metadata = "Metadata"
-        case object = "Object"
-    }
-
-    /// Ages are counted up to here.
-    package var now: SimulatedInstant
-    /// Leaves the column definitions out, as the later events of a watch do.
-    package var noHeaders: Bool
-    package var includeObject: IncludeObject
-    /// Of `meta.k8s.io`.
-    package var version: String
-
-    package init(
-        now: SimulatedInstant, noHeaders: Bool = false, includeObject: IncludeObject = .metadata,
-        version: String = "v1"
-    ) {
-        (self.now, self.noHeaders, self.includeObject) = (now, noHeaders, includeObject)
-        self.version = version
-    }
-}
-
 /// Server-side printing: objects as the `Table` that `kubectl get` asks for.
 ///
 /// Columns and their types are data in `TableDefinitions`; how a cell is made of an object stands
@@ -80,5 +54,31 @@ package enum TablePrinter {
             "kind": "PartialObjectMetadata", "apiVersion": .string("meta.k8s.io/\(version)"),
             "metadata": value["metadata"] ?? .object(Object()),
         ]
+    }
+}
+
+/// The options that a client can set when it requests objects as a table.
+package struct TableOptions: Sendable {
+    /// How much of each object its row carries.
+    package enum IncludeObject: String, Sendable {
+        case none = "None"
+        case metadata = "Metadata"
+        case object = "Object"
+    }
+
+    /// Ages are counted up to here.
+    package var now: SimulatedInstant
+    /// Leaves the column definitions out, as the later events of a watch do.
+    package var noHeaders: Bool
+    package var includeObject: IncludeObject
+    /// Of `meta.k8s.io`.
+    package var version: String
+
+    package init(
+        now: SimulatedInstant, noHeaders: Bool = false, includeObject: IncludeObject = .metadata,
+        version: String = "v1"
+    ) {
+        (self.now, self.noHeaders, self.includeObject) = (now, noHeaders, includeObject)
+        self.version = version
     }
 }

@@ -1,20 +1,3 @@
-/// Why a plugin refuses a node.
-package struct Rejection: Hashable, Sendable {
-    /// As counted in the pod's condition: `Insufficient cpu`, `node(s) had untolerated taint(s)`.
-    package var reasons: [String]
-    /// Whether evicting other pods could make room.
-    package var isResolvable: Bool
-
-    /// The values that the plugin compared, for `why`.
-    package var details: [String]
-
-    package init(_ reasons: [String], isResolvable: Bool, details: [String] = []) {
-        self.details = details
-        self.reasons = reasons
-        self.isResolvable = isResolvable
-    }
-}
-
 /// Decides whether a pod can run on a node.
 package protocol FilterPlugin: Sendable {
     var name: String { get }
@@ -49,4 +32,21 @@ package protocol PreFilterPlugin: Sendable {
 package protocol PreScorePlugin: Sendable {
     /// Nil if all nodes are the same to this plugin. `nodes` are those that passed the filters.
     func preScore(_ pod: PodInfo, _ nodes: [NodeInfo], _ cluster: Snapshot) -> (any ScorePlugin)?
+}
+
+/// Why a plugin refuses a node.
+package struct Rejection: Hashable, Sendable {
+    /// As counted in the pod's condition: `Insufficient cpu`, `node(s) had untolerated taint(s)`.
+    package var reasons: [String]
+    /// Whether evicting other pods could make room.
+    package var isResolvable: Bool
+
+    /// The values that the plugin compared, for `why`.
+    package var details: [String]
+
+    package init(_ reasons: [String], isResolvable: Bool, details: [String] = []) {
+        self.details = details
+        self.reasons = reasons
+        self.isResolvable = isResolvable
+    }
 }

@@ -3,26 +3,6 @@ import Client
 import Encoding
 import Simulation
 
-/// A pod's ResourceClaims at the start of its scheduling cycle.
-package struct PodDevices: Sendable {
-    /// Claims that have their devices already.
-    var allocated: [ResourceClaim] = []
-    /// Claims for which devices must be found on the pod's node.
-    var waiting: [ResourceClaim] = []
-    /// Nil for a pod that wants none.
-    var inventory: DeviceInventory?
-
-    package init() {}
-
-    var isEmpty: Bool { allocated.isEmpty && waiting.isEmpty }
-
-    /// What each waiting claim gets on a node; nil if one gets nothing.
-    func choice(on node: Node) -> [Value]? {
-        guard !waiting.isEmpty, let inventory else { return [] }
-        return DeviceAllocator.allocate(waiting, from: inventory, on: node)
-    }
-}
-
 /// Whether a node has the devices that a pod claims.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/dynamicresources, its Filter.
@@ -144,5 +124,25 @@ struct DeviceBinder: Sendable {
         if shown != result.metadata.resourceVersion {
             written.value[claim.metadata.uid] = result
         }
+    }
+}
+
+/// A pod's ResourceClaims at the start of its scheduling cycle.
+package struct PodDevices: Sendable {
+    /// Claims that have their devices already.
+    var allocated: [ResourceClaim] = []
+    /// Claims for which devices must be found on the pod's node.
+    var waiting: [ResourceClaim] = []
+    /// Nil for a pod that wants none.
+    var inventory: DeviceInventory?
+
+    package init() {}
+
+    var isEmpty: Bool { allocated.isEmpty && waiting.isEmpty }
+
+    /// What each waiting claim gets on a node; nil if one gets nothing.
+    func choice(on node: Node) -> [Value]? {
+        guard !waiting.isEmpty, let inventory else { return [] }
+        return DeviceAllocator.allocate(waiting, from: inventory, on: node)
     }
 }

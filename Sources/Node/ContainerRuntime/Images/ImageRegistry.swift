@@ -1,15 +1,5 @@
 package import Simulation
 
-/// Images that are made only when somebody asks for them.
-package protocol ImageSource: Sendable {
-    /// The repositories, and a description of their tags.
-    var offers: [(repository: String, tags: [String])] { get }
-    /// Whether the repository exists.
-    func has(_ repository: String) -> Bool
-    /// Nil if the repository or the tag does not exist.
-    func image(_ reference: ImageReference) -> Image?
-}
-
 /// Simulates all image registries: the images of a source, and those that were registered or pushed.
 package final class ImageRegistry: Sendable {
     private let simulation: Simulation
@@ -122,4 +112,14 @@ package final class ImageRegistry: Sendable {
     }
 
     private func pause(_ duration: Duration) async { try? await simulation.sleep(for: duration) }
+}
+
+/// Images that are made only when somebody asks for them.
+package protocol ImageSource: Sendable {
+    /// The repositories, and a description of their tags.
+    var offers: [(repository: String, tags: [String])] { get }
+    /// Whether the repository exists.
+    func has(_ repository: String) -> Bool
+    /// Nil if the repository or the tag does not exist.
+    func image(_ reference: ImageReference) -> Image?
 }
