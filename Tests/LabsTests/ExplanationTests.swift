@@ -285,6 +285,14 @@ struct ExplanationTests {
         #expect(goals.sentences.count == 1 && goals.reached == 0, "\(goals.sentences)")
     }
 
+    @Test("only the first goal of an object that does not exist is told")
+    func missingObject() throws {
+        let lab = try RealLab.lab("11-deployment")
+        let goals = OpenGoals(
+            lab.steps[0], facts: [], in: try RealLab.console(lab), Texts(.english))
+        #expect(goals.sentences == ["There is no Deployment web with three running pods yet."])
+    }
+
     @Test("a manifest is explained by its lines", arguments: changes)
     func manifests(_ from: String, _ to: String, _ error: String, _ says: [String]) {
         let own = Self.manifest.replacing(from, with: to)

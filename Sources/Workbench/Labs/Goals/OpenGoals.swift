@@ -7,8 +7,8 @@ struct OpenGoals {
     let count: Int
     /// How many of them are reached.
     let reached: Int
-    /// A sentence for each goal that is not reached. While `pod/NAME is Running` is not, later
-    /// goals that cannot be checked without that pod are left out.
+    /// A sentence for each goal that is not reached. Later goals are left out while they cannot be
+    /// checked, because their object does not exist or their pod is not running.
     let sentences: [String]
 
     /// `facts` are those that have not been seen yet.
@@ -22,11 +22,14 @@ struct OpenGoals {
             if case .differs(let reason) = view.holds(state) { unmet.append((state, reason)) }
         }
         var untold: Set<StateCondition> = []
-        for (pod, podReason) in unmet where pod.test == .isInState("Running") {
-            let later = step.checks.drop { $0 != pod }.dropFirst()
+        for (first, firstReason) in unmet {
+            let later = step.checks.drop { $0 != first }.dropFirst()
+            let isPod = first.test == .isInState("Running")
             for (state, reason) in unmet where later.contains(state) {
-                // The reason is the same if the pod does not exist.
-                if reason == podReason || state.command.hasPrefix("kubectl exec \(pod.name) ") {
+                // The reason is the same if the object does not exist.
+                if reason == firstReason && (isPod || state.command.isEmpty)
+                    || isPod && state.command.hasPrefix("kubectl exec \(first.name) ")
+                {
                     untold.insert(state)
                 }
             }
