@@ -42,6 +42,11 @@ struct KeyIndex: Sendable {
     /// Ends the current generation. The key must exist.
     mutating func tombstone(at revision: Revision) {
         precondition(current != nil, "only an existing key is deleted")
+        restoreTombstone(at: revision)
+    }
+
+    /// Like `tombstone`, where compaction has dropped the earlier revisions of the generation.
+    mutating func restoreTombstone(at revision: Revision) {
         generations[generations.count - 1].revisions.append(revision)
         generations.append(Generation())
     }
@@ -54,7 +59,7 @@ struct KeyIndex: Sendable {
             if isOver, let tombstone = generation.revisions.last, tombstone.main <= main {
                 return nil
             }
-            return generation.last(at: main)
+            return generation.position(at: main).map { generation.revisions[$0] }
         }
         return nil
     }
@@ -67,9 +72,7 @@ struct KeyIndex: Sendable {
         {
             dropped += generations.removeFirst().revisions
         }
-        guard generations[0].revisions.count > 1,
-            let seen = generations[0].revisions.lastIndex(where: { $0.main <= main })
-        else { return }
+        guard let seen = generations[0].position(at: main), seen > 0 else { return }
         dropped += generations[0].revisions[..<seen]
         generations[0].revisions.removeFirst(seen)
     }
@@ -93,6 +96,6 @@ struct Generation: Sendable {
     /// In ascending order; if the life is over, the last one is the tombstone.
     var revisions: [Revision] = []
 
-    /// The newest revision that is not after `main`.
-    func last(at main: Int64) -> Revision? { revisions.last { $0.main <= main } }
+    /// The position of the newest revision that is not after `main`.
+    func position(at main: Int64) -> Int? { revisions.lastIndex { $0.main <= main } }
 }

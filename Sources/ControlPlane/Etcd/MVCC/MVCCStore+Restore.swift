@@ -43,8 +43,9 @@ extension MVCCStore {
         } else if previous != nil {
             index.tombstone(key, at: record.revision)
             lessor.attach(key, from: previous?.lease ?? 0, to: 0)
-        } else if record.revision.main > compactRevision {
-            // Only the revision of the compaction itself may delete what is no longer there.
+        } else if record.revision.main <= compactRevision {
+            index.restoreTombstone(key, at: record.revision)
+        } else {
             throw .disk("a deletion of a key that did not exist")
         }
     }

@@ -42,7 +42,9 @@ struct MVCCStore: Sendable {
         guard main > compactRevision else { throw .compacted(compactRevision: compactRevision) }
         guard main <= revision else { throw .futureRevision }
         compactRevision = main
-        return log.compact(to: main, dropping: index.compact(to: main))
+        let dropped = index.compact(to: main)
+        log.drop(dropped)
+        return dropped
     }
 
     /// Counts `count` puts to `key` without storing them; they would be compacted before any read.

@@ -54,23 +54,14 @@ struct RevisionLog: Sendable {
         return records.indices.partitioningIndex { records[$0].revision >= revision }
     }
 
-    /// Drops the records of `revisions`, which are in order, and the tombstones before `main`;
-    /// returns the revisions of all that it dropped.
-    ///
-    /// After a restart the index lacks a tombstone whose key's earlier records are compacted.
-    mutating func compact(to main: Int64, dropping revisions: [Revision]) -> [Revision] {
+    /// Drops the records of `revisions`, which are in order.
+    mutating func drop(_ revisions: [Revision]) {
         var rest = revisions[...]
-        var dropped: [Revision] = []
         records.removeAll { record in
-            if record.revision == rest.first {
-                rest.removeFirst()
-            } else if !record.isTombstone || record.revision.main >= main {
-                return false
-            }
-            dropped.append(record.revision)
+            guard record.revision == rest.first else { return false }
+            rest.removeFirst()
             byteCount -= record.byteCount
             return true
         }
-        return dropped
     }
 }

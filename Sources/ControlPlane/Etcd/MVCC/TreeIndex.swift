@@ -56,6 +56,14 @@ struct TreeIndex: Sendable {
         chunks[place.chunk][place.position].tombstone(at: revision)
     }
 
+    /// Records a deletion of `key` whose earlier revisions are compacted.
+    mutating func restoreTombstone(_ key: Key, at revision: Revision) {
+        let missing = self.place(of: key)
+        if !missing.isFound { insert(KeyIndex(key: key), at: missing) }
+        let place = self.place(of: key)
+        chunks[place.chunk][place.position].restoreTombstone(at: revision)
+    }
+
     /// Visits the keys of `range` in order until `body` returns false.
     func forEach(in range: KeyRange, _ body: (KeyIndex) -> Bool) {
         if case .key(let key) = range {
