@@ -3,45 +3,59 @@ import Encoding
 
 /// The labels that identify a series; its name is the label `__name__`. An empty value is no label.
 package struct Labels: Hashable, Comparable, Sendable, CustomStringConvertible {
-    private var values: [String: String]
+    /// One label.
+    package struct Pair: Hashable, Sendable {
+        package let key: String
+        package let value: String
+    }
+
+    /// **Order**: by name.
+    package private(set) var pairs: [Pair] = []
 
     /// The label that holds a metric's name.
     package static let name = "__name__"
 
     /// A set with these labels.
-    package init(_ values: [String: String] = [:]) { self.values = values.filter { !$1.isEmpty } }
+    package init(_ values: [String: String] = [:]) {
+        for (name, value) in values { self[name] = value }
+    }
 
     /// The value of a label; empty if it is missing.
     package subscript(name: String) -> String {
-        get { values[name] ?? "" }
-        set { values[name] = newValue.isEmpty ? nil : newValue }
+        get { pairs.first { $0.key == name }?.value ?? "" }
+        set {
+            let place = pairs.partitioningIndex { $0.key >= name }
+            if place < pairs.count, pairs[place].key == name { pairs.remove(at: place) }
+            if !newValue.isEmpty { pairs.insert(Pair(key: name, value: newValue), at: place) }
+        }
     }
-
-    /// **Order**: by name.
-    package var pairs: [(key: String, value: String)] { values.sorted(by: <) }
 
     /// The labels whose names pass the test.
     package func filter(_ isKept: (String) -> Bool) -> Labels {
-        Labels(values.filter { isKept($0.key) })
+        var kept = self
+        kept.pairs.removeAll { !isKept($0.key) }
+        return kept
     }
 
     /// These labels and `others`, which win.
     package func merging(_ others: [String: String]) -> Labels {
-        Labels(values.merging(others) { $1 })
+        others.reduce(into: self) { $0[$1.key] = $1.value }
     }
 
     /// Without the metric's name.
     package var unnamed: Labels { filter { $0 != Self.name } }
 
     /// As the HTTP API has them.
-    package var json: Value { .object(Object(pairs.map { ($0, .string($1)) })) }
+    package var json: Value { .object(Object(pairs.map { ($0.key, .string($0.value)) })) }
 
     package var description: String {
-        "{" + pairs.map { "\($0)=\(GoText.quoted($1))" }.joined(separator: ", ") + "}"
+        "{" + pairs.map { "\($0.key)=\(GoText.quoted($0.value))" }.joined(separator: ", ") + "}"
     }
 
     package static func < (left: Labels, right: Labels) -> Bool {
-        left.pairs.lexicographicallyPrecedes(right.pairs, by: <)
+        left.pairs.lexicographicallyPrecedes(right.pairs) {
+            ($0.key, $0.value) < ($1.key, $1.value)
+        }
     }
 }
 

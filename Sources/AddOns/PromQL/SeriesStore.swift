@@ -62,10 +62,8 @@ package struct SeriesStore: Sendable {
         let found = candidates.joined().filter { entry in
             matchers.allSatisfy { $0.matches(entry.key) }
         }
-        // `Labels.<` would sort the pairs of both sides for each comparison.
-        return found.map { (order: $0.key.pairs, labels: $0.key, points: $0.value) }
-            .sorted { $0.order.lexicographicallyPrecedes($1.order, by: <) }
-            .map { _, labels, points in
+        return found.sorted { $0.key < $1.key }
+            .map { labels, points in
                 let first = Self.index(of: span.lowerBound, in: points)
                 return (labels, points[first..<Self.index(of: span.upperBound + 1, in: points)])
             }

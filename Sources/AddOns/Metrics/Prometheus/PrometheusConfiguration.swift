@@ -73,8 +73,9 @@ struct Relabeling: Sendable {
                 result[entry["target_label"].string ?? ""] = text
             }
         case .labelmap:
-            for (name, value) in labels.pairs {
-                if let new = pattern.expand(replacement, matching: name) { result[new] = value }
+            for label in labels.pairs {
+                guard let new = pattern.expand(replacement, matching: label.key) else { continue }
+                result[new] = label.value
             }
         }
         return result

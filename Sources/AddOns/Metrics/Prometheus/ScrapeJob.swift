@@ -98,7 +98,8 @@ struct ScrapeJob: Sendable {
             Sample(Labels([Labels.name: "up"]), target.error.isEmpty ? 1 : 0),
             Sample(Labels([Labels.name: "scrape_samples_scraped"]), Double(samples.count)),
         ]
-        for (name, value) in target.labels.pairs {
+        for label in target.labels.pairs {
+            let (name, value) = (label.key, label.value)
             for index in samples.indices {
                 let own = samples[index].labels[name]
                 if !own.isEmpty { samples[index].labels["exported_" + name] = own }
