@@ -162,12 +162,12 @@ package final class SchedulerProcess: Sendable {
         case .added: state.value.cache.setNode(node)
         case .updated(let old, _):
             state.value.cache.setNode(node)
-            // A heartbeat changes nothing that a pod could have waited for.
-            let isHeartbeat =
+            // Only these can make room for a pod that waits.
+            let offersTheSame =
                 old.spec == node.spec
                 && old.metadata.value["labels"] == node.metadata.value["labels"]
                 && old.status.value["allocatable"] == node.status.value["allocatable"]
-            if isHeartbeat { return }
+            if offersTheSame { return }
         }
         roomMayBeFree()
     }
