@@ -13,6 +13,7 @@
 ///
 /// Rules for the caller: use it for what several tasks read and write *between* two awaits, as a
 /// kernel's tables; give state with asynchronous users of its own an `actor`.
+@usableFromInline
 package final class Confined<Value>: @unchecked Sendable {
     private let executor: SimulationExecutor
     @usableFromInline var storage: Value

@@ -27,7 +27,8 @@ package enum Defaults {
     static let settleTime = Duration.seconds(150)
     /// How long before the end of an idle span polls run again: longer than their longest period.
     static let pollLead = Duration.seconds(95)
-    /// The same for heartbeats, without their period: over two of etcd's compaction intervals.
+    /// How long before the end of an idle span heartbeats run again; a `Routine` adds its period.
+    /// etcd keeps old revisions for up to ten minutes, and none of those may be a skipped one.
     static let heartbeatLead = Duration.seconds(605)
 
     /// **Unit**: entries of the `History`; starting a pod takes about twenty.

@@ -68,8 +68,7 @@ package final class Routine: Sendable {
 
     let kind: Kind
     /// How long before the end of an idle span the turns run again.
-    let lead: Duration
-    private let leadNanoseconds: Int64
+    let leadNanoseconds: Int64
     /// The time from the end of a turn to the start of the next; called once for each turn.
     package let pause: @Sendable () -> Duration
     private let simulation: Simulation
@@ -82,7 +81,7 @@ package final class Routine: Sendable {
         every pause: @escaping @autoclosure @Sendable () -> Duration
     ) {
         (self.simulation, self.kind, self.pause) = (simulation, kind, pause)
-        lead = kind == .poll ? Defaults.pollLead : Defaults.heartbeatLead + longestPause
+        let lead = kind == .poll ? Defaults.pollLead : Defaults.heartbeatLead + longestPause
         leadNanoseconds = lead.nanoseconds
         state = Confined(simulation, State())
     }

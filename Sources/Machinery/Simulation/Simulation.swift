@@ -352,7 +352,7 @@ package final class Simulation: Sendable {
             guard let skipped = routine.applySkipped() else { continue }
             state.value.skippedTurns += skipped.count
             state.value.freshFrom = max(
-                state.value.freshFrom, skipped.end.advanced(by: routine.lead))
+                state.value.freshFrom, skipped.end.advanced(byNanoseconds: routine.leadNanoseconds))
         }
     }
 
