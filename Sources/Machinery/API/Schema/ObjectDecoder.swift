@@ -160,7 +160,6 @@ struct ObjectDecoder {
         }
         var members: [Object.Member] = []
         members.reserveCapacity(object.count + 2)
-        // By position: a field's schema is too large to be copied.
         for index in slots.indices {
             if let slot = slots[index] {
                 members.append((type.fields[index].name, slot))

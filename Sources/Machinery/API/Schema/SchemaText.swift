@@ -1,3 +1,5 @@
+import Encoding
+
 /// Reads the compact form in which `SchemaData` keeps the types of a group.
 ///
 /// ```
@@ -31,73 +33,63 @@ struct SchemaText {
     }
 
     private func type(_ name: String, lines: String) -> TypeSchema {
-        let words = lines.utf8.split(separator: UInt8(ascii: "\n")).map {
-            $0.split(separator: UInt8(ascii: " ")).map(Substring.init)
+        let words = lines.parts(between: "\n", omittingEmpty: true).map {
+            $0.parts(between: " ", omittingEmpty: true)
         }
         return TypeSchema(
             name: name, fields: words.dropFirst().filter { $0.count >= 3 }.map(field),
             isAtomic: words[0].count > 1)
     }
 
-    private func field(_ words: [Substring]) -> FieldSchema {
-        var field = FieldSchema(name: String(words[0]), type: type(words[2]))
-        field.message = FieldSchema.Message(rawValue: String(words[2]))
-        if words[1] != "-" {
-            field.protobufPath = Self.parts(of: words[1], at: "/").compactMap { Int($0) }
+    private func field(_ words: [String]) -> FieldSchema {
+        let (type, options) = (type(words[2]), words.dropFirst(3))
+        /// What follows `name:` in one of the options.
+        func detail(_ name: String) -> String? {
+            options.first { $0.hasPrefix(name) }.map { String($0.dropFirst(name.count)) }
         }
-        for word in words.dropFirst(3) {
-            switch word {
-            case "!": field.isRequired = true
-            case "atomic": field.list = .atomic
-            case "set": field.list = .set
-            case "whole": field.isAtomic = true
-            case "parts": field.isGranular = true
-            case "omit": field.zero = .omitted
-            case "zero": field.zero = .written
-            case "null": field.zero = .writtenAsNull
-            default: readDetail(word, into: &field)
-            }
-        }
-        let isCollection =
-            if case .array = field.type { true } else if case .map = field.type { true } else {
-                false
-            }
-        if isCollection, !field.isRequired, field.zero == .kept, !words.contains("keep") {
-            field.zero = .omitted
-        }
-        return field
+        let list: FieldSchema.ListKind? =
+            options.contains("atomic")
+            ? .atomic
+            : options.contains("set")
+                ? .set : detail("map:").map { .map(keys: $0.parts(between: ",")) }
+        return FieldSchema(
+            name: words[0], type: type,
+            protobufPath: words[1].parts(between: "/").compactMap { Int($0) },
+            isRequired: options.contains("!"), list: list,
+            patch: detail("patch:").map(Self.patchRule),
+            allowed: detail("enum:")?.parts(between: "|") ?? [],
+            defaultValue: detail("default:").flatMap { try? JSONParser.parse($0) },
+            isAtomic: options.contains("whole"), isGranular: options.contains("parts"),
+            zero: Self.zeroRule(of: type, options), message: FieldSchema.Message(rawValue: words[2])
+        )
     }
 
-    private func readDetail(_ word: Substring, into field: inout FieldSchema) {
-        let parts = Self.parts(of: word, at: ":")
-        guard parts.count > 1 else { return }
-        switch parts[0] {
-        case "map": field.list = .map(keys: Self.parts(of: parts[1], at: ",").map(String.init))
-        case "default":
-            field.defaultValue = try? JSONParser.parse(String(word.dropFirst("default:".count)))
-        case "enum":
-            field.allowed = Self.parts(of: word.dropFirst("enum:".count), at: "|").map(String.init)
-        case "patch":
-            let strategies = Self.parts(of: parts[1], at: ",")
-            field.patch = FieldSchema.PatchRule(
-                merges: strategies.contains("merge"),
-                retainsKeys: strategies.contains("retainKeys"),
-                mergeKey: parts.count > 2 ? String(parts[2]) : nil)
-        default: break
+    private static func zeroRule(
+        of type: FieldType, _ options: ArraySlice<String>
+    ) -> FieldSchema.ZeroRule {
+        if options.contains("omit") { return .omitted }
+        if options.contains("zero") { return .written }
+        if options.contains("null") { return .writtenAsNull }
+        switch type {
+        case .array, .map:
+            return options.contains("!") || options.contains("keep") ? .kept : .omitted
+        default: return .kept
         }
     }
 
-    /// Split as bytes, which is many times faster than by characters.
-    private static func parts(of text: Substring, at separator: Unicode.Scalar) -> [Substring] {
-        text.utf8.split(
-            separator: UInt8(ascii: separator), omittingEmptySubsequences: false
-        ).map(Substring.init)
+    /// Reads `merge,retainKeys:name`.
+    private static func patchRule(_ text: String) -> FieldSchema.PatchRule {
+        let parts = text.parts(between: ":")
+        let strategies = parts[0].parts(between: ",")
+        return FieldSchema.PatchRule(
+            merges: strategies.contains("merge"), retainsKeys: strategies.contains("retainKeys"),
+            mergeKey: parts.dropFirst().first)
     }
 
-    private func type(_ text: Substring) -> FieldType {
+    private func type(_ text: String) -> FieldType {
         switch text.utf8.first {
-        case UInt8(ascii: "["): return .array(type(Substring(text.utf8.dropFirst(2))))
-        case UInt8(ascii: "{"): return .map(type(Substring(text.utf8.dropFirst(2))))
+        case UInt8(ascii: "["): return .array(type(String(text.dropFirst(2))))
+        case UInt8(ascii: "{"): return .map(type(String(text.dropFirst(2))))
         default: break
         }
         switch text {
@@ -114,7 +106,7 @@ struct SchemaText {
         case "raw", "fieldsV1", "json", "any", "schemaOrArray", "schemaOrBool": return .any
         default:
             let isQualified = text.utf8.contains(UInt8(ascii: "/"))
-            return .object(isQualified ? String(text) : "\(group).\(text)")
+            return .object(isQualified ? text : "\(group).\(text)")
         }
     }
 }

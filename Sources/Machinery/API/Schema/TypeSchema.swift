@@ -2,12 +2,12 @@
 ///
 /// Read by `SchemaText` from `SchemaData`, which `make generate` writes from facts read off a running
 /// API server.
-package struct TypeSchema: Sendable {
+package final class TypeSchema: Sendable {
     /// Unique among all types: `core/v1.PodSpec`, `meta/v1.ObjectMeta`.
-    package var name: String
-    package var fields: [FieldSchema]
+    package let name: String
+    package let fields: [FieldSchema]
     /// Merged as a whole by server-side apply (`map-atomic`).
-    package var isAtomic: Bool
+    package let isAtomic: Bool
 
     /// The positions of the fields that protobuf has, in the order of their numbers: those of one
     /// embedded message stand together.
@@ -33,33 +33,37 @@ package struct TypeSchema: Sendable {
 }
 
 /// One field of a type, and how lists and patches treat it.
-package struct FieldSchema: Sendable {
-    package var name: String
-    package var type: FieldType
+///
+/// A class, because decoding passes a field along for each member, and a struct would be copied.
+package final class FieldSchema: Sendable {
+    package let name: String
+    package let type: FieldType
     /// The path of protobuf field numbers, outermost first as in `schema.txt` (`1/3`: field 3 of
     /// the message in field 1 is `[1, 3]`); empty if the field has none.
-    package var protobufPath: [Int]
-    package var isRequired: Bool
-    package var list: ListKind?
+    package let protobufPath: [Int]
+    package let isRequired: Bool
+    package let list: ListKind?
     /// For strategic merge patch; nil replaces the field as a whole.
-    package var patch: PatchRule?
-    package var allowed: [String]
+    package let patch: PatchRule?
+    package let allowed: [String]
     /// What the API server fills in when the field is missing.
-    package var defaultValue: Value?
+    package let defaultValue: Value?
     /// A map that server-side apply replaces as a whole (`map-atomic`).
-    package var isAtomic: Bool
+    package let isAtomic: Bool
     /// Taken apart by server-side apply although its type is not elsewhere (`map-granular`).
-    package var isGranular = false
-    package var zero: ZeroRule
+    package let isGranular: Bool
+    package let zero: ZeroRule
     /// For a field of type `any`; nil for one that travels as JSON within protobuf.
-    package var message: Message?
+    package let message: Message?
 
     package init(
         name: String, type: FieldType, protobufPath: [Int] = [], isRequired: Bool = false,
         list: ListKind? = nil, patch: PatchRule? = nil, allowed: [String] = [],
-        isAtomic: Bool = false, zero: ZeroRule = .kept
+        defaultValue: Value? = nil, isAtomic: Bool = false, isGranular: Bool = false,
+        zero: ZeroRule = .kept, message: Message? = nil
     ) {
-        (self.isAtomic, self.zero) = (isAtomic, zero)
+        (self.defaultValue, self.message) = (defaultValue, message)
+        (self.isAtomic, self.isGranular, self.zero) = (isAtomic, isGranular, zero)
         (self.name, self.type, self.protobufPath) = (name, type, protobufPath)
         (self.isRequired, self.list, self.patch, self.allowed) = (isRequired, list, patch, allowed)
     }

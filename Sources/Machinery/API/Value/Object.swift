@@ -8,7 +8,7 @@ package struct Object: Sendable {
     package typealias Member = (name: String, value: Value)
 
     /// Few enough in practice that a walk beats a hash: half of all objects have under six members.
-    @usableFromInline private(set) var members: [Member]
+    private(set) var members: [Member]
     /// Set for many members in the order of their names, as in a large ConfigMap; they are bisected.
     private var isSorted = false
 
@@ -48,8 +48,8 @@ package struct Object: Sendable {
         members.indices.dropFirst().allSatisfy { members[$0 - 1].name < members[$0].name }
     }
 
-    @inlinable package var count: Int { members.count }
-    @inlinable package var isEmpty: Bool { members.isEmpty }
+    package var count: Int { members.count }
+    package var isEmpty: Bool { members.isEmpty }
     package var names: [String] { members.map(\.name) }
 
     /// The value called `name`; assigning nil removes it, assigning to a new name appends it.
@@ -100,11 +100,12 @@ package struct Object: Sendable {
     }
 }
 
-// Inlined, because a loop in another module would make several calls for each member.
 extension Object: RandomAccessCollection {
-    @inlinable package var startIndex: Int { 0 }
-    @inlinable package var endIndex: Int { members.count }
-    @inlinable package subscript(position: Int) -> Member { members[position] }
+    package var startIndex: Int { 0 }
+    package var endIndex: Int { members.count }
+    package subscript(position: Int) -> Member { members[position] }
+    /// The array's own, so that a loop in another module makes no call for each member.
+    package func makeIterator() -> IndexingIterator<[Member]> { members.makeIterator() }
 }
 
 extension Object: Hashable {
