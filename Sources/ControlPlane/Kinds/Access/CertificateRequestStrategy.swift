@@ -136,7 +136,7 @@ struct CertificateRequestStrategy: Strategy {
     ) -> [FieldError] {
         let path: FieldPath = "status.conditions"
         let conditions = Field(object)["status"]["conditions"].items
-        let types = conditions.map(\.["type"].text)
+        let types = conditions.map { $0["type"].text }
         var errors = conditions.filter { Self.verdicts.contains($0["type"].text) }
             .flatMap { $0["status"].mustBeOneOf("True") }
         for condition in conditions {

@@ -88,7 +88,7 @@ enum JobValidation {
     private static func failurePolicy(_ spec: Field) -> [FieldError] {
         let rules = spec["podFailurePolicy"]["rules"]
         let containers = ["containers", "initContainers"].flatMap {
-            spec["template"]["spec"][$0].items.map(\.["name"].text)
+            spec["template"]["spec"][$0].items.map { container in container["name"].text }
         }
         if rules.items.count > rulesMax { rules.tooMany(rulesMax) }
         for rule in rules.items {
