@@ -1,3 +1,5 @@
+import API
+import Client
 import Cluster
 import Encoding
 import Simulation
@@ -22,6 +24,25 @@ struct GrowthTests {
     @Test("a Deployment of 2,000 pods with a Service is at most ten times the work of 200")
     func pods() throws {
         #expect(try work(nodes: 21, pods: 2000) <= 10 * work(nodes: 21, pods: 200))
+    }
+
+    @Test("a list by name, as `kubectl wait` sends for each object, looks at that object alone")
+    func listByName() throws {
+        let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)
+        try cluster.boot()
+        try cluster.simulation.run {
+            for number in 0..<200 {
+                try await cluster.admin.create(ConfigMap(namespace: "default", name: "c\(number)"))
+            }
+            try await cluster.simulation.sleep(for: .seconds(1))
+            let before = cluster.simulation.examined
+            for (name, expected) in [("c1", ["c1"]), ("c", []), ("z", [])] {
+                let list = try await cluster.admin.list(
+                    ConfigMap.self, namespace: "default", fieldSelector: "metadata.name=\(name)")
+                #expect(list.items.map(\.metadata.name) == expected)
+            }
+            #expect(cluster.simulation.examined - before < 100)
+        }
     }
 
     @Test("a thousand machines have addresses and pod blocks of their own")

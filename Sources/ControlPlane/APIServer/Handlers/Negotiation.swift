@@ -143,8 +143,8 @@ struct Negotiation: Sendable {
 
     /// The parts of `Accept`, the most wanted first.
     private static func clauses(_ accept: String) -> [Clause] {
-        let clauses = accept.split(separator: ",").map { text in
-            var parts = text.split(separator: ";").map { Self.trimmed($0) }
+        let clauses = accept.parts(between: ",", omittingEmpty: true).map { text in
+            var parts = text.parts(between: ";", omittingEmpty: true).map(Self.trimmed)
             let type = parts.isEmpty ? "" : parts.removeFirst()
             var parameters: [String: String] = [:]
             for part in parts {
@@ -190,10 +190,8 @@ struct Negotiation: Sendable {
         }
     }
 
-    private static func trimmed(_ text: Substring) -> String {
-        var text = text
-        while text.first == " " || text.first == "\t" { text.removeFirst() }
-        while text.last == " " || text.last == "\t" { text.removeLast() }
-        return String(text)
+    private static func trimmed(_ text: String) -> String {
+        func isBlank(_ byte: UInt8?) -> Bool { byte == 0x20 || byte == 0x09 }
+        return isBlank(text.utf8.first) || isBlank(text.utf8.last) ? text.trimmed : text
     }
 }

@@ -77,9 +77,15 @@ extension ResourceStore {
     }
 
     func selection(namespace: String, options: ListOptions) -> ListSelection {
-        ListSelection(
+        var selection = ListSelection(
             keyPrefix: resource.keyPrefix(namespace: namespace), labels: options.labels,
             fields: options.fields)
+        if !resource.isNamespaced || !namespace.isEmpty {
+            selection.onlyKey = options.fields.exactValue(of: "metadata.name").map {
+                resource.key(namespace: namespace, name: $0)
+            }
+        }
+        return selection
     }
 
     private func exact(
@@ -131,9 +137,8 @@ extension ResourceStore {
         _ entries: ArraySlice<CachedObjects.Entry>, _ selection: ListSelection, limit: Int,
         revision: Int64, continueRevision: Int64
     ) async throws(Status) -> ListResult {
-        let entries = try await converted(entries)
-        // A name in one place is one key: nothing can be left.
-        let limit = namesOneObject(selection) ? 0 : limit
+        let entries = try await converted(selection.candidates(in: entries))
+        simulation.examined += entries.count
         var items: [Value] = []
         if limit == 0 { items.reserveCapacity(entries.count) }
         for (offset, entry) in entries.enumerated() where selection.matches(entry.object) {
@@ -149,11 +154,6 @@ extension ResourceStore {
                 remaining: selection.selectsAll ? left : nil)
         }
         return ListResult(items: items, revision: revision)
-    }
-
-    private func namesOneObject(_ selection: ListSelection) -> Bool {
-        (!resource.isNamespaced || selection.keyPrefix != resource.keyPrefix)
-            && selection.fields.requirements.contains { $0.field == "metadata.name" && $0.isEqual }
     }
 
     /// The entries with their objects as a webhook converts them, all in one question, so that a

@@ -1,4 +1,5 @@
 package import API
+import Encoding
 
 /// Which objects of a resource a list or a watch is about.
 ///
@@ -8,6 +9,8 @@ package struct ListSelection: Sendable {
     package var keyPrefix: String
     package var labels: Selector
     package var fields: FieldSelector
+    /// The only key that can match, if the selection names one object.
+    var onlyKey: String?
     private let readers: [FieldReader]
 
     package init(
@@ -15,6 +18,14 @@ package struct ListSelection: Sendable {
     ) {
         (self.keyPrefix, self.labels, self.fields) = (keyPrefix, labels, fields)
         readers = fields.requirements.map { FieldReader($0) }
+    }
+
+    /// Those of `entries`, which are in the order of their keys, that may match.
+    func candidates(
+        in entries: ArraySlice<CachedObjects.Entry>
+    ) -> ArraySlice<CachedObjects.Entry> {
+        guard let onlyKey else { return entries }
+        return entries[entries.partitioningIndex { $0.key >= onlyKey }...].prefix(1)
     }
 
     /// A field that selected objects have exactly this value in, such as a kubelet's `spec.nodeName`.

@@ -149,7 +149,7 @@ final class WatchCache: Sendable {
             }
             for event in events { _ = watcher.offer(event) }
         } else {
-            for entry in entries(prefix: selection.keyPrefix) {
+            for entry in selection.candidates(in: entries(prefix: selection.keyPrefix)) {
                 watcher.begin(with: entry, now: simulation.now)
             }
             if let initialEnd { watcher.send(initialEnd) }
