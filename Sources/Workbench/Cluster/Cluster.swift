@@ -3,6 +3,7 @@ package import Client
 package import ContainerRuntime
 package import Etcd
 import ImageCatalog
+import Kubectl
 import Machine
 import PKI
 package import PodNetwork
@@ -40,6 +41,7 @@ package final class Cluster: Sendable {
     private let positions: [String: Int]
     let server: ServerSlot
     let serverTrust: ServerTrust
+    let kubectlMemory: KubectlMemory
     /// The Internet, as far as there is one.
     let outside: OutsideWorld
     /// Those that run in pods.
@@ -80,6 +82,7 @@ package final class Cluster: Sendable {
                     external?.record.origin ?? etcdGroup?.origin ?? store.origin, simulation))
         } catch { throw ClusterError(error.description) }
         serverTrust = ServerTrust(simulation, chain: pki.apiServer.chain)
+        kubectlMemory = KubectlMemory(simulation)
         hosts = Confined(simulation, [])
         let networks = topology.machines.map { [network] in
             network.makeHost($0.name, addresses: [$0.address])

@@ -54,7 +54,7 @@ package struct KubectlProgram: Program {
             standardError: process.error, terminal: process.streams.terminal,
             isOutputTerminal: process.streams.isOutputTerminal, variables: variables,
             workingDirectory: process.workingDirectory, files: MachineFiles(files: process.files),
-            host: MachineHost(process: process))
+            host: MachineHost(process: process), memory: cluster.kubectlMemory)
     }
 }
 

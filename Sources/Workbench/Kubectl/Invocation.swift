@@ -122,7 +122,8 @@ final class Invocation: Sendable {
 
     func mapper() async throws(KubectlError) -> ResourceMapper {
         if let mapper = opened.value.mapper { return mapper }
-        let mapper = try await ResourceMapper.discover(try await client())
+        let mapper = try await ResourceMapper.discover(
+            try await client(), memory: environment.memory)
         opened.value.mapper = mapper
         return mapper
     }

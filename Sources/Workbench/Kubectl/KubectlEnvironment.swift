@@ -22,6 +22,8 @@ package struct KubectlEnvironment: Sendable {
     package var files: any KubectlFiles
     /// The machine below, for ports and other programs; nil where there is none.
     package var host: (any KubectlHost)?
+    /// Shared by the commands of one cluster.
+    package var memory: KubectlMemory
 
     package init(
         simulation: Simulation,
@@ -29,7 +31,7 @@ package struct KubectlEnvironment: Sendable {
         standardInput: any ByteSource, standardOutput: any ByteSink, standardError: any ByteSink,
         terminal: (any Terminal)? = nil, isOutputTerminal: Bool = false,
         variables: [String: String] = [:], workingDirectory: String = "/",
-        files: any KubectlFiles, host: (any KubectlHost)? = nil
+        files: any KubectlFiles, host: (any KubectlHost)? = nil, memory: KubectlMemory? = nil
     ) {
         self.simulation = simulation
         self.client = client
@@ -42,6 +44,7 @@ package struct KubectlEnvironment: Sendable {
         self.workingDirectory = workingDirectory
         self.files = files
         self.host = host
+        self.memory = memory ?? KubectlMemory(simulation)
     }
 
     /// `path` from the root, whatever it was given relative to.

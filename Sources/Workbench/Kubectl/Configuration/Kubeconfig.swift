@@ -59,7 +59,7 @@ struct Kubeconfig {
             do { bytes = try environment.files.read(environment.absolute(path)) } catch {
                 throw .message("error loading config file \"\(path)\": open \(path): \(error)")
             }
-            files.append(try KubeconfigFile(path: path, bytes: bytes))
+            files.append(try KubeconfigFile(path: path, bytes: bytes, memory: environment.memory))
         }
         // Of several files that are all missing, upstream makes the last.
         let new = candidates.areMerged ? candidates.all.last : candidates.all.first

@@ -21,9 +21,14 @@ struct KubeconfigFile {
     /// Reads the contents of a file.
     ///
     /// **Throws** client-go's error if the file is not a kubeconfig or an entry has invalid base64.
-    init(path: String, bytes: [UInt8]) throws(KubectlError) {
+    init(path: String, bytes: [UInt8], memory: KubectlMemory? = nil) throws(KubectlError) {
         self.path = path
-        do throws(KubectlError) { value = try Self.parse(bytes) } catch {
+        do throws(KubectlError) {
+            value =
+                if let memory { try memory.kubeconfig(bytes, parse: Self.parse) } else {
+                    try Self.parse(bytes)
+                }
+        } catch {
             throw .message("error loading config file \"\(path)\": \(error.text)")
         }
     }

@@ -231,7 +231,7 @@ struct KubeconfigResolution {
     }
 
     private static func isPEM(_ bytes: [UInt8]) -> Bool {
-        String(decoding: bytes, as: UTF8.self).contains("-----BEGIN ")
+        bytes.indices.contains { bytes[$0...].starts(with: "-----BEGIN ".utf8) }
     }
 
     // MARK: - In a pod

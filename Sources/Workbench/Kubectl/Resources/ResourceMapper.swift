@@ -4,31 +4,34 @@ import API
 ///
 /// The order is discovery's: of two groups with a resource of one name (`events`), the first wins.
 struct ResourceMapper: Sendable {
-    let mappings: [ResourceMapping]
+    private(set) var mappings: [ResourceMapping] = []
     /// Every served group version, in discovery's order.
-    let groupVersions: [GroupVersion]
+    private(set) var groupVersions: [GroupVersion] = []
 
     // MARK: - Discovery
 
     /// Asks the server what it serves: `/api` and `/apis`, aggregated.
-    static func discover(_ client: RESTClient) async throws(KubectlError) -> ResourceMapper {
-        var mappings: [ResourceMapping] = []
-        var groupVersions: [GroupVersion] = []
+    static func discover(
+        _ client: RESTClient, memory: KubectlMemory
+    ) async throws(KubectlError) -> ResourceMapper {
+        var all = ResourceMapper()
         for path in ["/api", "/apis"] {
             let answer = try await client.value("GET", path, form: .discovery)
             if answer["kind"].string == "APIGroupDiscoveryList" {
-                read(aggregated: answer, into: &mappings, &groupVersions)
+                let part = memory.mapper(of: answer, at: path)
+                all.mappings += part.mappings
+                all.groupVersions += part.groupVersions
             } else {
-                try await read(plain: answer, client, into: &mappings, &groupVersions)
+                try await all.read(plain: answer, client)
             }
         }
-        return ResourceMapper(mappings: mappings, groupVersions: groupVersions)
+        return all
     }
 
-    private static func read(
-        aggregated list: Value, into mappings: inout [ResourceMapping],
-        _ groupVersions: inout [GroupVersion]
-    ) {
+    private init() {}
+
+    /// The resources that an `APIGroupDiscoveryList` names.
+    init(aggregated list: Value) {
         for group in list["items"].array ?? [] {
             let name = group["metadata"]["name"].string ?? ""
             for version in group["versions"].array ?? [] {
@@ -36,7 +39,7 @@ struct ResourceMapper: Sendable {
                     group: name, version: version["version"].string ?? "")
                 groupVersions.append(groupVersion)
                 for resource in version["resources"].array ?? [] {
-                    mappings.append(mapping(aggregated: resource, groupVersion))
+                    mappings.append(Self.mapping(aggregated: resource, groupVersion))
                 }
             }
         }
@@ -60,11 +63,10 @@ struct ResourceMapper: Sendable {
     }
 
     /// A server that does not know aggregated discovery: one request for each group version.
-    private static func read(
-        plain answer: Value, _ client: RESTClient, into mappings: inout [ResourceMapping],
-        _ groupVersions: inout [GroupVersion]
+    private mutating func read(
+        plain answer: Value, _ client: RESTClient
     ) async throws(KubectlError) {
-        var found = strings(answer["versions"]).map { GroupVersion(group: "", version: $0) }
+        var found = Self.strings(answer["versions"]).map { GroupVersion(group: "", version: $0) }
         for group in answer["groups"].array ?? [] {
             for version in group["versions"].array ?? [] {
                 found.append(GroupVersion(apiVersion: version["groupVersion"].string ?? ""))
@@ -83,9 +85,9 @@ struct ResourceMapper: Sendable {
                         kind: resource["kind"].string ?? "",
                         singular: resource["singularName"].string ?? "",
                         isNamespaced: resource["namespaced"].bool ?? false,
-                        shortNames: strings(resource["shortNames"]),
-                        categories: strings(resource["categories"]),
-                        verbs: strings(resource["verbs"]), subresources: []))
+                        shortNames: Self.strings(resource["shortNames"]),
+                        categories: Self.strings(resource["categories"]),
+                        verbs: Self.strings(resource["verbs"]), subresources: []))
             }
         }
     }

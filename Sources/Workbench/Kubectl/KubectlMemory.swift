@@ -1,0 +1,35 @@
+import API
+package import Simulation
+
+/// Keeps what kubectl has parsed last, because nearly every command reads the same kubeconfig and
+/// the same discovery documents.
+///
+/// A command still reads the file and asks the server; it only skips parsing an unchanged answer.
+package final class KubectlMemory: Sendable {
+    private let kubeconfig: Confined<(bytes: [UInt8], value: Value)?>
+    private let discovery: Confined<[String: (document: Value, mapper: ResourceMapper)]>
+
+    /// An empty memory for the commands that run in `simulation`.
+    package init(_ simulation: Simulation) {
+        kubeconfig = Confined(simulation, nil)
+        discovery = Confined(simulation, [:])
+    }
+
+    /// The kubeconfig that `bytes` hold.
+    func kubeconfig(
+        _ bytes: [UInt8], parse: ([UInt8]) throws(KubectlError) -> Value
+    ) throws(KubectlError) -> Value {
+        if let last = kubeconfig.value, last.bytes == bytes { return last.value }
+        let value = try parse(bytes)
+        kubeconfig.value = (bytes, value)
+        return value
+    }
+
+    /// The resources that the aggregated discovery `document` at `path` lists.
+    func mapper(of document: Value, at path: String) -> ResourceMapper {
+        if let last = discovery.value[path], last.document == document { return last.mapper }
+        let mapper = ResourceMapper(aggregated: document)
+        discovery.value[path] = (document, mapper)
+        return mapper
+    }
+}
