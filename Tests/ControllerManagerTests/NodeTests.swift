@@ -39,6 +39,22 @@ struct NodeTests {
         #expect(cluster.refusals == [])
     }
 
+    @Test("a node that found no free range gets the one of a node that is deleted")
+    func rangeAfterWaiting() throws {
+        let cluster = try TestCluster(podRanges: (0..<3).map { "10.244.\($0).0/24" })
+        try cluster.run { cluster in
+            try await cluster.simulation.sleep(for: .seconds(1))
+            try await cluster.admin.create(Node(namespace: "", name: "last"))
+            func range() async throws -> String? {
+                try await cluster.simulation.sleep(for: .seconds(1))
+                return try await (cluster.admin.get(name: "last") as Node).spec.podCIDR
+            }
+            #expect(try await range() == nil)
+            try await cluster.admin.delete(Node.self, name: "node-2")
+            #expect(try await range() == "10.244.1.0/24")
+        }
+    }
+
     @Test("while no node is ready all pods stay; once one is, others lose theirs one by one")
     func disruption() throws {
         let cluster = try TestCluster()

@@ -18,8 +18,10 @@ struct TestCluster: Sendable {
     /// The nodes whose kubelets live.
     let living: Confined<[String]>
     let admin: KubeClient
+    private let podRanges: [String]?
 
-    init(seed: UInt64 = 1) throws {
+    init(seed: UInt64 = 1, podRanges: [String]? = nil) throws {
+        self.podRanges = podRanges
         simulation = Simulation(seed: seed)
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         chain = try authority.issue(
@@ -66,6 +68,7 @@ struct TestCluster: Sendable {
                 await ControllerManagerProcess(
                     client: client(as: "system:kube-controller-manager"), rootAuthority: "PEM",
                     tokenSigner: { [tokenKey] in try? tokenKey.sign(claims: $0) },
+                    podRanges: podRanges,
                     clientFor: { client(as: "system:serviceaccount:kube-system:\($0)") }
                 ).run()
             }
