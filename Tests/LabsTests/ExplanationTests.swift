@@ -290,7 +290,7 @@ struct ExplanationTests {
         let lab = try RealLab.lab("11-deployment")
         let goals = OpenGoals(
             lab.steps[0], facts: [], in: try RealLab.console(lab), Texts(.english))
-        #expect(goals.sentences == ["There is no Deployment web with three running pods yet."])
+        #expect(goals.sentences == ["The goal is a Deployment web with three running pods."])
     }
 
     @Test("a manifest is explained by its lines", arguments: changes)
