@@ -36,6 +36,27 @@ struct JudgeTests {
         #expect(finding?.message.hasPrefix("the step \(lab.steps[0].name) is missing: ") == true)
     }
 
+    @Test(
+        "a proof is judged the same on a cluster that was booted before", arguments: Pace.allCases)
+    func proofInFreshSession(pace: Pace) throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let library = LabLibrary(root: RealLab.root, language: .english)
+        let workbench = LabWorkbench(library: library, texts: Texts(.english))
+        let spent = ["\(lab.name)/\(lab.steps[0].name)"]
+        let labSession = try LabSession(
+            workbench, recording: SessionRecording(seed: lab.seed, pace: pace, spent: spent))
+        _ = labSession.open(lab)
+        let terminal = labSession.session.terminal("")
+        labSession.type(
+            .line("kubectl create deploy a --image=nginx; sleep 9; kubectl get po; clock"), at: "")
+        labSession.session.advance(until: { terminal.isWaiting }, limit: .seconds(60))
+        labSession.finished(at: "")
+        let (judge, proof) = (ProofJudge(lab, workbench), labSession.proof.rendered)
+        let alone = try judge.judge(proof)
+        #expect(alone.finding?.message.hasPrefix("the step") == true)
+        #expect(try judge.judge(proof, in: workbench.session(for: lab)).finding == alone.finding)
+    }
+
     @Test("blanks at the ends of lines, and below them, are the editor's")
     func blankEnds() throws {
         var lines = Self.lines

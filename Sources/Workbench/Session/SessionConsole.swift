@@ -1,4 +1,5 @@
 import Cluster
+import Encoding
 import Simulation
 package import Transcript
 
@@ -107,9 +108,7 @@ package final class SessionConsole: Console {
 
     /// What a screen shows of these bytes, without colours; a line that does not end is a line, too.
     package static func lines(_ bytes: [UInt8]) -> [String] {
-        var lines = String(decoding: bytes, as: UTF8.self).withoutTerminalCodes.split(
-            separator: "\n", omittingEmptySubsequences: false
-        ).map(String.init)
+        var lines = String(decoding: bytes, as: UTF8.self).withoutTerminalCodes.parts(between: "\n")
         if lines.last?.isEmpty == true { lines.removeLast() }
         return lines
     }

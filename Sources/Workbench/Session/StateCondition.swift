@@ -1,3 +1,5 @@
+import Encoding
+
 /// A state of the cluster that a lab waits for or checks.
 ///
 /// ```
@@ -38,7 +40,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
 
     /// Parses a condition; nil if the text is not valid.
     package init?(parsing text: some StringProtocol) {
-        let text = String(text).trimmingBlanks
+        let text = String(text).trimmed
         if text.hasPrefix("`") {
             let parts = text.dropFirst().splitOnce("` shows ")
             guard let parts, !parts.0.isEmpty, !parts.1.isEmpty else { return nil }
@@ -51,7 +53,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         let name = String(object[object.index(after: slash)...])
         guard !name.isEmpty else { return nil }
         self.init(kind: String(object[..<slash]), name: name, test: .exists)
-        var rest = String(text.dropFirst(object.count)).trimmingBlanks
+        var rest = String(text.dropFirst(object.count)).trimmed
         if rest.hasPrefix("in ") {
             let words = rest.split(separator: " ", maxSplits: 2).map(String.init)
             guard words.count == 3 else { return nil }
@@ -64,7 +66,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
 
     private static func test(_ text: String) -> Test? {
         if text.hasPrefix("is ") {
-            let word = String(text.dropFirst(3)).trimmingBlanks
+            let word = String(text.dropFirst(3)).trimmed
             guard !word.isEmpty, !word.contains(" ") else { return nil }
             switch word {
             case "gone": return .isGone
@@ -73,7 +75,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
             }
         }
         if text.hasPrefix("has "), let parts = text.dropFirst(4).splitOnce(" = ") {
-            return .has(path: parts.0.trimmingBlanks, value: parts.1.trimmingBlanks)
+            return .has(path: parts.0.trimmed, value: parts.1.trimmed)
         }
         return nil
     }
@@ -92,14 +94,6 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
 }
 
 extension StringProtocol {
-    /// Without blanks at both ends.
-    package var trimmingBlanks: String {
-        var text = self[...]
-        while let first = text.first, first.isWhitespace { text = text.dropFirst() }
-        while let last = text.last, last.isWhitespace { text = text.dropLast() }
-        return String(text)
-    }
-
     /// What stands before and after the first `separator`.
     package func splitOnce(_ separator: String) -> (String, String)? {
         var start = startIndex

@@ -24,11 +24,15 @@ package struct Prompt: Hashable, Sendable {
 
     /// Whether the prompt is that of a worker after `ssh`: `[root@server5-node1 ~]$ `.
     package var isWorker: Bool {
-        text.hasPrefix("[root@server") && text.prefix { $0 != " " }.contains("-node")
+        let host = text.utf8.prefix { $0 != UInt8(ascii: " ") }
+        return text.hasPrefix("[root@server")
+            && host.indices.contains { host[$0...].starts(with: "-node".utf8) }
     }
 
     /// Splits a line into its prompt and what was typed; nil if it has no prompt.
     package static func split(_ line: String) -> (prompt: Prompt, command: String)? {
+        // Most lines are output.
+        guard let first = line.utf8.first, "([/~".utf8.contains(first) else { return nil }
         var rest = line[...]
         var terminal = ""
         if rest.hasPrefix("("), let close = rest.firstIndex(of: ")") {

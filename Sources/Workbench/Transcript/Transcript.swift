@@ -63,7 +63,7 @@ package struct Transcript: Sendable, Hashable {
 
         /// Whether the lines below the command are the file as an editor left it.
         package var isEditor: Bool {
-            let words = input.first?.split(separator: " ") ?? []
+            let words = input.first?.parts(between: " ", omittingEmpty: true) ?? []
             guard let program = words.first, ["vi", "vim", "nano", "edit"].contains(program)
             else { return false }
             return words.dropFirst().count { !$0.hasPrefix("-") } == 1

@@ -103,11 +103,3 @@ func table(header: [String], rows: [[String]]) -> String {
     let text = ([titles] + lines).map { "|" + $0.joined(separator: "|") + "|\n" }
     return rule + text[0] + rule + text.dropFirst().joined() + rule
 }
-
-extension String {
-    /// Without blanks at its ends.
-    fileprivate var trimmed: String {
-        let start = drop { $0 == " " }
-        return String(start.reversed().drop { $0 == " " }.reversed())
-    }
-}

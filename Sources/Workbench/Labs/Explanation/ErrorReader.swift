@@ -1,4 +1,5 @@
 import API
+import Encoding
 import GoCommandLine
 import Kubectl
 import Session
@@ -54,7 +55,7 @@ struct ErrorReader {
 
     /// A line that only assigns such a variable.
     private var notExported: Reason? {
-        guard let line = attempt.typed.input.first?.trimmingBlanks, !line.contains(" "),
+        guard let line = attempt.typed.input.first?.trimmed, !line.contains(" "),
             let (name, _) = line.splitOnce("="), Self.variablesOfPrograms.contains(name)
         else { return nil }
         return .notExported(name)

@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Transcript
 
@@ -110,7 +111,7 @@ package struct Explainer {
                 entry.path, found: entry.value, expected: wanted.map { shown($0.value) })
         }
         guard let text = difference.expected,
-            let entry = expected.entries.first(where: { $0.text == text.trimmingBlanks })
+            let entry = expected.entries.first(where: { $0.text == text.trimmed })
         else { return nil }
         return .field(entry.path, found: nil, expected: shown(entry.value))
     }

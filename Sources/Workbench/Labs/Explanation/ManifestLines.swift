@@ -34,7 +34,7 @@ struct ManifestLines {
 
     private mutating func take(_ line: String, _ number: Int) {
         let indent = line.prefix { $0 == " " }.count
-        let content = line.trimmingBlanks
+        let content = line.trimmed
         if let open = block {
             if content.isEmpty || indent > open.indent {
                 let entry = entries[open.index].value
@@ -100,7 +100,7 @@ struct ManifestLines {
     private static func field(_ text: String) -> (name: String, value: String)? {
         if text.hasPrefix("{") || text.hasPrefix("[") || text.hasPrefix("\"") { return nil }
         if text.hasSuffix(":"), !text.contains(": ") { return (String(text.dropLast()), "") }
-        return text.splitOnce(": ").map { ($0.0.trimmingBlanks, $0.1.trimmingBlanks) }
+        return text.splitOnce(": ").map { ($0.0.trimmed, $0.1.trimmed) }
     }
 
     /// A `#` behind a blank begins a comment, unless a quote is open.
@@ -112,7 +112,7 @@ struct ManifestLines {
             if let open = quote {
                 if character == open { quote = nil }
             } else if character == "#", last == " " {
-                return text[..<index].trimmingBlanks
+                return text[..<index].trimmed
             } else if last == " ", character == "\"" || character == "'" {
                 quote = character
             }

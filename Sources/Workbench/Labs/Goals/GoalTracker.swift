@@ -28,7 +28,7 @@ package struct GoalTracker {
     private(set) var wasTyped = false
 
     private struct Shown {
-        var command: Transcript.Command
+        var command: TypedCommand
         var output: [String]
     }
 
@@ -52,9 +52,11 @@ package struct GoalTracker {
         in view: any ClusterView
     ) -> Bool {
         wasTyped = false
+        let isEditor = command.isEditor
+        let command = TypedCommand(command)
         typed.noteStores(of: command)
         defer { typed.add(command, written: written) }
-        guard step != nil, !output.isEmpty, !command.isEditor, !typed.isMadeUp(command) else {
+        guard step != nil, !output.isEmpty, !isEditor, !typed.isMadeUp(command) else {
             return false
         }
         if openFacts.isEmpty {

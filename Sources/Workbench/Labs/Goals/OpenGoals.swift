@@ -24,14 +24,13 @@ struct OpenGoals {
         var untold: Set<StateCondition> = []
         for (first, firstReason) in unmet {
             let later = step.checks.drop { $0 != first }.dropFirst()
-            let isPod = first.test == .isInState("Running")
             for (state, reason) in unmet where later.contains(state) {
-                // The reason is the same if the object does not exist.
-                if reason == firstReason && (isPod || state.command.isEmpty)
-                    || isPod && state.command.hasPrefix("kubectl exec \(first.name) ")
-                {
-                    untold.insert(state)
-                }
+                // Goals of an object that does not exist all give that as their reason.
+                let repeatsReason =
+                    reason == firstReason && (first.isRunningPod || state.command.isEmpty)
+                let needsPod =
+                    first.isRunningPod && state.command.hasPrefix("kubectl exec \(first.name) ")
+                if repeatsReason || needsPod { untold.insert(state) }
             }
         }
         for (state, reason) in unmet where !untold.contains(state) {
@@ -41,4 +40,8 @@ struct OpenGoals {
         count = max(allFacts, facts.count) + states.count
         reached = count - facts.count - unmet.count
     }
+}
+
+extension StateCondition {
+    fileprivate var isRunningPod: Bool { test == .isInState("Running") }
 }

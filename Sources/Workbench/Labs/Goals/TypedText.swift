@@ -38,20 +38,18 @@ struct TypedText {
     init(files: some Sequence<[UInt8]>) {
         given = files.reduce(into: []) { given, file in
             let text = String(decoding: file, as: UTF8.self)
-            given.formUnion(text.split(separator: "\n").map(\.trimmingBlanks))
+            given.formUnion(text.parts(between: "\n", omittingEmpty: true).map(\.trimmed))
         }
     }
 
     /// Notes the variables and files that a command sets: its own output can have them.
-    mutating func noteStores(of command: Transcript.Command) {
-        let text = command.input.joined(separator: "\n")
-        assigned.formUnion(Self.assignments(in: text))
-        let line = CommandWords(text)
-        for (pipeline, targets) in zip(line.commands, line.targets) {
+    mutating func noteStores(of typed: TypedCommand) {
+        assigned.formUnion(Self.assignments(in: typed.text))
+        for (pipeline, targets) in zip(typed.words.commands, typed.words.targets) {
             let copiers = pipeline.filter { ["tee", "cp", "mv"].contains($0.first) }
             let names = (targets + copiers.compactMap(\.last)).map(OutputSource.name)
             if names.isEmpty { continue }
-            if writesComputedText(pipeline, in: text) {
+            if writesComputedText(pipeline, in: typed.text) {
                 computed.formUnion(names)
             } else {
                 computed.subtract(names)
@@ -75,16 +73,16 @@ struct TypedText {
     }
 
     /// Takes a command that is over, with what was written into files meanwhile.
-    mutating func add(_ command: Transcript.Command, written: [String]) {
-        let place = Self.place(of: command)
-        if place == .cluster ? Self.sends(command) : Self.stores(command) {
-            for line in Self.typedLines(of: command) { add(line, at: place) }
+    mutating func add(_ typed: TypedCommand, written: [String]) {
+        let place = Self.place(of: typed)
+        if place == .cluster ? Self.sends(typed) : Self.stores(typed) {
+            for line in Self.typedLines(of: typed) { add(line, at: place) }
         }
         // Files, and here-documents, are sent to the cluster later.
         let files =
-            command.input.dropFirst()
+            typed.command.input.dropFirst()
             + written.flatMap { $0.split(separator: "\n").map(String.init) }
-        for line in files where !given.contains(line.trimmingBlanks) {
+        for line in files where !given.contains(line.trimmed) {
             add(line, at: .master)
             add(line, at: .cluster)
         }
@@ -100,10 +98,10 @@ struct TypedText {
         }
     }
 
-    /// Whether what `command` has shown of `words` can be what the learner typed.
-    func explains(_ words: [String], shownBy command: Transcript.Command) -> Bool {
-        if readsNothing(command) { return true }
-        let lines = Self.typedLines(of: command) + texts[Self.place(of: command), default: []]
+    /// Whether what a command has shown of `words` can be what the learner typed.
+    func explains(_ words: [String], shownBy typed: TypedCommand) -> Bool {
+        if readsNothing(typed) { return true }
+        let lines = Self.typedLines(of: typed) + texts[Self.place(of: typed), default: []]
         return words.allSatisfy { word in lines.contains { Fact.shows($0, [word]) } }
     }
 
@@ -118,29 +116,24 @@ struct TypedText {
     ]
     private static let choosers: Set<String> = ["grep", "egrep", "fgrep"]
 
-    private static func pipelines(of command: Transcript.Command) -> [[[String]]] {
-        CommandWords(command.input.joined(separator: "\n")).commands
-    }
-
-    private static func place(of command: Transcript.Command) -> Place {
-        guard command.prompt.isHost else { return .container }
-        let programs = pipelines(of: command).joined().compactMap(\.first)
+    private static func place(of typed: TypedCommand) -> Place {
+        guard typed.command.prompt.isHost else { return .container }
+        let programs = typed.stages.compactMap(\.first)
         return programs.contains(where: clients.contains) ? .cluster : .master
     }
 
     /// Whether a line leaves something behind in a file or a variable.
-    private static func stores(_ command: Transcript.Command) -> Bool {
-        let line = command.input.joined(separator: "\n")
-        return [">", "=", "tee ", "read "].contains { line.contains($0) }
+    private static func stores(_ typed: TypedCommand) -> Bool {
+        [">", "=", "tee ", "read "].contains { typed.text.contains($0) }
     }
 
-    private static func sends(_ command: Transcript.Command) -> Bool {
-        pipelines(of: command).joined().contains { $0.contains(where: sendingWords.contains) }
+    private static func sends(_ typed: TypedCommand) -> Bool {
+        typed.stages.contains { $0.contains(where: sendingWords.contains) }
     }
 
     /// The words of a command without quotes, and without what only chooses lines.
-    private static func typedLines(of command: Transcript.Command) -> [String] {
-        pipelines(of: command).joined().map { words in
+    private static func typedLines(of typed: TypedCommand) -> [String] {
+        typed.stages.map { words in
             guard let program = words.first, choosers.contains(program),
                 let pattern = words.dropFirst().firstIndex(where: { !$0.hasPrefix("-") })
             else { return words.joined(separator: " ") }
@@ -157,8 +150,8 @@ struct TypedText {
 
     /// Whether a command prints something that neither the cluster nor the learner has said: a
     /// number that was calculated, a text put together.
-    func isMadeUp(_ command: Transcript.Command) -> Bool {
-        Self.pipelines(of: command).contains(where: isMadeUp)
+    func isMadeUp(_ typed: TypedCommand) -> Bool {
+        typed.words.commands.contains(where: isMadeUp)
     }
 
     private func isMadeUp(_ pipeline: [[String]]) -> Bool {
@@ -170,10 +163,10 @@ struct TypedText {
     }
 
     /// Whether all that a command prints is computed from its own words.
-    private func readsNothing(_ command: Transcript.Command) -> Bool {
-        let text = command.input.joined(separator: "\n")
+    private func readsNothing(_ typed: TypedCommand) -> Bool {
+        let text = typed.text
         // The lines of a here-document are not commands.
-        let line = command.input.first.flatMap { $0.contains("<<") ? $0 : nil } ?? text
+        let line = typed.command.input.first.flatMap { $0.contains("<<") ? $0 : nil } ?? text
         return OutputSource(of: line, computed: computed) == .arguments && !hasForeignValue(text)
     }
 

@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Transcript
 
@@ -79,7 +80,7 @@ struct BrokenLines {
     // MARK: - Files
 
     private static func isEnd(_ line: String, _ word: String?) -> Bool {
-        word.map { line.trimmingBlanks == $0 || line.trimmingBlanks == "> " + $0 } ?? false
+        word.map { line.trimmed == $0 || line.trimmed == "> " + $0 } ?? false
     }
 
     private static func beginsLineOfFile(_ row: String) -> Bool {

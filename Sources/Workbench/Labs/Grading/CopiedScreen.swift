@@ -108,7 +108,7 @@ struct CopiedScreen {
 
     private func isExit(_ line: String) -> Bool {
         guard let (prompt, typed) = Prompt.split(line) else { return false }
-        let word = typed.trimmingBlanks
+        let word = typed.trimmed
         return prompt.isHost && prompt.terminal.isEmpty && (word == "exit" || word.isEmpty)
     }
 
@@ -122,7 +122,7 @@ struct CopiedScreen {
                 let line =
                     lines[index].hasPrefix("> ") ? String(lines[index].dropFirst(2)) : lines[index]
                 let text = line == ">" ? "" : line
-                if text.trimmingBlanks == word { end = nil }
+                if text.trimmed == word { end = nil }
                 lines[index] = "> " + (end == nil ? word : text.withoutBlankEnd)
             } else if let (prompt, typed) = Prompt.split(lines[index]) {
                 end = Self.hereDocumentEnd(typed)
@@ -136,7 +136,7 @@ struct CopiedScreen {
     }
 
     private func isEnd(_ line: String, _ word: String) -> Bool {
-        line.trimmingBlanks == word || line.trimmingBlanks == "> " + word
+        line.trimmed == word || line.trimmed == "> " + word
     }
 
     /// The word that ends the here-document of a command line; nil without one.

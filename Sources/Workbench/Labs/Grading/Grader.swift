@@ -1,5 +1,6 @@
 import Cluster
 import Session
+import Transcript
 
 /// Grades a folder of submissions.
 ///
@@ -128,6 +129,7 @@ package struct Grader {
 
     private func judge(_ jobs: [Job], of lab: Lab, _ note: (Int, Verdict) -> Void) {
         let judge = SubmissionJudge(lab, texts: texts)
+        if isolation != .none, jobs.count >= Self.jobsWorthWarmingUp { warmUp(judge, on: lab) }
         var start = start(of: lab)
         var failed: [Job] = []
         carryOut(jobs, of: lab, judge, from: &start) { job, answer in
@@ -144,17 +146,37 @@ package struct Grader {
         }
     }
 
+    /// **Unit**: submissions; for fewer, `warmUp` takes more time than it saves.
+    private static let jobsWorthWarmingUp = 30
+
+    /// Judges the lab's own solution on a spare cluster.
+    ///
+    /// Swift builds type metadata and static values at their first use. Without this, every forked
+    /// process would build those of the judge and of the lab's commands again.
+    private func warmUp(_ judge: SubmissionJudge, on lab: Lab) {
+        guard let spare = try? workbench.console(for: lab) else { return }
+        ForkPool(limits: limits, width: 1).run(1) { _ in
+            var screen = ""
+            _ = LabRunner(lab, on: spare, texts: texts).run { screen += $0.rendered }
+            return Array(screen.utf8)
+        } finished: { _, answer in
+            guard case .bytes(let screen) = answer else { return }
+            let console = RememberingConsole(spare, memory: ConsoleMemory())
+            _ = judge.strict(String(decoding: screen, as: UTF8.self), on: LimitedConsole(console))
+        }
+    }
+
     /// The state that every forked process inherits.
     private struct Start {
         /// A booted cluster; nil where each learner has their own.
-        var console: SessionConsole?
+        var fresh: LabWorkbench.FreshSession?
         /// What such a cluster has answered in other copies.
         var memory = ConsoleMemory()
     }
 
     private func start(of lab: Lab) -> Start {
         guard isolation != .none, case .lab = seeds else { return Start() }
-        return Start(console: try? workbench.console(for: lab))
+        return Start(fresh: try? workbench.session(for: lab))
     }
 
     private func carryOut(
@@ -169,7 +191,7 @@ package struct Grader {
         ForkPool(limits: limits, width: width).run(
             jobs.count,
             work: { index in
-                work(jobs[index], judge, lab, Start(console: start.console, memory: memory)).bytes
+                work(jobs[index], judge, lab, Start(fresh: start.fresh, memory: memory)).bytes
             },
             finished: { index, answer in
                 let message = GradingMessage(answer, judge, texts)
@@ -191,12 +213,12 @@ package struct Grader {
         own.seed = seed(of: job.submission.learner, lab)
         if RecordingText.isRecording(text) {
             let judge = SubmissionJudge(own, texts: texts)
-            return GradingMessage(.decided(judge.proof(text, workbench)))
+            return GradingMessage(.decided(judge.proof(text, workbench, in: start.fresh)))
         }
         let fresh: SessionConsole
         do {
-            fresh =
-                if let console = start.console { console } else { try workbench.console(for: own) }
+            let session = try (start.fresh ?? workbench.session(for: own)).session
+            fresh = LabWorkbench.console(for: own, in: session)
         } catch { return GradingMessage(.decided(judge.broken("\(error)"))) }
         let console = RememberingConsole(fresh, memory: start.memory)
         let limited = LimitedConsole(console)

@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Transcript
 
@@ -130,7 +131,7 @@ extension Finding {
         var text = message
         if let difference {
             text += "; \(texts.expected) \(Self.short(difference.expected ?? texts.nothing))"
-            text += "; \(texts.found.trimmingBlanks) "
+            text += "; \(texts.found.trimmed) "
             text += Self.short(difference.found ?? texts.nothing)
         } else if let next {
             text += "; " + texts.next(Self.short(next))

@@ -81,7 +81,7 @@ private struct RowReader {
     }
 
     private mutating func close() {
-        cells.append(String(cell).trimmingBlanks)
+        cells.append(String(cell).trimmed)
         cell = String.UnicodeScalarView()
         place = .start
     }

@@ -33,16 +33,17 @@ package struct SubmissionJudge {
         guard let screen = CopiedScreen(text, commands: lab.transcript.commands) else {
             return .decided(lostAll(.failed, texts.noPrompt, line: 1))
         }
-        do {
-            let transcript = try Transcript(parsing: screen.text)
-            if transcript.commands.isEmpty {
-                return .decided(lostAll(.failed, texts.noCommands, line: 1))
-            }
-        } catch {
+        let transcript: Transcript
+        do { transcript = try Transcript(parsing: screen.text) } catch {
             return .decided(lostAll(.failed, error.message, line: error.line))
         }
+        if transcript.commands.isEmpty {
+            return .decided(lostAll(.failed, texts.noCommands, line: 1))
+        }
         var judge = Judge(lab, on: console, texts: texts)
-        if let finding = judge.judge(text) { return .failed(finding, step: judge.stepIndex) }
+        if let finding = judge.judge(transcript, window: screen.window) {
+            return .failed(finding, step: judge.stepIndex)
+        }
         return .decided(passed(marks: judge.marks + [CopyMark(.text, screen.text)]))
     }
 
@@ -54,9 +55,12 @@ package struct SubmissionJudge {
         return Verdict(.passed, steps: steps, marks: marks)
     }
 
-    /// What each step is worth in a proof, whose session is replayed on a cluster of its own.
-    package func proof(_ text: String, _ workbench: LabWorkbench) -> Verdict {
-        do { return verdict(try ProofJudge(lab, workbench).judge(text), of: text) } catch {
+    /// What each step is worth in a proof, which is replayed in `fresh` or on a new cluster.
+    package func proof(
+        _ text: String, _ workbench: LabWorkbench, in fresh: LabWorkbench.FreshSession? = nil
+    ) -> Verdict {
+        do { return verdict(try ProofJudge(lab, workbench).judge(text, in: fresh), of: text) } catch
+        {
             return broken(error.description)
         }
     }

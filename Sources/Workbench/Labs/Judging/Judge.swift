@@ -1,3 +1,4 @@
+import Encoding
 package import Session
 import Simulation
 import Transcript
@@ -59,11 +60,16 @@ package struct Judge {
         guard let screen = CopiedScreen(text, commands: lab.transcript.commands) else {
             return Finding(line: 1, message: texts.noPrompt, next: nextInput)
         }
-        window = screen.window
         let transcript: Transcript
         do { transcript = try Transcript(parsing: screen.text) } catch {
             return Finding(line: error.line, message: error.message, next: nextInput)
         }
+        return judge(transcript, window: screen.window)
+    }
+
+    /// The same for a text that is parsed already, copied from a window that is `window` wide.
+    mutating func judge(_ transcript: Transcript, window: Int?) -> Finding? {
+        self.window = window
         let commands = TakenBack.removed(from: transcript.commands)
         guard !commands.isEmpty else {
             return Finding(line: 1, message: texts.noCommands, next: nextInput)
@@ -135,7 +141,7 @@ package struct Judge {
         }
         ConsoleAligner(console).align(to: command.prompt)
         let standing = console.prompt(of: command.prompt.terminal)
-        guard standing.trimmingBlanks == command.prompt.description.trimmingBlanks else {
+        guard standing.trimmed == command.prompt.description.trimmed else {
             return .differs(
                 Finding(line: command.line, message: texts.wrongPrompt(standing), next: nextInput))
         }
@@ -240,7 +246,7 @@ package struct Judge {
 
     /// How much was shown before the learner ended the command with Ctrl-C; nil if it ended.
     private static func linesBeforeInterrupt(_ shown: [String]) -> Int? {
-        guard shown.last?.trimmingBlanks == "^C" else { return nil }
+        guard shown.last?.trimmed == "^C" else { return nil }
         return shown.dropLast().count { !isOwnLine($0) }
     }
 

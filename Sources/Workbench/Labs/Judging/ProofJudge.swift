@@ -29,8 +29,12 @@ package struct ProofJudge {
         package var note: String?
     }
 
+    /// Replays `text`, in `fresh` if the lab's cluster is booted already.
+    ///
     /// **Throws** if no cluster can be made.
-    package func judge(_ text: String) throws(ClusterError) -> Judgement {
+    package func judge(_ text: String, in fresh: LabWorkbench.FreshSession? = nil)
+        throws(ClusterError) -> Judgement
+    {
         let text = RecordingText.withOwnLineEnds(text)
         let recording: SessionRecording
         do { recording = try RecordingText.parse(text) } catch {
@@ -38,7 +42,7 @@ package struct ProofJudge {
                 finding: Finding(line: error.line, message: error.message, next: nil))
         }
         if let finding = refusal(of: recording) { return Judgement(finding: finding) }
-        let labSession = try LabSession(workbench, recording: recording)
+        let labSession = try LabSession(workbench, recording: recording, fresh: fresh)
         if let finding = Self.departure(of: text, from: labSession, texts) {
             return Judgement(finding: finding)
         }

@@ -41,7 +41,7 @@ package struct LabParser {
         var isHead = true
         for (index, line) in SavedText.lines(text).map(String.init).enumerated() {
             if isHead {
-                if line.trimmingBlanks.isEmpty {
+                if line.trimmed.isEmpty {
                     isHead = parser.head.isEmpty
                 } else {
                     try parser.takeHead(line, index + 1)
@@ -69,14 +69,14 @@ package struct LabParser {
                 number, "unknown key \(key); there are: \(Self.keys.joined(separator: ", "))")
         }
         guard head[key] == nil else { throw error(number, "\(key) is there twice") }
-        head[key] = value.trimmingBlanks
+        head[key] = value.trimmed
     }
 
     private mutating func takeBody(_ line: String, _ number: Int) throws(LabError) {
         if step != nil {
-            if line.trimmingBlanks == "```" { closeStep() } else { try step?.take(line, number) }
+            if line.trimmed == "```" { closeStep() } else { try step?.take(line, number) }
         } else if line.hasPrefix("```step") {
-            let name = String(line.dropFirst(7)).trimmingBlanks
+            let name = String(line.dropFirst(7)).trimmed
             guard !name.isEmpty, !name.contains(" ") else {
                 throw error(number, "a step has one name: ```step NAME")
             }
@@ -93,7 +93,7 @@ package struct LabParser {
     }
 
     private mutating func closeProse() {
-        let text = prose.joined(separator: "\n").trimmingBlanks
+        let text = prose.joined(separator: "\n").trimmed
         if !text.isEmpty { blocks.append(.prose(text)) }
         prose = []
     }

@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Transcript
 
@@ -41,7 +42,7 @@ struct StepParser {
             return
         }
         isInSolution = false
-        let text = line.trimmingBlanks
+        let text = line.trimmed
         if text.isEmpty { return }
         if let rest = text.after("wait until ") {
             step.waits.append(try wait(rest, number))
@@ -49,19 +50,19 @@ struct StepParser {
             step.checks.append(try condition(rest, "checked", number))
             lastGoal = step.checks.last?.description
         } else if let rest = text.after("goal:") {
-            try takeGoal(rest.trimmingBlanks, number)
+            try takeGoal(rest.trimmed, number)
         } else if let rest = text.after("missing:") {
             guard let lastGoal else { throw error(number, "missing: must follow a goal") }
-            step.missing[lastGoal] = rest.trimmingBlanks
+            step.missing[lastGoal] = rest.trimmed
         } else if let rest = text.after("do:") {
             guard step.task.isEmpty else { throw error(number, "do is there twice") }
-            step.task = rest.trimmingBlanks
+            step.task = rest.trimmed
         } else if let rest = text.after("hint") {
             step.hints.append(try hint(rest, number))
         } else if let rest = text.after("points:") {
-            try takePoints(rest.trimmingBlanks, number)
+            try takePoints(rest.trimmed, number)
         } else if let rest = text.after("solution:") {
-            try takeSolution(rest.trimmingBlanks, number)
+            try takeSolution(rest.trimmed, number)
         } else {
             throw error(number, "unknown line: \(text); a step has: \(Self.lines)")
         }
@@ -75,7 +76,7 @@ struct StepParser {
         _ text: String, _ use: String, _ number: Int
     ) throws(LabError) -> StateCondition {
         guard let condition = StateCondition(parsing: text) else {
-            throw error(number, "not a state that can be \(use): \(text.trimmingBlanks)")
+            throw error(number, "not a state that can be \(use): \(text.trimmed)")
         }
         return condition
     }
@@ -84,7 +85,7 @@ struct StepParser {
         var state = text
         var limit = Session.Defaults.conditionLimit
         if let (front, duration) = text.splitOnce(" within ") {
-            guard let length = parseDuration(duration.trimmingBlanks) else {
+            guard let length = parseDuration(duration.trimmed) else {
                 throw error(number, "not a length of time: \(duration)")
             }
             (state, limit) = (front, length)
@@ -96,7 +97,7 @@ struct StepParser {
     private func hint(_ rest: String, _ number: Int) throws(LabError) -> Lab.Hint {
         let hint: Lab.Hint
         if let text = rest.after(":") {
-            hint = Lab.Hint(text.trimmingBlanks, line: number)
+            hint = Lab.Hint(text.trimmed, line: number)
         } else if let rest = rest.after(" when ") {
             let (state, text) = try conditional(rest, number)
             hint = Lab.Hint(text, condition: .holds(state), line: number)
@@ -121,7 +122,7 @@ struct StepParser {
         while let (before, after) = back.splitOnce(": ") {
             front += (front.isEmpty ? "" : ": ") + before
             back = after
-            if let state = StateCondition(parsing: front) { return (state, after.trimmingBlanks) }
+            if let state = StateCondition(parsing: front) { return (state, after.trimmed) }
         }
         throw error(number, "not a state for a hint, followed by a colon: \(rest)")
     }
@@ -130,7 +131,7 @@ struct StepParser {
     private mutating func takeGoal(_ text: String, _ number: Int) throws(LabError) {
         if let fact = text.after("seen ") {
             do { _ = try LinePattern(fact) } catch { throw self.error(number, error.description) }
-            step.facts.append(Fact(fact.trimmingBlanks))
+            step.facts.append(Fact(fact.trimmed))
             lastGoal = step.facts.last?.text
         } else {
             step.checks.append(try condition(text, "a goal", number))

@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Transcript
 
@@ -51,7 +52,7 @@ struct CommandFollower {
         }
         // A running program reads this line, so it is not a command.
         if prompt.isEmpty { return }
-        let blanks = line.trimmingBlanks.isEmpty
+        let blanks = line.trimmed.isEmpty
         let parts = Prompt.split(prompt)
         let isOwn = blanks || parts.map { PromptCommands.areTyped(in: line, at: $0.prompt) } == true
         let command = parts.map { Transcript.Command(prompt: $0.prompt, input: [line]) }

@@ -76,10 +76,13 @@ package final class LabSession {
 
     /// Makes the session, and replays what `recording` has.
     ///
+    /// `fresh` saves the boot; it must have the recording's seed and cluster.
+    ///
     /// **Throws** a sentence if the cluster cannot be made.
     package init(
         _ workbench: LabWorkbench, recording: SessionRecording, storage: ClusterStorage = .memory,
         workspace: Workspace? = nil, store: ProgressStore? = nil,
+        fresh: LabWorkbench.FreshSession? = nil,
         onShown: @escaping @Sendable (Shown) -> Void = { _ in }
     ) throws(ClusterError) {
         (self.workbench, texts, self.storage) = (
@@ -89,9 +92,15 @@ package final class LabSession {
         plan = recording
         plan.entries = []
         goesOn = !recording.entries.isEmpty
-        (session, progress) = try self.workbench.session(
-            seed: recording.seed, pace: recording.pace, storage: storage,
-            spent: recording.spent)
+        if let fresh {
+            fresh.session.control.pace = recording.pace
+            fresh.progress.spent = recording.spent
+            (session, progress) = fresh
+        } else {
+            (session, progress) = try self.workbench.session(
+                seed: recording.seed, pace: recording.pace, storage: storage,
+                spent: recording.spent)
+        }
         playing = Confined(session.simulation, false)
         replay(recording.entries, until: nil)
     }

@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Transcript
 
@@ -53,19 +54,20 @@ extension LabDraft {
         var shown: [String] = []
         var early: [String] = []
         for (index, command) in step.commands.enumerated() {
-            typed.noteStores(of: command)
-            defer { typed.add(command, written: command.isEditor ? command.output : []) }
+            let line = TypedCommand(command)
+            typed.noteStores(of: line)
+            defer { typed.add(line, written: command.isEditor ? command.output : []) }
             if command.isEditor { continue }
             // A command that failed was a slip, unless the step ends with it.
             let isMeant = command.exitCode == nil || index == step.commands.count - 1
             let created = outcomes(of: command.output.filter { $0.hasSuffix(" created") })
             let isTold = !created.isEmpty && created.allSatisfy(step.waits.contains)
             let fact = candidates(of: command).first { words in
-                !typed.explains(words, shownBy: command)
+                !typed.explains(words, shownBy: line)
                     && !(known + shown).contains { Fact.shows($0, words) }
             }
             shown += command.output
-            if let fact, isMeant, !isTold, !Judge.isOwn(command), !typed.isMadeUp(command) {
+            if let fact, isMeant, !isTold, !Judge.isOwn(command), !typed.isMadeUp(line) {
                 step.facts.append(fact.joined(separator: " "))
                 early = []
             } else {
@@ -100,14 +102,14 @@ extension LabDraft.Step {
     }
 
     /// The first line of each command.
-    private var lines: [String] { commands.compactMap { $0.input.first?.trimmingBlanks } }
+    private var lines: [String] { commands.compactMap { $0.input.first?.trimmed } }
 
     /// The text before the step, and its task: the last comment, or else the commands themselves.
     ///
     /// The text also gives the names that a learner could not guess.
     func wording(_ texts: Texts) -> (prose: [String], task: String) {
         var told = prose
-        while told.last?.trimmingBlanks.isEmpty == true { told.removeLast() }
+        while told.last?.trimmed.isEmpty == true { told.removeLast() }
         let task = told.popLast() ?? texts.runCommands(lines)
         let chosen = commands.flatMap(\.input).flatMap(NameLint.chosen) + waits.map(\.name)
         var names: [String] = []

@@ -5,6 +5,9 @@ import Simulation
 
 /// Opens sessions for labs.
 package struct LabWorkbench: Sendable {
+    /// A booted cluster at whose prompt nothing has been typed.
+    package typealias FreshSession = (session: LearnerSession, progress: LabProgress)
+
     package let library: LabLibrary?
     package let texts: Texts
     package var topology: Topology
@@ -29,7 +32,7 @@ package struct LabWorkbench: Sendable {
     /// `spent`: steps that bring no points any more, as in a recording.
     package func session(
         seed: UInt64, pace: Pace, storage: ClusterStorage = .memory, spent: [String] = []
-    ) throws(ClusterError) -> (session: LearnerSession, progress: LabProgress) {
+    ) throws(ClusterError) -> FreshSession {
         let simulation = try Cluster.world(seed: seed, storage: storage)
         let progress = LabProgress(simulation, spent: spent)
         let session = try LearnerSession(
@@ -41,14 +44,14 @@ package struct LabWorkbench: Sendable {
 
     /// A fresh console from the lab's seed, on a cluster as the lab wants it, with the lab's files in the master's home.
     package func console(for lab: Lab) throws(ClusterError) -> SessionConsole {
-        Self.console(for: lab, in: try session(for: lab))
+        Self.console(for: lab, in: try session(for: lab).session)
     }
 
     /// The session in which `lab` starts, without the lab's files.
-    func session(for lab: Lab) throws(ClusterError) -> LearnerSession {
+    func session(for lab: Lab) throws(ClusterError) -> FreshSession {
         var workbench = self
         workbench.topology.etcdMembers = lab.etcdMembers
-        return try workbench.session(seed: lab.seed, pace: .instant).session
+        return try workbench.session(seed: lab.seed, pace: .instant)
     }
 
     /// The console of `lab` in an unused `session`.

@@ -23,9 +23,9 @@ package enum ParallelReplay {
         pool.run(ways.count) { job in
             let way = ways[job].1
             let isAlike = (way.seed, way.etcdMembers) == (model.seed, model.etcdMembers)
-            guard let session = (isAlike ? shared : nil) ?? (try? workbench.session(for: way))
+            guard let fresh = (isAlike ? shared : nil) ?? (try? workbench.session(for: way))
             else { return [] }
-            let console = LabWorkbench.console(for: way, in: session)
+            let console = LabWorkbench.console(for: way, in: fresh.session)
             return LabRunner(way, on: console, texts: workbench.texts).run() == nil ? [1] : []
         } finished: { job, answer in
             if answer == .bytes([1]) { open[ways[job].0] -= 1 }
