@@ -261,6 +261,27 @@ struct ExplanationTests {
         #expect(Explainer.explain(attempt) == [.wordOfHost("hint")])
     }
 
+    @Test(
+        "a manifest is not read again for each line that kubectl has printed",
+        arguments: [
+            "configmap/c created", "The ConfigMap \"C\" is invalid: metadata.name: Invalid value",
+            "strict decoding error: unknown field \"dta\"",
+        ])
+    func longOutput(line: String) {
+        let command = Transcript.Command(prompt: Self.host, input: ["kubectl apply -f big.yaml"])
+        var reads = 0
+        let attempt = Attempt(
+            expected: command, typed: command, output: Array(repeating: line, count: 1000),
+            file: { _ in
+                reads += 1
+                return Self.manifest
+            })
+        #expect(ErrorReader(attempt).reasons.isEmpty == line.hasSuffix("created"))
+        #expect(reads < 20)
+        let said = LabProgress.sentences(ErrorReader(attempt).reasons, Texts(.english))
+        #expect(said.count { $0 == "\n" } <= 1, "an error that repeats is explained once")
+    }
+
     @Test("a hint is wrapped unless it is a command", arguments: Language.allCases)
     func wrapping(_ language: Language) {
         func isWrapped(_ hint: String) -> Bool {

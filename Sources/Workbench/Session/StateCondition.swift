@@ -96,16 +96,16 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
 extension StringProtocol {
     /// What stands before and after the first `separator`.
     package func splitOnce(_ separator: String) -> (String, String)? {
-        var start = startIndex
-        while start < endIndex {
-            if self[start...].hasPrefix(separator) {
-                return (
-                    String(self[..<start]), String(self[start...].dropFirst(separator.count))
+        var text = String(self)
+        let separator = Array(separator.utf8)
+        return text.withUTF8 { bytes in
+            bytes.indices.first { bytes[$0...].starts(with: separator) }.map { start in
+                (
+                    String(decoding: bytes[..<start], as: UTF8.self),
+                    String(decoding: bytes[(start + separator.count)...], as: UTF8.self)
                 )
             }
-            start = index(after: start)
         }
-        return nil
     }
 }
 

@@ -9,12 +9,17 @@ import Transcript
 struct ErrorReader {
     private let attempt: Attempt
 
+    /// Later errors are not read: few are shown, and each may parse the whole manifest.
+    private static let mostReasons = 12
+
     init(_ attempt: Attempt) { self.attempt = attempt }
 
     /// The reasons that the command and its output name themselves.
     var reasons: [Reason] {
         if let reason = aboutPrompt ?? placeholder ?? notExported { return [reason] }
-        return attempt.output.flatMap(read)
+        var reasons: [Reason] = []
+        for line in attempt.output where reasons.count < Self.mostReasons { reasons += read(line) }
+        return reasons
     }
 
     private func read(_ line: String) -> [Reason] {
@@ -199,8 +204,9 @@ struct ErrorReader {
     // MARK: - Manifests
 
     private func manifest(_ line: String) -> [Reason] {
-        let file = attempt.manifests.first ?? ""
-        let lines = ManifestLines(attempt.file(file) ?? "")
+        // Computed, because most lines of an output say nothing about the manifest.
+        var file: String { attempt.manifests.first ?? "" }
+        var lines: ManifestLines { ManifestLines(attempt.file(file) ?? "") }
         if line.contains("yaml: line "), let text = between(line, "yaml: line ", ":"),
             let number = Int(text)
         {
@@ -210,7 +216,9 @@ struct ErrorReader {
             ]
         }
         if line.contains("strict decoding error") {
-            return line.components(between: "unknown field \"", and: "\"").map { path in
+            let (file, lines) = (file, lines)
+            let paths = line.components(between: "unknown field \"", and: "\"")
+            return paths.prefix(Self.mostReasons).map { path in
                 let name = path.split(separator: ".").last.map(String.init) ?? path
                 let lab = ManifestLines(
                     attempt.labFiles.values.sorted().joined(separator: "\n---\n"))
