@@ -13,8 +13,8 @@ extension RecordingText {
     }
 
     /// Whether a text says that it is a recording.
-    package static func isRecording(_ text: some StringProtocol) -> Bool {
-        text.hasPrefix(magic) && release(ofLine: text.utf8.prefix { $0 != 10 && $0 != 13 }) != nil
+    package static func isRecording(_ text: String) -> Bool {
+        release(ofLine: text.utf8.prefix { $0 != 10 && $0 != 13 }) != nil
     }
 
     /// The release that a first line names; nil for other lines, and for releases to come.

@@ -26,11 +26,11 @@ package struct Explainer {
             let lab = attempt.labFiles[base(name)] ?? onlyFile(attempt)
             if let lab { reasons += ManifestComparison(own, lab, file: name).reasons }
         }
-        return shown(of: reasons)
+        return firstDistinct(reasons)
     }
 
     /// The first `limit` reasons that differ.
-    static func shown(of reasons: [Reason]) -> [Reason] {
+    static func firstDistinct(_ reasons: [Reason]) -> [Reason] {
         var seen: Set<Reason> = []
         return Array(reasons.filter { seen.insert($0).inserted }.prefix(limit))
     }

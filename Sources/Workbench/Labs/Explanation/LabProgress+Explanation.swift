@@ -18,7 +18,7 @@ extension LabProgress {
     }
 
     static func sentences(_ reasons: [Reason], _ texts: Texts) -> String {
-        Explainer.shown(of: reasons).map { "## \(texts.sentence($0))\n" }.joined()
+        Explainer.firstDistinct(reasons).map { "## \(texts.sentence($0))\n" }.joined()
     }
 }
 
