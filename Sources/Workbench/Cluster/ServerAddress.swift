@@ -9,13 +9,11 @@ package struct ServerAddress: Equatable {
     package var port: Int
 
     package init?(_ text: String) {
-        var rest = text[...]
-        isSecure = !rest.hasPrefix("http://")
-        if let scheme = text.firstRange(of: "://") { rest = text[scheme.upperBound...] }
-        let authority = rest.prefix { $0 != "/" }
-        let parts = authority.split(separator: ":", omittingEmptySubsequences: false)
+        isSecure = !text.hasPrefix("http://")
+        let rest = text.splitOnce("://")?.1 ?? text
+        let parts = (rest.splitOnce("/")?.0 ?? rest).parts(between: ":")
         guard let host = parts.first, !host.isEmpty, parts.count <= 2 else { return nil }
-        self.host = String(host)
+        self.host = host
         port = isSecure ? 443 : 80
         if parts.count == 2 {
             guard let number = UInt16(parts[1]) else { return nil }

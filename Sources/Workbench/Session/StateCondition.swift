@@ -93,22 +93,6 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     }
 }
 
-extension StringProtocol {
-    /// What stands before and after the first `separator`.
-    package func splitOnce(_ separator: String) -> (String, String)? {
-        var text = String(self)
-        let separator = Array(separator.utf8)
-        return text.withUTF8 { bytes in
-            bytes.indices.first { bytes[$0...].starts(with: separator) }.map { start in
-                (
-                    String(decoding: bytes[..<start], as: UTF8.self),
-                    String(decoding: bytes[(start + separator.count)...], as: UTF8.self)
-                )
-            }
-        }
-    }
-}
-
 /// Reads a length of time: `30s`, `2m`, `1h30m`, `500ms`; nil for anything else or nothing.
 package func parseDuration(_ text: some StringProtocol) -> Duration? {
     var total: Duration = .zero

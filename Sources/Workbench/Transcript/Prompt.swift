@@ -1,3 +1,5 @@
+import Encoding
+
 /// The start of a console line on which a command was typed.
 ///
 /// ```
@@ -24,15 +26,13 @@ package struct Prompt: Hashable, Sendable {
 
     /// Whether the prompt is that of a worker after `ssh`: `[root@server5-node1 ~]$ `.
     package var isWorker: Bool {
-        let host = text.utf8.prefix { $0 != UInt8(ascii: " ") }
-        return text.hasPrefix("[root@server")
-            && host.indices.contains { host[$0...].starts(with: "-node".utf8) }
+        text.hasPrefix("[root@server") && (text.splitOnce(" ")?.0 ?? text).hasPart("-node")
     }
 
     /// Splits a line into its prompt and what was typed; nil if it has no prompt.
     package static func split(_ line: String) -> (prompt: Prompt, command: String)? {
-        // Most lines are output.
-        guard let first = line.utf8.first, "([/~".utf8.contains(first) else { return nil }
+        // Most lines are output, and have no sign that could end a prompt.
+        guard line.utf8.contains(where: isSign) else { return nil }
         var rest = line[...]
         var terminal = ""
         if rest.hasPrefix("("), let close = rest.firstIndex(of: ")") {
@@ -71,8 +71,12 @@ package struct Prompt: Hashable, Sendable {
         return signEnd(line, line.index(after: blank))
     }
 
+    private static func isSign(_ byte: UInt8) -> Bool {
+        byte == UInt8(ascii: "$") || byte == UInt8(ascii: "#")
+    }
+
     private static func signEnd(_ line: Substring, _ index: Substring.Index) -> Substring.Index? {
-        guard index < line.endIndex, line[index] == "$" || line[index] == "#" else { return nil }
+        guard index < line.endIndex, isSign(line.utf8[index]) else { return nil }
         let after = line.index(after: index)
         if after == line.endIndex { return after }
         return line[after] == " " ? line.index(after: after) : nil

@@ -6,7 +6,7 @@ package struct NetworkAddress: Hashable, Sendable {
     package init(bytes: [UInt8]) { self.bytes = bytes }
 
     package init?(_ text: String) {
-        guard let bytes = text.contains(":") ? Self.longBytes(text) : IPv4Address(text)?.bytes
+        guard let bytes = text.hasPart(":") ? Self.longBytes(text) : IPv4Address(text)?.bytes
         else {
             return nil
         }

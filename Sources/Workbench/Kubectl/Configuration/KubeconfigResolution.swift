@@ -230,9 +230,7 @@ struct KubeconfigResolution {
         }
     }
 
-    private static func isPEM(_ bytes: [UInt8]) -> Bool {
-        bytes.indices.contains { bytes[$0...].starts(with: "-----BEGIN ".utf8) }
-    }
+    private static func isPEM(_ bytes: [UInt8]) -> Bool { bytes.hasPart("-----BEGIN ") }
 
     // MARK: - In a pod
 

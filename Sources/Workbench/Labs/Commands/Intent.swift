@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Etcdctl
 import Kubectl
 import Session

@@ -60,7 +60,7 @@ struct ErrorReader {
 
     /// A line that only assigns such a variable.
     private var notExported: Reason? {
-        guard let line = attempt.typed.input.first?.trimmed, !line.contains(" "),
+        guard let line = attempt.typed.input.first?.trimmed, !line.hasPart(" "),
             let (name, _) = line.splitOnce("="), Self.variablesOfPrograms.contains(name)
         else { return nil }
         return .notExported(name)
@@ -78,7 +78,7 @@ struct ErrorReader {
     private func shell(_ line: String) -> Reason? {
         for ending in [": command not found", ": not found"] where line.hasSuffix(ending) {
             let words = line.dropLast(ending.count).split(separator: " ")
-            guard let word = words.last.map(String.init), line.contains(": \(word)\(ending)"),
+            guard let word = words.last.map(String.init), line.hasPart(": \(word)\(ending)"),
                 !line.hasPrefix("Error")
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
@@ -138,8 +138,8 @@ struct ErrorReader {
         if let name = between(line, "error: the path \"", "\" does not exist") {
             return .noSuchFile(name, near: nearest(name, Array(attempt.labFiles.keys)))
         }
-        if line.hasPrefix("The connection to the server"), line.contains("was refused") {
-            return line.contains("localhost:8080") ? .noKubeconfig : .unreachable
+        if line.hasPrefix("The connection to the server"), line.hasPart("was refused") {
+            return line.hasPart("localhost:8080") ? .noKubeconfig : .unreachable
         }
         return nil
     }
@@ -147,7 +147,7 @@ struct ErrorReader {
     // MARK: - The server
 
     private func server(_ line: String) -> Reason? {
-        if line.contains("pod updates may not change fields"),
+        if line.hasPart("pod updates may not change fields"),
             let name = between(line, "Pod \"", "\" is invalid")
         {
             return .immutablePod(name, namespace: attempt.namespace)
@@ -167,7 +167,7 @@ struct ErrorReader {
             guard let (kind, name) = object(text, ending: " already exists") else { return nil }
             return .alreadyExists(kind: kind, name: name, namespace: attempt.namespace)
         }
-        if line.contains("(Forbidden)"), let user = between(line, "User \"", "\""),
+        if line.hasPart("(Forbidden)"), let user = between(line, "User \"", "\""),
             let action = between(line, "cannot ", " in API group")
         {
             return .forbidden(user: user, action: action)
@@ -204,18 +204,18 @@ struct ErrorReader {
     // MARK: - Manifests
 
     private func manifest(_ line: String) -> [Reason] {
-        // Computed, because most lines of an output say nothing about the manifest.
+        // The manifest is read and parsed only if this line is an error about it.
         var file: String { attempt.manifests.first ?? "" }
         var lines: ManifestLines { ManifestLines(attempt.file(file) ?? "") }
-        if line.contains("yaml: line "), let text = between(line, "yaml: line ", ":"),
+        if line.hasPart("yaml: line "), let text = between(line, "yaml: line ", ":"),
             let number = Int(text)
         {
             return [
                 .manifestSyntax(
-                    file: file, line: number, hasTab: line.contains("cannot start any token"))
+                    file: file, line: number, hasTab: line.hasPart("cannot start any token"))
             ]
         }
-        if line.contains("strict decoding error") {
+        if line.hasPart("strict decoding error") {
             let (file, lines) = (file, lines)
             let paths = line.components(between: "unknown field \"", and: "\"")
             return paths.prefix(Self.mostReasons).map { path in

@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Simulation
 

@@ -1,0 +1,43 @@
+extension UnsafeBufferPointer<UInt8> {
+    /// The offset at which the bytes of `part` first occur.
+    fileprivate func firstOffset(of part: String) -> Int? {
+        var part = part
+        return part.withUTF8 { wanted in
+            guard let first = wanted.first else { return 0 }
+            return stride(from: 0, through: count - wanted.count, by: 1).first { start in
+                self[start] == first && wanted.indices.allSatisfy { self[start + $0] == wanted[$0] }
+            }
+        }
+    }
+}
+
+extension [UInt8] {
+    /// Whether the bytes of `part` occur.
+    package func hasPart(_ part: String) -> Bool {
+        withUnsafeBufferPointer { $0.firstOffset(of: part) != nil }
+    }
+}
+
+extension String {
+    /// Whether the bytes of `part` occur; many times faster than `contains`, which compares
+    /// characters.
+    package func hasPart(_ part: String) -> Bool {
+        var text = self
+        return text.withUTF8 { $0.firstOffset(of: part) != nil }
+    }
+}
+
+extension StringProtocol {
+    /// What stands before and after the first `separator`, which is found by its bytes.
+    package func splitOnce(_ separator: String) -> (String, String)? {
+        var text = String(self)
+        return text.withUTF8 { bytes in
+            bytes.firstOffset(of: separator).map { start in
+                (
+                    String(decoding: bytes[..<start], as: UTF8.self),
+                    String(decoding: bytes[(start + separator.utf8.count)...], as: UTF8.self)
+                )
+            }
+        }
+    }
+}
