@@ -71,6 +71,17 @@ struct ShellSessionTests {
                 + "> echo $i; done\n1\n2\n/tmp # foo\nsh: foo: not found\n/tmp # exit 3\n[3]")
     }
 
+    @Test("a here-document ends only at its delimiter, and Ctrl-C forgets it")
+    func hereDocuments() throws {
+        let printed = try session([
+            .line("cat <<A; cat <<-B"), .line("not A"), .line("B"), .line("A"), .line("two"),
+            .line("\tB"), .line("cat <<C"), .line("lost"), .interrupt, .line("if true; then"),
+            .line("echo three; fi"),
+        ])
+        #expect(printed.contains("> \tB\nnot A\nB\ntwo\n/ # cat <<C\n"), "\(printed)")
+        #expect(printed.contains("> echo three; fi\nthree\n"), "\(printed)")
+    }
+
     @Test("Ctrl-C at the prompt gives a new one, and Ctrl-D leaves")
     func controlKeys() throws {
         let printed = try session([.line("echo 'a"), .interrupt, .line("echo $?")])

@@ -243,7 +243,7 @@ struct Lexer: Sendable {
             start = min(stop + 1, input.count)
             if row.elementsEqual(end) { isFinished = true } else { body += row + [.newline] }
         }
-        if !isFinished, !isFinal { throw .incomplete(expecting: nil) }
+        if !isFinished, !isFinal { throw .openHereDocument(delimiter: text(end)) }
         input.removeSubrange(lineEnd + 1..<max(start, lineEnd + 1))
         if delimiter.hasQuotes { return Word(parts: [.quoted(text(body))]) }
         var inner = Lexer(body, dialect: dialect, isFinal: true)

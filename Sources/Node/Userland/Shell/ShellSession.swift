@@ -1,3 +1,4 @@
+import Encoding
 package import Machine
 package import Simulation
 
@@ -11,6 +12,8 @@ package final class ShellSession: Sendable {
     private let io: Descriptors
     private struct Input {
         var pending = ""
+        /// Ends the here-document that is open in `pending`.
+        var delimiter: String?
         var exitStatus: Int32?
     }
     private let input: Confined<Input>
@@ -65,6 +68,12 @@ package final class ShellSession: Sendable {
     /// Runs a line and gives `$?`; an unfinished command only waits for more.
     @discardableResult
     package func run(line: String) async -> Int32 {
+        // Parsing a pasted here-document again for each of its lines would take quadratic time.
+        if wantsMore, let delimiter = input.value.delimiter, !line.hasPart(delimiter) {
+            input.value.pending += line + "\n"
+            return interpreter.state.lastStatus
+        }
+        input.value.delimiter = nil
         let text = input.value.pending + line + "\n"
         let dialect = interpreter.state.dialect
         do throws(SyntaxError) {
@@ -75,6 +84,7 @@ package final class ShellSession: Sendable {
         } catch {
             if error.wantsMore {
                 input.value.pending = text
+                if case .openHereDocument(let end) = error { input.value.delimiter = end }
                 return interpreter.state.lastStatus
             }
         }

@@ -160,6 +160,8 @@ enum SyntaxError: Error, Sendable {
     /// The text ends in the middle; more lines could complete it.
     case incomplete(expecting: String?)
     case unterminatedQuote(Character)
+    /// Only a line with `delimiter` can end this here-document. Not thrown at the end of input.
+    case openHereDocument(delimiter: String)
     case unexpected(String, expecting: String?)
     case badSubstitution(String)
     case badLoopVariable
@@ -171,7 +173,7 @@ enum SyntaxError: Error, Sendable {
     /// Whether an interactive shell asks for another line.
     var wantsMore: Bool {
         switch self {
-        case .incomplete, .unterminatedQuote: true
+        case .incomplete, .unterminatedQuote, .openHereDocument: true
         default: false
         }
     }
