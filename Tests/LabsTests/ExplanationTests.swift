@@ -311,7 +311,10 @@ struct ExplanationTests {
         let lab = try RealLab.lab("11-deployment")
         let goals = OpenGoals(
             lab.steps[0], facts: [], in: try RealLab.console(lab), Texts(.english))
-        #expect(goals.sentences == ["The goal is a Deployment web with three running pods."])
+        #expect(
+            goals.sentences == [
+                "The goal is a Deployment web with three running pods. New pods take some seconds to start."
+            ])
     }
 
     @Test("a manifest is explained by its lines", arguments: changes)
