@@ -113,6 +113,24 @@ struct GradeCommandTests {
         }
     }
 
+    @Test(
+        "a class that is graded in forked processes after the warm-up gets each file's own verdict")
+    func wholeClass() throws {
+        let demo = try run(["demo", "3", "--plain"]).output
+        var files: [String: Data] = [:]
+        for number in 10..<42 {
+            let own = "[root@server4-master ~]$ echo \(number)\n\(number)\n"
+            let text = number == 20 ? demo.replacing("8192", with: "8193") : demo
+            files["03-l\(number).txt"] = Data((own + text).utf8)
+        }
+        let folder = try folder(files)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let rows = try run(["grade", folder.path, "--format", "csv", "--jobs", "2"]).output
+            .split(separator: "\r\n").dropFirst().map { $0.split(separator: ",") }
+        #expect(rows.count == 32)
+        #expect(rows.filter { $0[3] != "passed" }.map { $0[0] } == ["l20"])
+    }
+
     @Test("a command replaces its own earlier output, and no other file")
     func outputFiles() throws {
         let notes = Data("my notes\n".utf8)

@@ -41,9 +41,7 @@ package struct GoalTracker {
         openFacts = step.map(lab.facts(of:)) ?? []
     }
 
-    package var step: Lab.Step? {
-        stepIndex < lab.steps.count ? lab.steps[stepIndex] : nil
-    }
+    package var step: Lab.Step? { lab.step(at: stepIndex) }
 
     /// Takes a command that was typed, with what it showed and what was written into files
     /// meanwhile. Returns whether a fact of the open step was seen.

@@ -31,9 +31,7 @@ package struct StepFollower {
         }
     }
 
-    package var step: Lab.Step? {
-        stepIndex < lab.steps.count ? lab.steps[stepIndex] : nil
-    }
+    package var step: Lab.Step? { lab.step(at: stepIndex) }
 
     /// Whether only states of the cluster are missing from the open step.
     package var onlyStatesAreLeft: Bool {

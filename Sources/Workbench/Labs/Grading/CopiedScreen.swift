@@ -38,6 +38,29 @@ struct CopiedScreen {
         dropWhatWasNotRun()
     }
 
+    /// Cleans up and parses what a learner has copied from `lab`.
+    ///
+    /// **Throws** if the text has no prompt of the master, cannot be parsed or has no commands.
+    static func read(_ copied: String, of lab: Lab, _ texts: Texts) throws(Unreadable)
+        -> (screen: CopiedScreen, transcript: Transcript)
+    {
+        guard let screen = CopiedScreen(copied, commands: lab.transcript.commands) else {
+            throw Unreadable(line: 1, message: texts.noPrompt)
+        }
+        let transcript: Transcript
+        do { transcript = try Transcript(parsing: screen.text) } catch {
+            throw Unreadable(line: error.line, message: error.message)
+        }
+        if transcript.commands.isEmpty { throw Unreadable(line: 1, message: texts.noCommands) }
+        return (screen, transcript)
+    }
+
+    /// Why a text cannot be judged at all.
+    struct Unreadable: Error {
+        var line: Int
+        var message: String
+    }
+
     /// What a judge reads.
     var text: String { lines.map { $0 + "\n" }.joined() }
 

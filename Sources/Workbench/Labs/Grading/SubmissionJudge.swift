@@ -30,15 +30,9 @@ package struct SubmissionJudge {
 
     /// Whether the text passes as a whole. **Order**: `console` is fresh.
     package func strict(_ text: String, on console: any Console) -> Strict {
-        guard let screen = CopiedScreen(text, commands: lab.transcript.commands) else {
-            return .decided(lostAll(.failed, texts.noPrompt, line: 1))
-        }
-        let transcript: Transcript
-        do { transcript = try Transcript(parsing: screen.text) } catch {
+        let (screen, transcript): (CopiedScreen, Transcript)
+        do { (screen, transcript) = try CopiedScreen.read(text, of: lab, texts) } catch {
             return .decided(lostAll(.failed, error.message, line: error.line))
-        }
-        if transcript.commands.isEmpty {
-            return .decided(lostAll(.failed, texts.noCommands, line: 1))
         }
         var judge = Judge(lab, on: console, texts: texts)
         if let finding = judge.judge(transcript, window: screen.window) {
@@ -87,8 +81,8 @@ package struct SubmissionJudge {
     package func partial(
         _ text: String, first: Finding, step: Int, on console: any Console
     ) -> Verdict {
-        guard let screen = CopiedScreen(text, commands: lab.transcript.commands),
-            let transcript = try? Transcript(parsing: screen.text), !lab.steps.isEmpty
+        guard let (screen, transcript) = try? CopiedScreen.read(text, of: lab, texts),
+            !lab.steps.isEmpty
         else { return lostAll(.failed, first.oneLine(texts), line: first.line) }
         var judge = PartialJudge(lab, on: console, texts: texts, window: screen.window)
         let commands = TakenBack.removed(from: transcript.commands)

@@ -57,24 +57,18 @@ package struct Judge {
 
     /// Nil if the text passes; else the first thing that does not.
     package mutating func judge(_ text: String) -> Finding? {
-        guard let screen = CopiedScreen(text, commands: lab.transcript.commands) else {
-            return Finding(line: 1, message: texts.noPrompt, next: nextInput)
-        }
-        let transcript: Transcript
-        do { transcript = try Transcript(parsing: screen.text) } catch {
+        do {
+            let (screen, transcript) = try CopiedScreen.read(text, of: lab, texts)
+            return judge(transcript, window: screen.window)
+        } catch {
             return Finding(line: error.line, message: error.message, next: nextInput)
         }
-        return judge(transcript, window: screen.window)
     }
 
     /// The same for a text that is parsed already, copied from a window that is `window` wide.
     mutating func judge(_ transcript: Transcript, window: Int?) -> Finding? {
         self.window = window
-        let commands = TakenBack.removed(from: transcript.commands)
-        guard !commands.isEmpty else {
-            return Finding(line: 1, message: texts.noCommands, next: nextInput)
-        }
-        for command in commands {
+        for command in TakenBack.removed(from: transcript.commands) {
             if let finding = take(command) { return finding }
         }
         return finish()

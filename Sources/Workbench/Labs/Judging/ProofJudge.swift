@@ -42,7 +42,7 @@ package struct ProofJudge {
                 finding: Finding(line: error.line, message: error.message, next: nil))
         }
         if let finding = refusal(of: recording) { return Judgement(finding: finding) }
-        let labSession = try LabSession(workbench, recording: recording, fresh: fresh)
+        let labSession = try LabSession(workbench, recording: recording, fresh: fresh, known: lab)
         if let finding = Self.departure(of: text, from: labSession, texts) {
             return Judgement(finding: finding)
         }

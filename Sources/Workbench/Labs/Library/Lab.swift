@@ -98,6 +98,15 @@ package struct Lab: Sendable {
         blocks.compactMap { if case .step(let step) = $0 { step } else { nil } }
     }
 
+    /// The step at `index` of `steps`, without copying the others; nil behind the last.
+    func step(at index: Int) -> Step? {
+        let positions = blocks.indices.filter { if case .step = blocks[$0] { true } else { false } }
+        guard index < positions.count, case .step(let step) = blocks[positions[index]] else {
+            return nil
+        }
+        return step
+    }
+
     /// What each step is worth: its `points:`, or an even share of what those leave of the lab's.
     ///
     /// What cannot be shared evenly goes to the first of the steps that share.

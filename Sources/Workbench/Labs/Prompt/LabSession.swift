@@ -26,6 +26,7 @@ package final class LabSession {
     private(set) var workbench: LabWorkbench
     private(set) var storage: ClusterStorage
     let store: ProgressStore?
+    private let known: Lab?
     package internal(set) var workspace: Workspace?
     /// What the session was made from; its entries are those of the session's own log.
     var plan: SessionRecording
@@ -76,20 +77,21 @@ package final class LabSession {
 
     /// Makes the session, and replays what `recording` has.
     ///
-    /// `fresh` saves the boot; it must have the recording's seed and cluster.
+    /// `fresh` saves the boot; it must have the recording's seed and cluster. `known` is a lab that
+    /// need not be read again if the recording opens it.
     ///
     /// **Throws** a sentence if the cluster cannot be made.
     package init(
         _ workbench: LabWorkbench, recording: SessionRecording, storage: ClusterStorage = .memory,
         workspace: Workspace? = nil, store: ProgressStore? = nil,
-        fresh: LabWorkbench.FreshSession? = nil,
+        fresh: LabWorkbench.FreshSession? = nil, known: Lab? = nil,
         onShown: @escaping @Sendable (Shown) -> Void = { _ in }
     ) throws(ClusterError) {
         (self.workbench, texts, self.storage) = (
             workbench.fitting(recording), workbench.texts, storage
         )
         (self.workspace, self.store, self.onShown) = (workspace, store, onShown)
-        plan = recording
+        (plan, self.known) = (recording, known)
         plan.entries = []
         goesOn = !recording.entries.isEmpty
         if let fresh {
@@ -284,7 +286,9 @@ package final class LabSession {
             guard let terminal = session.existingTerminal(name) else { return }
             follower.typed(input, at: terminal, index: session.inputLog.count - 1)
         case .lab(let name):
-            if let lab = try? workbench.library?.lab(name) { begin(lab) }
+            if let lab = known?.name == name ? known : try? workbench.library?.lab(name) {
+                begin(lab)
+            }
         case .labFile:
             // The lab's start comes after its files.
             let count = session.inputLog.count
