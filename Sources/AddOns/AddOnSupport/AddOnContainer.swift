@@ -59,7 +59,7 @@ package struct AddOnContainer: Sendable {
 /// Runs all `tasks` until the first one ends, and cancels the others.
 package func together(_ tasks: [@Sendable () async throws -> Void]) async throws {
     try await withThrowingTaskGroup(of: Void.self) { group in
-        for task in tasks { group.addTask(operation: task) }
+        for task in tasks { group.addTask { try await task() } }
         defer { group.cancelAll() }
         try await group.next()
     }
