@@ -26,6 +26,25 @@ struct GrowthTests {
         #expect(try work(nodes: 21, pods: 2000) <= 10 * work(nodes: 21, pods: 200))
     }
 
+    @Test("the revisions of a pod share its spec in memory")
+    func sharedSpec() throws {
+        let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)
+        try cluster.boot()
+        try cluster.simulation.run {
+            let before = try await cluster.admin.list(Pod.self, namespace: "kube-system").items[0]
+            for (part, patch) in [
+                ("", ["metadata": ["labels": ["a": "b"]]] as Value),
+                ("status", ["status": ["message": "m"]]),
+            ] {
+                let after: Pod = try await cluster.admin.patch(
+                    namespace: "kube-system", name: before.metadata.name, subresource: part, patch)
+                #expect(
+                    after != before && after.spec.value.isIdentical(to: before.spec.value),
+                    "\(patch)")
+            }
+        }
+    }
+
     @Test("a list by name, as `kubectl wait` sends for each object, looks at that object alone")
     func listByName() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)

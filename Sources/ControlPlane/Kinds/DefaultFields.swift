@@ -69,13 +69,13 @@ extension Object {
         self[name] = .object(member)
     }
 
-    /// Changes each object in the list `name`.
+    /// Changes each object in the list `name`; a list that stays the same is not copied.
     mutating func editItems(_ name: String, _ change: (inout Object) -> Void) {
         guard case .array(var items)? = self[name] else { return }
         for index in items.indices {
             guard case .object(var item) = items[index] else { continue }
             change(&item)
-            items[index] = .object(item)
+            if !items[index].isIdentical(to: .object(item)) { items[index] = .object(item) }
         }
         self[name] = .array(items)
     }

@@ -21,6 +21,12 @@ struct EventCorrelator {
         var reason: String
         var message = ""
         var isCombined = false
+
+        /// Leaves out the fields that seldom tell two Events apart.
+        func hash(into hasher: inout Hasher) {
+            hasher.combine(object)
+            hasher.combine(message.isEmpty ? reason : message)
+        }
     }
     struct Telling: Sendable {
         var key: Key

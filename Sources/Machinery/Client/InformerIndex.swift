@@ -19,11 +19,12 @@ package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Se
         informer.onChange { [groups] change in
             let name = change.object.namespacedName
             let new: Key? = if case .deleted = change { nil } else { key(change.object) }
-            if let old = keys.value[name], old != new {
+            let old = keys.value[name]
+            if old != new { keys.value[name] = new }
+            if let old, old != new {
                 _ = groups.value[old]?.remove(name)
                 if groups.value[old]?.count == 0 { groups.value[old] = nil }
             }
-            keys.value[name] = new
             if let new { _ = groups.value[new, default: OrderedObjects()].put(change.object, name) }
         }
     }

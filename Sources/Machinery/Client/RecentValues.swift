@@ -17,7 +17,8 @@ struct RecentValues<Key: Hashable & Sendable, Value: Sendable>: Sendable {
             return value
         }
         set {
-            old[key] = nil
+            if !old.isEmpty { old[key] = nil }
+            if let newValue, young.count < capacity { return young[key] = newValue }
             young[key] = nil
             if let newValue { keep(newValue, key) }
         }

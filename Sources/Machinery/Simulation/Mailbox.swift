@@ -1,23 +1,21 @@
 /// An unbounded queue from any task of the cluster to one reader.
 ///
-/// Cheaper by far than `AsyncStream` (a woken reader costs a continuation, not 27 µs).
+/// Cheaper by far than `AsyncStream` (a woken reader costs a continuation, not 27 µs). Every watch event
+/// passes through one, so its methods are inlined: generic code takes several times as long.
+@usableFromInline
 package final class Mailbox<Element: Sendable>: Sendable {
-    private struct State {
-        /// `items[head...]` have not been read yet.
-        var items: [Element] = []
-        var head = 0
-        var isFinished = false
-    }
-    private let state: Confined<State>
-    private let readers: WaitQueue
+    /// `items[head...]` have not been read yet.
+    @usableFromInline typealias State = (items: [Element], head: Int, isFinished: Bool)
+    @usableFromInline let state: Confined<State>
+    @usableFromInline let readers: WaitQueue
 
     package init(_ simulation: Simulation) {
-        state = Confined(simulation, State())
+        state = Confined(simulation, ([], 0, false))
         readers = WaitQueue(simulation)
     }
 
     /// Adds an element; nothing happens once the mailbox is finished.
-    package func send(_ element: Element) {
+    @inlinable package func send(_ element: Element) {
         guard !state.value.isFinished else { return }
         state.value.items.append(element)
         readers.wakeOne()
@@ -32,12 +30,12 @@ package final class Mailbox<Element: Sendable>: Sendable {
     package var isFinished: Bool { state.value.isFinished }
 
     /// How many elements wait to be read.
-    package var count: Int { state.value.items.count - state.value.head }
+    @inlinable package var count: Int { state.value.items.count - state.value.head }
 
     /// The next element, or nil once the mailbox is finished and empty.
     ///
     /// **Throws** `CancellationError` as soon as the reading task is cancelled.
-    package func next() async throws(CancellationError) -> Element? {
+    @inlinable package func next() async throws(CancellationError) -> Element? {
         while true {
             if let element = nextNow() { return element }
             if state.value.isFinished { return nil }
@@ -46,7 +44,7 @@ package final class Mailbox<Element: Sendable>: Sendable {
     }
 
     /// The next element if one is there already.
-    package func nextNow() -> Element? {
+    @inlinable package func nextNow() -> Element? {
         guard state.value.head < state.value.items.count else { return nil }
         let element = state.value.items[state.value.head]
         state.value.head += 1

@@ -4,6 +4,7 @@
 /// ```swift
 /// while buffer.value.isEmpty { try await readers.wait() }
 /// ```
+@usableFromInline
 package final class WaitQueue: Sendable {
     private let simulation: Simulation
     private let waiting: Confined<[Timer]>
@@ -16,7 +17,7 @@ package final class WaitQueue: Sendable {
     /// Suspends the calling task until it is woken.
     ///
     /// **Throws** `CancellationError` as soon as the task is cancelled.
-    package func wait() async throws(CancellationError) {
+    @usableFromInline package func wait() async throws(CancellationError) {
         if Task.isCancelled { throw CancellationError() }
         let turn = Timer(simulation.executor)
         waiting.value.append(turn)
@@ -62,13 +63,13 @@ package final class WaitQueue: Sendable {
 
     /// Wakes all waiting tasks.
     package func wakeAll() {
-        let turns = waiting.value
-        waiting.value = []
-        for turn in turns { turn.end(fired: true) }
+        // A woken task runs later, so none can join meanwhile; the array keeps its memory.
+        for turn in waiting.value { turn.end(fired: true) }
+        waiting.value.removeAll(keepingCapacity: true)
     }
 
     /// Wakes the task that has waited longest and was not cancelled.
-    package func wakeOne() {
+    @usableFromInline package func wakeOne() {
         while !waiting.value.isEmpty {
             let turn = waiting.value.removeFirst()
             if turn.isCancelled { continue }

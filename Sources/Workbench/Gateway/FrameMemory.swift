@@ -18,7 +18,7 @@ struct FrameMemory {
         let version = event.object["metadata"]["resourceVersion"].string.flatMap { Int($0) } ?? 0
         let place = abs(version % frames.count)
         if let frame = frames[place], frame.event.type == event.type,
-            frame.contentType == contentType, frame.event.object.isSameTree(as: event.object)
+            frame.contentType == contentType, frame.event.object.isIdentical(to: event.object)
         {
             return frame.bytes
         }

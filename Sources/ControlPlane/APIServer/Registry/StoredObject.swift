@@ -68,21 +68,6 @@ extension APIServerProcess {
 /// The members of metadata that stand before the version.
 private let namesBeforeVersion = ["name", "generateName", "namespace", "selfLink", "uid"]
 
-extension Value {
-    /// More bytes than this value takes in protobuf or, nothing being escaped, in JSON.
-    fileprivate var byteBound: Int {
-        var sum = 10
-        switch self {
-        case .null, .bool, .int, .double: sum += 10
-        case .string(let text): sum += text.utf8.count
-        case .array(let items): for item in items { sum += item.byteBound }
-        case .object(let object):
-            for (name, value) in object { sum += name.utf8.count + 10 + value.byteBound }
-        }
-        return sum
-    }
-}
-
 extension Value? {
     /// Metadata with this version, at the place where upstream writes it: after the uid.
     fileprivate func settingResourceVersion(_ version: String) -> Value? {

@@ -68,7 +68,9 @@ extension Field {
 
     /// Warnings about a non-canonical IP address.
     func doubtsOfAddress() -> [String] {
-        guard let address = NetworkAddress(lenient: text), address.text != text else { return [] }
+        guard IPv4Address(text) == nil, let address = NetworkAddress(lenient: text),
+            address.text != text
+        else { return [] }
         let (given, better) = (GoText.quoted(text), GoText.quoted(address.text))
         return [
             address.isLong
@@ -102,7 +104,9 @@ extension Field {
 extension NetworkAddress {
     /// An address in any form that Kubernetes has ever accepted.
     package init?(lenient text: String) {
-        guard let address = NetworkAddress(text.contains(":") ? text : Self.withoutZeros(text))
+        guard
+            let address = NetworkAddress(text)
+                ?? (text.contains(":") ? nil : NetworkAddress(Self.withoutZeros(text)))
         else { return nil }
         self = address.isMapped ? NetworkAddress(bytes: Array(address.bytes.suffix(4))) : address
     }

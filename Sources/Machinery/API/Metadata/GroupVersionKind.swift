@@ -46,6 +46,9 @@ package struct GroupVersionKind: Hashable, Sendable, CustomStringConvertible {
     package var groupVersion: GroupVersion { GroupVersion(group: group, version: version) }
     package var apiVersion: String { groupVersion.description }
     package var description: String { "\(group)/\(version), Kind=\(kind)" }
+
+    /// Few groups and versions have a kind of the same name.
+    package func hash(into hasher: inout Hasher) { hasher.combine(kind) }
 }
 
 /// Where objects of a kind are served: `apps/v1, Resource=deployments`.
@@ -63,6 +66,9 @@ package struct GroupVersionResource: Hashable, Sendable, CustomStringConvertible
     package var groupVersion: GroupVersion { GroupVersion(group: group, version: version) }
     package var groupResource: GroupResource { GroupResource(group: group, resource: resource) }
     package var description: String { "\(group)/\(version), Resource=\(resource)" }
+
+    /// Few groups and versions have a resource of the same name.
+    package func hash(into hasher: inout Hasher) { hasher.combine(resource) }
 }
 
 /// A resource whatever its version, as RBAC rules and error texts name it: `deployments.apps`.

@@ -43,6 +43,14 @@ package struct AccessRequest: Hashable, Sendable {
             self.init(user: user, verb: info.verb, path: info.path)
         }
     }
+
+    /// Leaves out the fields that seldom tell two requests apart.
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(user.username)
+        hasher.combine(isResourceRequest ? resource : path)
+        hasher.combine(namespace)
+        hasher.combine(name)
+    }
 }
 
 /// The answer, with the reason that `kubectl auth can-i` and the 403 show.

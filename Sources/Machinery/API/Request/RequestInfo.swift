@@ -46,10 +46,10 @@ package struct RequestInfo: Hashable, Sendable {
         var segments = self.path.parts(between: "/")[...]
         if segments.first == "" { segments.removeFirst() }
         while segments.last == "" { segments.removeLast() }
-        guard var rest = readGroup(Array(segments)), !rest.isEmpty else { return }
+        guard var rest = readGroup(segments), !rest.isEmpty else { return }
         isResourceRequest = true
         verb = Self.verb(for: method)
-        if rest[0] == "watch" || rest[0] == "proxy" {
+        if rest.first == "watch" || rest.first == "proxy" {
             // The deprecated form `/api/v1/watch/pods`.
             guard rest.count > 1 else {
                 isResourceRequest = false
@@ -66,35 +66,30 @@ package struct RequestInfo: Hashable, Sendable {
     }
 
     /// The segments after the group and version; nil for a non-resource path.
-    private mutating func readGroup(_ segments: [String]) -> [String]? {
-        guard segments.count >= 3, let first = segments.first, first == "api" || first == "apis"
+    private mutating func readGroup(_ segments: ArraySlice<String>) -> ArraySlice<String>? {
+        var rest = segments
+        guard let first = rest.popFirst(),
+            first == "api" && rest.count >= 2 || first == "apis" && rest.count >= 3
         else { return nil }
         prefix = first
-        if first == "api" {
-            version = segments[1]
-            return Array(segments.dropFirst(2))
-        }
-        if segments.count < 4 {
-            prefix = ""
-            return nil
-        }
-        (group, version) = (segments[1], segments[2])
-        return Array(segments.dropFirst(3))
+        if first == "apis" { group = rest.removeFirst() }
+        version = rest.removeFirst()
+        return rest
     }
 
-    private mutating func readNames(_ segments: [String]) {
+    private mutating func readNames(_ segments: ArraySlice<String>) {
         var rest = segments
-        if rest[0] == "namespaces", rest.count > 1 {
-            namespace = rest[1]
+        if rest.first == "namespaces", rest.count > 1 {
+            namespace = rest[rest.startIndex + 1]
             // `/namespaces/x/status` is about the namespace; `/namespaces/x/pods` is in it.
-            if rest.count > 2, rest[2] != "status", rest[2] != "finalize" {
-                rest = Array(rest.dropFirst(2))
+            if let next = rest.dropFirst(2).first, next != "status", next != "finalize" {
+                rest = rest.dropFirst(2)
             }
         }
-        parts = rest
-        resource = rest[0]
-        if rest.count >= 2 { name = rest[1] }
-        if rest.count >= 3, verb != "proxy" { subresource = rest[2] }
+        parts = Array(rest)
+        resource = parts[0]
+        if parts.count >= 2 { name = parts[1] }
+        if parts.count >= 3, verb != "proxy" { subresource = parts[2] }
     }
 
     /// A request without a name is a list, a watch or a `deletecollection`.

@@ -23,22 +23,20 @@ package struct WatchEvent: Hashable, Sendable {
 package final class WatchStream: Sendable {
     private let events: Mailbox<WatchEvent>
     private let onStop: @Sendable () -> Void
-    private let feedsCache: Confined<Bool>
     /// A level-based reader needs a bookmark only to open its next watch, so it gets the last one.
-    private let heldBookmark: Confined<WatchEvent?>
+    private let reader: Confined<(isLevelBased: Bool, heldBookmark: WatchEvent?)>
 
     /// `onStop` is called when the watcher leaves, so that the server forgets it.
     package init(_ simulation: Simulation, onStop: @escaping @Sendable () -> Void = {}) {
         events = Mailbox(simulation)
         self.onStop = onStop
-        feedsCache = Confined(simulation, false)
-        heldBookmark = Confined(simulation, nil)
+        reader = Confined(simulation, (false, nil))
     }
 
     /// Whether the reader keeps only the latest state, so that it can miss skipped heartbeats.
     package var isLevelBased: Bool {
-        get { feedsCache.value }
-        set { feedsCache.value = newValue }
+        get { reader.value.isLevelBased }
+        set { reader.value.isLevelBased = newValue }
     }
 
     /// The next event, or nil when the server has ended the watch.
@@ -53,13 +51,13 @@ package final class WatchStream: Sendable {
     /// For the server: one more event.
     package func send(_ event: WatchEvent) {
         let isHeld = event.type == .bookmark && isLevelBased
-        heldBookmark.value = isHeld ? event : nil
+        reader.value.heldBookmark = isHeld ? event : nil
         if !isHeld { events.send(event) }
     }
 
     /// For the server: ends the stream.
     package func end() {
-        if let bookmark = heldBookmark.value.take() { events.send(bookmark) }
+        if let bookmark = reader.value.heldBookmark.take() { events.send(bookmark) }
         events.finish()
     }
 

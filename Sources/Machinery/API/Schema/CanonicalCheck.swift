@@ -12,21 +12,19 @@ struct CanonicalCheck {
 
     func isCanonical(_ object: Object, _ form: CanonicalForm, like known: Object? = nil) -> Bool {
         if let known, object.sharesMembers(with: known) { return true }
-        var cursor = 0
+        var (cursor, written) = (0, 0)
         for index in object.indices {
-            while cursor < form.fields.count, form.fields[cursor].name != object[index].name {
-                if fillsZeros, form.fields[cursor].zero.isWritten { return false }
-                cursor += 1
-            }
-            guard cursor < form.fields.count else { return false }
-            let before = known?.member(form.fields[cursor].name, near: index)
-            guard isCanonical(object[index].value, form.fields[cursor], like: before) else {
+            guard let position = form.schema.position(of: object.members[index].name, from: cursor)
+            else { return false }
+            let before = known?.member(form.fields[position].name, near: index)
+            guard isCanonical(object.members[index].value, form.fields[position], like: before)
+            else {
                 return false
             }
-            cursor += 1
+            if form.fields[position].zero.isWritten { written += 1 }
+            cursor = position + 1
         }
-        guard fillsZeros, form.hasWrittenFields else { return true }
-        return !(cursor..<form.fields.count).contains { form.fields[$0].zero.isWritten }
+        return !fillsZeros || written == form.schema.alwaysWritten.count
     }
 
     private func isCanonical(

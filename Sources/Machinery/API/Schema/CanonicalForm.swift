@@ -13,15 +13,12 @@ final class CanonicalForm: Sendable {
 
     let schema: TypeSchema
     let fields: [Field]
-    /// Whether some field is written even if it was not given.
-    let hasWrittenFields: Bool
 
     init(of schema: TypeSchema) {
         self.schema = schema
         fields = schema.fields.map {
             Field(name: $0.name, zero: $0.zero, type: FieldForm($0))
         }
-        hasWrittenFields = fields.contains { $0.zero.isWritten }
     }
 }
 

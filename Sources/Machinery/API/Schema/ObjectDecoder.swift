@@ -116,7 +116,7 @@ struct ObjectDecoder {
         var members: [Object.Member]?
         var cursor = 0
         for (index, member) in object.enumerated() {
-            while type.fields[cursor].name != member.name { cursor += 1 }
+            cursor = type.position(of: member.name, from: cursor) ?? cursor
             let before = known?.member(member.name, near: index)
             guard
                 let value = try canonicalMember(member, type.fields[cursor], type, like: before)
@@ -129,24 +129,28 @@ struct ObjectDecoder {
 
     /// Whether the members are known, stand in the type's order and hold nothing to drop or add.
     private func isInOrder(_ object: Object, _ type: TypeSchema) -> Bool {
-        var cursor = 0
+        var (cursor, written) = (0, 0)
         for (name, value) in object {
-            while cursor < type.fields.count, type.fields[cursor].name != name {
-                if fillsZeros, type.fields[cursor].zero.isWritten { return false }
-                cursor += 1
-            }
-            guard cursor < type.fields.count else { return false }
-            if isDropped(value, type.fields[cursor]) { return false }
-            cursor += 1
+            guard let position = type.position(of: name, from: cursor),
+                !isDropped(value, type.fields[position])
+            else { return false }
+            if type.fields[position].zero.isWritten { written += 1 }
+            cursor = position + 1
         }
-        guard fillsZeros else { return true }
-        return !(cursor..<type.fields.count).contains { type.fields[$0].zero.isWritten }
+        return !fillsZeros || written == type.alwaysWritten.count
     }
 
     private mutating func rebuilt(
         _ object: Object, _ type: TypeSchema, like known: Object?
     ) throws(TypeMismatch) -> Object? {
-        var slots: [Value?] = Array(repeating: nil, count: type.fields.count)
+        var (positions, members) = ([Int](), [Object.Member]())
+        positions.reserveCapacity(object.count + 2)
+        members.reserveCapacity(object.count + 2)
+        func insert(_ value: Value, at position: Int) {
+            let index = positions.lastIndex { $0 < position }.map { $0 + 1 } ?? 0
+            positions.insert(position, at: index)
+            members.insert((type.fields[position].name, value), at: index)
+        }
         for member in object {
             guard let position = type.position(of: member.name) else {
                 unknownFields.append(member.name)
@@ -154,20 +158,11 @@ struct ObjectDecoder {
             }
             let field = type.fields[position]
             if isDropped(member.value, field) { continue }
-            slots[position] =
-                try canonicalMember(member, field, type, like: known?[member.name])
-                ?? member.value
+            let value = try canonicalMember(member, field, type, like: known?[member.name])
+            insert(value ?? member.value, at: position)
         }
-        var members: [Object.Member] = []
-        members.reserveCapacity(object.count + 2)
-        for index in slots.indices {
-            if let slot = slots[index] {
-                members.append((type.fields[index].name, slot))
-            } else if fillsZeros, type.fields[index].zero.isWritten,
-                let zero = zero(of: type.fields[index])
-            {
-                members.append((type.fields[index].name, zero))
-            }
+        for position in type.alwaysWritten where fillsZeros && !positions.contains(position) {
+            if let zero = zero(of: type.fields[position]) { insert(zero, at: position) }
         }
         return Object(uniqueMembers: members)
     }
@@ -265,7 +260,9 @@ struct ObjectDecoder {
         guard case .object(let name) = type, let schema = schema.type(named: name) else {
             return Self.zero(of: type)
         }
-        let members = schema.fields.compactMap { field in zero(of: field).map { (field.name, $0) } }
+        let members = schema.alwaysWritten.compactMap { position in
+            zero(of: schema.fields[position]).map { (schema.fields[position].name, $0) }
+        }
         return .object(Object(members))
     }
 }

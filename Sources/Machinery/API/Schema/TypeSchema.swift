@@ -13,6 +13,10 @@ package final class TypeSchema: Sendable {
     /// embedded message stand together.
     let wireOrder: [Int]
 
+    /// The positions of the fields that are written even if they were not given.
+    let alwaysWritten: [Int]
+
+    private let names: [String]
     private let positions: [String: Int]
 
     package init(name: String, fields: [FieldSchema], isAtomic: Bool = false) {
@@ -21,6 +25,8 @@ package final class TypeSchema: Sendable {
         self.isAtomic = isAtomic
         positions = Dictionary(
             fields.enumerated().map { ($1.name, $0) }, uniquingKeysWith: { first, _ in first })
+        names = fields.map(\.name)
+        alwaysWritten = fields.indices.filter { fields[$0].zero.isWritten }
         wireOrder = fields.indices
             .filter { !fields[$0].protobufPath.isEmpty }
             .sorted { fields[$0].protobufPath.lexicographicallyPrecedes(fields[$1].protobufPath) }
@@ -30,6 +36,12 @@ package final class TypeSchema: Sendable {
 
     /// Where `name` stands among the fields, for writing them in upstream's order.
     package func position(of name: String) -> Int? { positions[name] }
+
+    /// The same among the fields from `start` on; faster where it is one of the next.
+    func position(of name: String, from start: Int) -> Int? {
+        let length = name.utf8.count
+        return (start..<names.count).first { names[$0].utf8.count == length && names[$0] == name }
+    }
 }
 
 /// One field of a type, and how lists and patches treat it.

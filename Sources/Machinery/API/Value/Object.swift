@@ -71,7 +71,11 @@ package struct Object: Sendable {
             if let index { members.remove(at: index) }
             return
         }
-        if let index { return members[index].value = value }
+        if let index {
+            // Writing what is there already would copy members that other trees share.
+            if !members[index].value.isIdentical(to: value) { members[index].value = value }
+            return
+        }
         isSorted = isSorted && members.last?.name ?? "" < name
         members.append((name, value))
         if members.count == Self.few + 1 { noteOrder() }
@@ -104,7 +108,8 @@ extension Object: RandomAccessCollection {
     package var startIndex: Int { 0 }
     package var endIndex: Int { members.count }
     package subscript(position: Int) -> Member { members[position] }
-    /// The array's own, so that a loop in another module makes no call for each member.
+    /// Iterates over the array of members directly: the default iterator would call the subscript
+    /// for each member, which other modules cannot inline.
     package func makeIterator() -> IndexingIterator<[Member]> { members.makeIterator() }
 }
 

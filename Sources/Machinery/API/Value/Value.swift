@@ -38,10 +38,19 @@ extension Value {
     package var bool: Bool? { if case .bool(let flag) = self { flag } else { nil } }
     package var array: [Value]? { if case .array(let items) = self { items } else { nil } }
     package var object: Object? { if case .object(let object) = self { object } else { nil } }
-    /// Whether both are the same object in memory: stricter than equality, and O(1).
-    package func isSameTree(as other: Value) -> Bool {
-        guard let object, let other = other.object else { return false }
-        return object.sharesMembers(with: other)
+    /// Whether both are one scalar, byte by byte, or one list or object in memory; never for fractions.
+    package func isIdentical(to other: Value) -> Bool {
+        switch (self, other) {
+        case (.null, .null): true
+        case (.bool(let left), .bool(let right)): left == right
+        case (.int(let left), .int(let right)): left == right
+        case (.string(let left), .string(let right)):
+            left.utf8.count == right.utf8.count && left == right
+                && left.utf8.elementsEqual(right.utf8)
+        case (.array(let left), .array(let right)): left.sharesStorage(with: right)
+        case (.object(let left), .object(let right)): left.sharesMembers(with: right)
+        default: false
+        }
     }
     package var isNull: Bool { if case .null = self { true } else { false } }
 

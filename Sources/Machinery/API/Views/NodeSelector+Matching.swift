@@ -5,8 +5,10 @@
 extension PodSpec {
     /// Whether the node has what `nodeSelector` and the required node affinity ask for.
     package func wants(_ node: Node) -> Bool {
-        let labels = node.metadata.labels
-        guard nodeSelector.allSatisfy({ labels[$0.key] == $0.value }) else { return false }
+        for (key, wanted) in value["nodeSelector"].object ?? Object()
+        where node.metadata.label(key) != wanted.string {
+            return false
+        }
         guard let required = affinity?.nodeAffinity?.required else { return true }
         return required.nodeSelectorTerms.contains { $0.matches(node) }
     }
@@ -16,8 +18,7 @@ extension NodeSelectorTerm {
     /// Whether all requirements hold; a term without any matches no node.
     package func matches(_ node: Node) -> Bool {
         if matchExpressions.isEmpty, matchFields.isEmpty { return false }
-        let labels = node.metadata.labels
-        return matchExpressions.allSatisfy { $0.holds(for: labels[$0.key]) }
+        return matchExpressions.allSatisfy { $0.holds(for: node.metadata.label($0.key)) }
             && matchFields.allSatisfy {
                 $0.key == "metadata.name" && $0.holds(for: node.metadata.name)
             }

@@ -6,6 +6,11 @@ package struct ObjectMeta: ValueView {
     /// The owner that manages this object, if it has one.
     package var controller: OwnerReference? { ownerReferences.first { $0.controller == true } }
     package var isBeingDeleted: Bool { deletionTimestamp != nil }
+
+    /// One of `labels`, without making a dictionary of all.
+    package func label(_ key: String) -> String? { value["labels"][key].string }
+    /// One of `annotations`, without making a dictionary of all.
+    package func annotation(_ key: String) -> String? { value["annotations"][key].string }
 }
 
 package struct OwnerReference: ValueView {
