@@ -22,13 +22,18 @@ struct Impersonation: Sendable {
     /// **Throws** 403 if it may not.
     func user(_ context: RequestContext) async throws(Status) -> UserInfo? {
         let headers = context.request.headers
-        guard !headers.fields.isEmpty, let wish = Self.wish(headers) else { return nil }
+        guard Self.mayBeAsked(headers), let wish = Self.wish(headers) else { return nil }
         if await mayTakeOnAll(wish, context.user) { return Self.completed(wish) }
         try await checkConstrained(wish, context)
         return Self.completed(wish)
     }
 
     // MARK: - The wish
+
+    /// False for nearly every request: no header begins with the letter I.
+    private static func mayBeAsked(_ headers: HTTPHeaders) -> Bool {
+        headers.fields.contains { ($0.name.utf8.first ?? 0) | 0x20 == UInt8(ascii: "i") }
+    }
 
     /// Nil where nobody is named.
     private static func wish(_ headers: HTTPHeaders) -> UserInfo? {
@@ -50,6 +55,7 @@ struct Impersonation: Sendable {
     /// What is wrong with a request for groups, a uid or more without a user; nil if nothing is.
     /// Each thing that is asked for is shown as Go prints an ObjectReference.
     static func problem(_ headers: HTTPHeaders) -> String? {
+        guard mayBeAsked(headers) else { return nil }
         let parts = parts(headers)
         guard parts.username.isEmpty else { return nil }
         var asked = parts.groups.map { "{Group  \($0)    }" }

@@ -12,6 +12,9 @@ struct RBACAuthorizer: Authorizer {
     let index: RBACIndex
 
     func decide(_ request: AccessRequest) -> AccessDecision {
+        // RBAC ignores these, so all pods of a service account share its decisions.
+        var request = request
+        (request.user.uid, request.user.extra, request.fieldSelector) = ("", [:], "")
         if let known = index.knownDecision(request) { return known }
         let decision = evaluate(request)
         index.remember(decision, for: request)

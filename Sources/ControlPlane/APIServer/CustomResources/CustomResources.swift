@@ -85,8 +85,7 @@ final class CustomResources: Sendable {
             let webhook = ConversionWebhook(
                 definition, transport: webhooks, simulation: simulation)
             for kind in kinds {
-                var resource = ServedResource(kind, definition)
-                resource.conversionWebhook = webhook
+                let resource = ServedResource(kind, definition, webhook: webhook)
                 registry.add(resource, strategy: CustomStrategy(kind: kind))
             }
             state.value.served[definition.name] = (Self.source(definition), kinds)
@@ -208,19 +207,16 @@ final class CustomResources: Sendable {
 
 extension ServedResource {
     /// How one version of a definition is served.
-    init(_ kind: CustomKind, _ definition: CustomDefinition) {
-        let entry = CustomCatalog.resource(kind, definition)
-        var subresources: [String: ServedSubresource] = [:]
-        for part in entry.subresources {
-            subresources[part.name] = ServedSubresource(kind: part.kind, verbs: part.verbs)
-        }
+    convenience init(
+        _ kind: CustomKind, _ definition: CustomDefinition, webhook: ConversionWebhook? = nil
+    ) {
         self.init(
             resource: kind.resource, kind: kind.kind, isNamespaced: kind.isNamespaced,
-            verbs: CustomCatalog.verbs, subresources: subresources,
+            verbs: CustomCatalog.verbs,
+            subresources: CustomCatalog.resource(kind, definition).subresources,
             storageVersion: GroupVersion(
-                group: definition.group, version: definition.storageVersion))
-        custom = kind
-        self.mergeType = CustomMergeType(kind.schema, isResource: true)
+                group: definition.group, version: definition.storageVersion),
+            custom: kind, conversionWebhook: webhook)
     }
 }
 

@@ -82,6 +82,23 @@ package enum Discovery {
     private static func aggregated(
         _ groups: [ResourceCatalog.Group], _ catalog: ResourceCatalog
     ) -> Answer {
+        guard catalog.resources == ResourceCatalog.shared.resources, let known = builtIn[groups]
+        else {
+            return makeAggregated(groups, catalog)
+        }
+        return known
+    }
+
+    /// The answers at `/api` and `/apis` without custom resources, made once for all clusters.
+    private static let builtIn = Dictionary(
+        uniqueKeysWithValues: [true, false].map { isCore in
+            let groups = ResourceCatalog.shared.groups.filter { $0.name.isEmpty == isCore }
+            return (groups, makeAggregated(groups, .shared))
+        })
+
+    private static func makeAggregated(
+        _ groups: [ResourceCatalog.Group], _ catalog: ResourceCatalog
+    ) -> Answer {
         let value = AggregatedDiscovery.list(groups, catalog)
         return Answer(
             value: value, contentType: aggregatedType,

@@ -24,10 +24,16 @@ final class FlowControl: Sendable {
     private let registry: Registry
     /// How many requests there have been.
     private let dispatched: Confined<[Flow: Int]>
+    /// In the order in which they are tried; nil after a change.
+    private let schemas: Confined<[Value]?>
 
     init(_ registry: Registry) {
         self.registry = registry
         dispatched = Confined(registry.simulation, [:])
+        schemas = Confined(registry.simulation, nil)
+        registry.store(Self.resource("flowschemas"))?.cache.onChange { [schemas] _ in
+            schemas.value = nil
+        }
     }
 
     private static func resource(_ name: String) -> GroupVersionResource {
@@ -39,8 +45,11 @@ final class FlowControl: Sendable {
     var levels: [Value] { registry.cachedList(Self.resource("prioritylevelconfigurations")) }
 
     private func schema(of context: RequestContext) -> Value? {
-        FlowSchemaMatch(user: context.user, info: context.info)
-            .first(of: registry.cachedList(Self.resource("flowschemas")))
+        let all =
+            schemas.value
+            ?? FlowSchemaMatch.sorted(registry.cachedList(Self.resource("flowschemas")))
+        schemas.value = all
+        return all.first(where: FlowSchemaMatch(user: context.user, info: context.info).matches)
     }
 
     /// The flow of a request; nil where no schema takes it.

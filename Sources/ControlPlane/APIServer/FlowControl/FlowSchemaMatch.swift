@@ -7,17 +7,8 @@ struct FlowSchemaMatch {
     let user: UserInfo
     let info: RequestInfo
 
-    /// The schema that the request counts for: of those that match the one of least precedence.
-    func first(of schemas: [Value]) -> Value? {
-        var first: (order: (Int, String), schema: Value)?
-        for schema in schemas {
-            let order = Self.order(schema)
-            // Every request pays for this: what stands behind a match need not be looked at.
-            if let first, first.order <= order { continue }
-            if matches(schema) { first = (order, schema) }
-        }
-        return first?.schema
-    }
+    /// By precedence, then by name: a request counts for the first that matches.
+    static func sorted(_ schemas: [Value]) -> [Value] { schemas.sorted { order($0) < order($1) } }
 
     private static func order(_ schema: Value) -> (Int, String) {
         (
@@ -26,7 +17,7 @@ struct FlowSchemaMatch {
         )
     }
 
-    private func matches(_ schema: Value) -> Bool {
+    func matches(_ schema: Value) -> Bool {
         (schema["spec"]["rules"].array ?? []).contains { rule in
             (rule["subjects"].array ?? []).contains(where: isMeant)
                 && (info.isResourceRequest

@@ -133,33 +133,43 @@ struct Negotiation: Sendable {
     }
 
     private struct Clause {
-        var type: String
-        var parameters: [String: String]
-        var quality: Double
+        let type: String
+        /// What follows the first semicolon. Few clauses are looked at further than their type.
+        private let rest: String
 
-        /// What is named comes before what only fits: `application/json` before `*/*`.
-        var precision: Int { type == "*/*" ? 0 : type.hasSuffix("/*") ? 1 : 2 }
+        init(_ text: String) {
+            let text = text.hasPrefix(";") ? String(text.drop { $0 == ";" }) : text
+            let (type, rest) = text.splitOnce(";") ?? (text, "")
+            (self.type, self.rest) = (trimmed(type), rest)
+        }
+
+        var parameters: Object {
+            var parameters = Object()
+            for case let (name, value)? in rest.parts(between: ";").map({
+                trimmed($0).splitOnce("=")
+            }) {
+                parameters[name.lowercased()] = .string(value)
+            }
+            return parameters
+        }
+
+        /// Its quality; then what is named before what only fits: `application/json` before `*/*`.
+        var rank: (Double, Int) {
+            let quality = rest.hasPart("q=") || rest.hasPart("Q=") ? parameters["q"].string : nil
+            return (
+                quality.flatMap(Double.init) ?? 1, type == "*/*" ? 0 : type.hasSuffix("/*") ? 1 : 2
+            )
+        }
     }
 
     /// The parts of `Accept`, the most wanted first.
     private static func clauses(_ accept: String) -> [Clause] {
-        let clauses = accept.parts(between: ",", omittingEmpty: true).map { text in
-            var parts = text.parts(between: ";", omittingEmpty: true).map(Self.trimmed)
-            let type = parts.isEmpty ? "" : parts.removeFirst()
-            var parameters: [String: String] = [:]
-            for part in parts {
-                guard let sign = part.firstIndex(of: "=") else { continue }
-                parameters[part[..<sign].lowercased()] = String(part[part.index(after: sign)...])
-            }
-            let quality = parameters["q"].flatMap(Double.init) ?? 1
-            return Clause(type: type, parameters: parameters, quality: quality)
+        let clauses = accept.parts(between: ",", omittingEmpty: true).map(Clause.init)
+        let ranks = clauses.map(\.rank)
+        return clauses.indices.sorted {
+            (ranks[$1].0, ranks[$1].1, $0) < (ranks[$0].0, ranks[$0].1, $1)
         }
-        return clauses.enumerated()
-            .sorted { left, right in
-                (right.element.quality, right.element.precision, left.offset)
-                    < (left.element.quality, left.element.precision, right.offset)
-            }
-            .map(\.element)
+        .map { clauses[$0] }
     }
 
     private static func encoding(_ type: String) -> Encoding? {
@@ -173,12 +183,13 @@ struct Negotiation: Sendable {
     }
 
     private static func representation(_ clause: Clause) -> Representation? {
-        guard let kind = clause.parameters["as"] else {
+        let parameters = clause.parameters
+        guard let kind = parameters["as"].string else {
             // A group or version without a kind names nothing.
-            return clause.parameters["g"] == nil && clause.parameters["v"] == nil ? .object : nil
+            return parameters["g"] == nil && parameters["v"] == nil ? .object : nil
         }
-        let version = clause.parameters["v"] ?? ""
-        guard clause.parameters["g"] == "meta.k8s.io", version == "v1" || version == "v1beta1"
+        let version = parameters["v"].string ?? ""
+        guard parameters["g"] == "meta.k8s.io", version == "v1" || version == "v1beta1"
         else {
             return nil
         }

@@ -31,7 +31,7 @@ struct PatchHandler: Sendable {
         ) { (old: Value?) throws(Status) -> Value in
             guard let old else { throw target.store.notFound(name) }
             var patched = try patch.apply(
-                to: old, type: Schema.shared.type(of: kind), in: Schema.shared)
+                to: old, type: target.resource.type, in: Schema.shared)
             try Self.settleKind(&patched, patch, of: old, kind)
             return try decoder.canonicalPatched(
                 patched, of: old, shown: patch.shown(in: patched, of: old), duplicates: duplicates,

@@ -39,12 +39,12 @@ struct ResourceHandler: Sendable {
             return try await subresources.handleUnstored(context, resource: resource)
         }
         // What a stream carries is not for the API server to choose.
-        let hasProtobuf = Schema.shared.type(of: resource.groupVersionKind) != nil
         let negotiation =
             info.isStream
             ? .json
             : try Negotiation(
-                context.request, hasProtobuf: hasProtobuf, isRouted: resource.custom == nil,
+                context.request, hasProtobuf: resource.type != nil,
+                isRouted: resource.custom == nil,
                 hasStreams: context.request.method == "GET" && isCollection
                     && resource.verbs.contains("watch"))
         let target = Target(

@@ -66,9 +66,15 @@ struct FieldComparison {
         _ old: [Value], _ new: [Value], _ shape: MergeShape, _ depth: Int
     ) -> Difference {
         var difference: Difference = (FieldSet(), FieldSet())
-        let names = shape.itemNames(new)
-        let oldNames = shape.haveSameKeys(old, new) ? names : shape.itemNames(old)
-        let (before, after) = (named(old, oldNames), named(new, names))
+        if shape.arePaired(old, new) {
+            // As for a pod's conditions: only the items that have changed need their names.
+            for (past, item) in zip(old, new) where past != item {
+                guard case let name?? = shape.itemNames([item]).first else { continue }
+                compare(name, past, item, shape.item, false, &difference, depth)
+            }
+            return difference
+        }
+        let (before, after) = (named(old, shape.itemNames(old)), named(new, shape.itemNames(new)))
         for (name, items) in after {
             let past = before[name] ?? []
             if items.count == 1, past.count < 2 {

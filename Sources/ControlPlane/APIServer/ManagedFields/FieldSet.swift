@@ -145,11 +145,23 @@ struct FieldSet: Sendable, Equatable {
         }
     }
 
-    var value: Value {
+    var value: Value { value(like: nil) }
+
+    /// The `fieldsV1` value; it shares those parts of `old` in memory that stay the same.
+    func value(like old: Value?) -> Value {
+        if children.isEmpty { return .object(Object()) }
         var members: [Object.Member] = []
         members.reserveCapacity(children.count + 1)
-        if isMember, !children.isEmpty { members.append((name: ".", value: .object(Object()))) }
-        for child in children { members.append((name: child.name, value: child.set.value)) }
+        if isMember { members.append((name: ".", value: .object(Object()))) }
+        for child in children {
+            members.append((name: child.name, value: child.set.value(like: old[child.name])))
+        }
+        if let old,
+            old.object?.elementsEqual(
+                members, by: { $0.name == $1.name && $0.value.isIdentical(to: $1.value) }) == true
+        {
+            return old
+        }
         return .object(Object(uniqueMembers: members))
     }
 }

@@ -65,9 +65,12 @@ enum FieldTracking {
     ) -> Value {
         guard resource.hasStatus, let members = object.object else { return object }
         let kept = members.filter { member in
-            if ["apiVersion", "kind", "metadata"].contains(member.name) { return true }
-            return (member.name == "status") == (subresource == "status")
-                && !resource.unmanagedMembers.contains(member.name)
+            switch member.name {
+            case "apiVersion", "kind", "metadata": true
+            default:
+                (member.name == "status") == (subresource == "status")
+                    && !resource.unmanagedMembers.contains(member.name)
+            }
         }
         return .object(Object(uniqueMembers: kept))
     }

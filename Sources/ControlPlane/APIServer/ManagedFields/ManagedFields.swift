@@ -135,16 +135,20 @@ struct ManagedFields: Equatable {
             guard changed.mayOverlap(writtenFields) || removed.mayOverlap(writtenFields) else {
                 return
             }
-            var rest = fields.subtracting(changed)
+            let before = fields
+            var rest = before.subtracting(changed)
             rest.subtractWhole(removed)
-            fields = rest
+            if rest != before { (writtenFields, source) = (rest.value(like: writtenFields), nil) }
         }
 
         /// The entry after its manager has written `changed` at `time`.
         func writing(_ changed: FieldSet, at time: String) -> Entry {
             var entry = self
             (entry.time, entry.source) = (time, nil)
-            if !changed.isSubset(of: writtenFields) { entry.fields.formUnion(changed) }
+            if changed.isSubset(of: writtenFields) { return entry }
+            var all = fields
+            all.formUnion(changed)
+            entry.writtenFields = all.value(like: writtenFields)
             return entry
         }
 

@@ -99,10 +99,15 @@ extension MergeShape {
         return items.map { Self.name(of: $0, identity, item) }
     }
 
-    /// Whether two lists have items with equal keys at each position, and so the same names.
-    func haveSameKeys(_ left: [Value], _ right: [Value]) -> Bool {
-        guard case .list(.keys(let keys), _) = self, left.count == right.count else { return false }
-        return keys.allSatisfy { key in left.indices.allSatisfy { left[$0][key] == right[$0][key] }
+    /// Whether two short lists have items with the same names at each position, each name once.
+    func arePaired(_ left: [Value], _ right: [Value]) -> Bool {
+        guard case .list(.keys(let keys), _) = self, keys.count == 1, left.count == right.count,
+            left.count <= 16
+        else { return false }
+        let names = left.map { $0[keys[0]].string }
+        return names.indices.allSatisfy {
+            names[$0] != nil && names[$0] == right[$0][keys[0]].string
+                && !names[..<$0].contains(names[$0])
         }
     }
 

@@ -1,8 +1,20 @@
 import API
+import Synchronization
 
 /// A built-in type, as `Schema` describes it.
-struct SchemaMergeType: MergeType {
-    let type: TypeSchema
+final class SchemaMergeType: MergeType {
+    private let type: TypeSchema
+    /// Made on first use: types may contain themselves.
+    private let members = AtomicLazyReference<Members>()
+
+    /// In the order of the type's fields.
+    private final class Members: Sendable {
+        let all: [MergeMember]
+
+        init(_ all: [MergeMember]) { self.all = all }
+    }
+
+    init(type: TypeSchema) { self.type = type }
 
     /// Structs without a tag that would leave them out when empty.
     private static let alwaysThere: Set<String> = [
@@ -10,11 +22,16 @@ struct SchemaMergeType: MergeType {
     ]
 
     func member(named name: String) -> MergeMember? {
-        guard let field = type.field(named: name) else { return nil }
-        return MergeMember(
+        guard let position = type.position(of: name) else { return nil }
+        return (members.load() ?? members.storeIfNil(Members(type.fields.map(member(of:))))).all[
+            position]
+    }
+
+    private func member(of field: FieldSchema) -> MergeMember {
+        MergeMember(
             Self.shape(field),
             isAlwaysWritten: field.zero.isWritten || field.isRequired && field.zero != .omitted
-                || Self.alwaysThere.contains(name)
+                || Self.alwaysThere.contains(field.name)
                     // The one template that is a pointer.
                     && type.name != "core/v1.ReplicationControllerSpec"
         )

@@ -55,8 +55,6 @@ package final class Registry: Sendable {
 
     /// Serves `resource` from now on, with `strategy` for its rules.
     package func add(_ resource: ServedResource, strategy: any Strategy) {
-        var resource = resource
-        resource.unmanagedMembers = strategy.unmanagedMembers
         state.value.served[resource.resource] = resource
         state.value.groupVersions.insert(resource.resource.groupVersion)
         state.value.groups.insert(resource.resource.group)

@@ -2,40 +2,55 @@ package import API
 import Kinds
 
 /// One resource as it is served: what discovery says of it, and where its objects are kept.
-package struct ServedResource: Sendable {
-    package var resource: GroupVersionResource
-    package var kind: String
-    package var isNamespaced: Bool
-    package var verbs: [String]
+///
+/// A class, because every request passes it on several times, and a struct would be copied.
+package final class ServedResource: Sendable {
+    package let resource: GroupVersionResource
+    package let kind: String
+    package let isNamespaced: Bool
+    package let verbs: [String]
     /// By name, without the resource's: `status`, `scale`, `log`.
-    package var subresources: [String: ServedSubresource]
+    package let subresources: [String: ServedSubresource]
+    /// Whether `status` is one of the subresources.
+    package let hasStatus: Bool
     /// The version in which objects are stored; others are converted on the way.
-    package var storageVersion: GroupVersion
+    package let storageVersion: GroupVersion
     /// `/registry/pods/`: begins the key of every object. Ends in a slash.
-    package var keyPrefix: String
+    package let keyPrefix: String
     /// What an object of the kind is before anything is set: only what is always written.
     let emptyObject: Value
     let traits: ResourceTraits
     /// The strategy's `unmanagedMembers`.
-    var unmanagedMembers: [String] = []
-    /// The schema of a custom resource, for server-side apply; nil for a built-in kind.
-    package var mergeType: (any MergeType)?
+    let unmanagedMembers: [String]
+    /// The built-in type of its objects; nil for most custom resources.
+    let type: TypeSchema?
+    /// How server-side apply takes objects apart.
+    let mergeShape: MergeShape
     /// What a definition says of a custom resource; nil for built-in ones.
-    var custom: CustomKind?
+    let custom: CustomKind?
     /// Converts between the versions of a custom resource; nil where they differ in name only.
-    var conversionWebhook: ConversionWebhook?
+    let conversionWebhook: ConversionWebhook?
 
-    package init(
+    init(
         resource: GroupVersionResource, kind: String, isNamespaced: Bool, verbs: [String],
-        subresources: [String: ServedSubresource] = [:], storageVersion: GroupVersion? = nil,
-        mergeType: (any MergeType)? = nil
+        subresources: [APIResource.Subresource] = [], storageVersion: GroupVersion? = nil,
+        unmanagedMembers: [String] = [], custom: CustomKind? = nil,
+        conversionWebhook: ConversionWebhook? = nil
     ) {
         (self.resource, self.kind, self.isNamespaced) = (resource, kind, isNamespaced)
-        (self.verbs, self.subresources) = (verbs, subresources)
+        (self.verbs, self.unmanagedMembers) = (verbs, unmanagedMembers)
+        self.subresources = Dictionary(
+            subresources.map { ($0.name, ServedSubresource(kind: $0.kind, verbs: $0.verbs)) }
+        ) { $1 }
+        hasStatus = subresources.contains { $0.name == "status" }
         self.storageVersion = storageVersion ?? resource.groupVersion
-        self.mergeType = mergeType
-        let type = GroupVersionKind(resource.groupVersion, kind: kind)
-        emptyObject = (try? Schema.shared.decode([:], as: type))?.value ?? [:]
+        (self.custom, self.conversionWebhook) = (custom, conversionWebhook)
+        let named = GroupVersionKind(resource.groupVersion, kind: kind)
+        type = Schema.shared.type(of: named)
+        mergeShape =
+            custom.map { .object(CustomMergeType($0.schema, isResource: true)) }
+            ?? MergeShape(of: named)
+        emptyObject = (try? Schema.shared.decode([:], as: named))?.value ?? [:]
         traits = ResourceTraits(resource.groupResource)
         keyPrefix = "/registry/\(traits.storagePath)/"
     }
@@ -44,11 +59,6 @@ package struct ServedResource: Sendable {
         GroupVersionKind(resource.groupVersion, kind: kind)
     }
     package var groupResource: GroupResource { resource.groupResource }
-    /// How server-side apply takes objects apart.
-    var mergeShape: MergeShape {
-        mergeType.map { .object($0) } ?? MergeShape(of: groupVersionKind)
-    }
-    package var hasStatus: Bool { subresources["status"] != nil }
 
     /// The key of one object: `/registry/pods/default/web`.
     package func key(namespace: String, name: String) -> String {

@@ -8,8 +8,14 @@ import Kinds
 enum ServedResources {
     static func register(in registry: Registry) {
         for entry in ResourceCatalog.shared.resources {
-            let resource = ServedResource(entry)
-            registry.add(resource, strategy: strategy(for: entry.groupVersionResource))
+            let strategy = strategy(for: entry.groupVersionResource)
+            let resource = ServedResource(
+                resource: entry.groupVersionResource, kind: entry.kind,
+                isNamespaced: entry.isNamespaced, verbs: entry.verbs,
+                subresources: entry.subresources,
+                storageVersion: KindConversion(serving: entry.groupVersionResource)?.storageVersion,
+                unmanagedMembers: strategy.unmanagedMembers)
+            registry.add(resource, strategy: strategy)
         }
     }
 
@@ -20,17 +26,4 @@ enum ServedResources {
     }
 
     static var bootstrapObjects: [Value] { BootstrapPolicy.objects }
-}
-
-extension ServedResource {
-    init(_ entry: APIResource) {
-        var subresources: [String: ServedSubresource] = [:]
-        for part in entry.subresources {
-            subresources[part.name] = ServedSubresource(kind: part.kind, verbs: part.verbs)
-        }
-        self.init(
-            resource: entry.groupVersionResource, kind: entry.kind,
-            isNamespaced: entry.isNamespaced, verbs: entry.verbs, subresources: subresources,
-            storageVersion: KindConversion(serving: entry.groupVersionResource)?.storageVersion)
-    }
 }

@@ -79,7 +79,7 @@ struct IdentityLease: Sendable {
     }
 
     private func isExpired(_ lease: Lease) -> Bool {
-        guard lease.metadata.labels[Self.label] == Self.server else { return false }
+        guard lease.metadata.label(Self.label) == Self.server else { return false }
         guard let seconds = lease.spec.leaseDurationSeconds,
             let renewed = lease.spec.renewTime.flatMap({ CivilTime(rfc3339: $0) })
         else { return true }

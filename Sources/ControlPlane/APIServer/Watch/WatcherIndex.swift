@@ -27,6 +27,8 @@ struct WatcherIndex {
             found += byValue[new] ?? []
             if old != new { found += byValue[old] ?? [] }
         }
-        return found.sorted { $0.id < $1.id }
+        // Often they all come from one list.
+        let isInOrder = found.indices.dropFirst().allSatisfy { found[$0 - 1].id < found[$0].id }
+        return isInOrder ? found : found.sorted { $0.id < $1.id }
     }
 }

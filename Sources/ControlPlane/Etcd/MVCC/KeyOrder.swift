@@ -7,6 +7,14 @@ extension Key {
             other.bytes.withUnsafeBufferPointer { right in
                 let common = min(left.count, right.count)
                 var position = 0
+                // Keys of one resource have a long start in common: eight bytes at a time.
+                let words = (UnsafeRawBufferPointer(left), UnsafeRawBufferPointer(right))
+                while position + 8 <= common,
+                    words.0.loadUnaligned(fromByteOffset: position, as: UInt64.self)
+                        == words.1.loadUnaligned(fromByteOffset: position, as: UInt64.self)
+                {
+                    position += 8
+                }
                 while position < common {
                     if left[position] != right[position] { return left[position] < right[position] }
                     position += 1
