@@ -3,6 +3,10 @@ package import API
 /// A node as the scheduler sees it: its allocatable resources, its pods and their requests.
 package struct NodeInfo: Sendable {
     package private(set) var node: Node
+    /// The node's name.
+    package let name: String
+    /// The node's taints.
+    package private(set) var taints: [Taint]
     package private(set) var allocatable: Resources
     /// How many pods the node takes.
     package private(set) var podsMax: Int
@@ -20,7 +24,7 @@ package struct NodeInfo: Sendable {
     package private(set) var imageBytes: [String: Int]
 
     package init(_ node: Node) {
-        self.node = node
+        (self.node, name, taints) = (node, node.metadata.name, node.spec.taints)
         labels = node.metadata.labels
         allocatable = Resources(node.status.allocatable)
         podsMax = node.status.allocatable["pods"]?.value ?? 110
@@ -34,6 +38,7 @@ package struct NodeInfo: Sendable {
             node.value[part][name] != old[part][name]
         }
         if isChanged("status", "images") { imageBytes = Self.imageBytes(of: node) }
+        if isChanged("spec", "taints") { taints = node.spec.taints }
         if isChanged("metadata", "labels") { labels = node.metadata.labels }
         guard isChanged("status", "allocatable") else { return }
         allocatable = Resources(node.status.allocatable)
@@ -55,6 +60,17 @@ package struct NodeInfo: Sendable {
         requested += pod.requests
         nonZeroRequested += pod.nonZeroRequests
         for port in pod.pod.spec.hostPorts { usedPorts[port, default: 0] += 1 }
+    }
+
+    /// Takes a later state of one of its pods; false if that has to be counted anew.
+    mutating func update(_ pod: Pod) -> Bool {
+        let name = pod.namespacedName
+        guard pod.spec.nodeName != nil, let info = pods[name]?.updated(to: pod) else {
+            return false
+        }
+        pods[name] = info
+        if info.affinity != nil { podsWithAffinity[name] = info }
+        return true
     }
 
     package mutating func remove(_ name: NamespacedName) {

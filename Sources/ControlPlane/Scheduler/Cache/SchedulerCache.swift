@@ -12,6 +12,8 @@ package struct SchedulerCache: Sendable {
     private var early: [String: [NamespacedName: PodInfo]] = [:]
     /// Where each pod counts.
     private var places: [NamespacedName: String] = [:]
+    /// Those of these pods that have pod affinity or anti-affinity.
+    private var withAffinity: Set<NamespacedName> = []
     /// The place of each node in `all`.
     private(set) var positions: [String: Int] = [:]
     private var namespaces: [String: [String: String]] = [:]
@@ -26,6 +28,7 @@ package struct SchedulerCache: Sendable {
         snapshot.namespaces = namespaces
         snapshot.budgets = Array(budgets.values)
         snapshot.nominated = Array(nominated.values)
+        snapshot.mayHaveAffinity = !withAffinity.isEmpty || !nominated.isEmpty
         return snapshot
     }
 
@@ -75,6 +78,13 @@ package struct SchedulerCache: Sendable {
     /// Counts a pod on the node that it names; also confirms an assumed one.
     package mutating func setPod(_ pod: Pod) {
         let name = pod.namespacedName
+        // Most changes are of the status alone.
+        if !pod.isTerminal, let index = places[name].flatMap({ positions[$0] }),
+            all[index].update(pod)
+        {
+            nominated[name] = nil
+            return
+        }
         removePod(name)
         guard let node = pod.spec.nodeName, !pod.isTerminal else { return }
         place(PodInfo(pod), on: node)
@@ -89,6 +99,7 @@ package struct SchedulerCache: Sendable {
     private mutating func place(_ pod: PodInfo, on node: String) {
         let name = pod.pod.namespacedName
         places[name] = node
+        if pod.affinity != nil { withAffinity.insert(name) }
         if let index = positions[node] {
             all[index].add(pod)
         } else {
@@ -101,5 +112,6 @@ package struct SchedulerCache: Sendable {
         guard let node = places.removeValue(forKey: name) else { return }
         if let index = positions[node] { all[index].remove(name) }
         early[node]?[name] = nil
+        withAffinity.remove(name)
     }
 }

@@ -9,6 +9,8 @@ package struct Snapshot: Sendable {
     package var budgets: [PodDisruptionBudget] = []
     /// Nominated pods, which wait for their preemption victims to terminate.
     package var nominated: [Nomination] = []
+    /// False if no pod on a node, and no nominated one, has pod affinity or anti-affinity.
+    var mayHaveAffinity = true
 
     package init(nodes: [NodeInfo]) { self.nodes = nodes }
 
@@ -24,7 +26,7 @@ package struct Snapshot: Sendable {
         if others.isEmpty { return nil }
         var cluster = self
         for index in cluster.nodes.indices {
-            let name = cluster.nodes[index].node.metadata.name
+            let name = cluster.nodes[index].name
             for other in others where other.node == name { cluster.nodes[index].add(other.pod) }
         }
         return cluster

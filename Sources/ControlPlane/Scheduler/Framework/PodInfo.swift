@@ -2,7 +2,7 @@ package import API
 
 /// A pod with precomputed values that plugins need repeatedly.
 package struct PodInfo: Sendable {
-    package let pod: Pod
+    package private(set) var pod: Pod
     /// What the pod requests in all: `cpu` in thousandths, everything else in units.
     package let requests: Resources
     /// The requests, with 100m CPU and 200 MB for each container that names none.
@@ -30,6 +30,17 @@ package struct PodInfo: Sendable {
         nonZeroRequests = Resources(
             PodResources.requests(spec, assuming: Defaults.unrequested).amounts)
         images = Set(pod.spec.containers.map { Self.withTag($0.image) })
+    }
+
+    /// The same for a later state of the pod; nil if the precomputed values may have changed.
+    func updated(to new: Pod) -> PodInfo? {
+        guard new.spec == pod.spec, new.metadata.value["labels"] == pod.metadata.value["labels"]
+        else {
+            return nil
+        }
+        var info = self
+        info.pod = new
+        return info
     }
 
     /// `nginx` means `nginx:latest`.

@@ -60,13 +60,13 @@ package struct SchedulingCycle: Sendable {
     )
         -> Decision
     {
-        var feasible = zip(examined, rejections).filter { $0.1 == nil }.map(\.0)
+        var feasible = examined.indices.compactMap { rejections[$0] == nil ? examined[$0] : nil }
         guard !feasible.isEmpty else {
             return makeRoom(for: pod, in: cluster, rejections.compactMap(\.self))
         }
         // The pod's nominated node is preferred if it is feasible.
         if let promised = pod.pod.status.nominatedNodeName,
-            let node = feasible.first(where: { $0.node.metadata.name == promised })
+            let node = feasible.first(where: { $0.name == promised })
         {
             feasible = [node]
         }
@@ -108,10 +108,13 @@ package struct SchedulingCycle: Sendable {
     private func score(
         _ pod: PodInfo, _ nodes: [NodeInfo], in cluster: Snapshot
     ) -> [NodeScore] {
-        var totals = nodes.map { NodeScore(node: $0.node.metadata.name) }
+        var totals = nodes.map { NodeScore(node: $0.name) }
         if nodes.count == 1 { return totals }
-        let scorers = scorers + preScorers.compactMap { $0.preScore(pod, nodes, cluster) }
-        for scorer in scorers where profile.runs(scorer.name, at: .score) {
+        for index in totals.indices {
+            totals[index].plugins.reserveCapacity(scorers.count + preScorers.count)
+        }
+        let all = scorers + preScorers.compactMap { $0.preScore(pod, nodes, cluster) }
+        for scorer in all where profile.runs(scorer.name, at: .score) {
             let weight = profile.weights[scorer.name] ?? scorer.weight
             let scores = scorer.normalize(nodes.map { scorer.score(pod, $0) })
             for index in totals.indices {

@@ -56,7 +56,7 @@ struct DefaultPreemption: Sendable {
         _ pod: PodInfo, in cluster: Snapshot, _ rejections: [Rejection]
     ) -> Bool {
         guard let promised = pod.pod.status.nominatedNodeName,
-            let index = cluster.nodes.firstIndex(where: { $0.node.metadata.name == promised }),
+            let index = cluster.nodes.firstIndex(where: { $0.name == promised }),
             rejections[index].isResolvable
         else { return false }
         return cluster.nodes[index].pods.values.contains {
@@ -87,7 +87,7 @@ struct DefaultPreemption: Sendable {
             return .failure(Refusal(rejection: rejection))
         }
         let (protected, others) = split(lesser, by: cluster.budgets)
-        var candidate = PreemptionCandidate(node: cluster.nodes[index].node.metadata.name)
+        var candidate = PreemptionCandidate(node: cluster.nodes[index].name)
         for victim in protected + others {
             trial.nodes[index].add(victim)
             if cycle.filter(pod, in: trial)[index] == nil { continue }

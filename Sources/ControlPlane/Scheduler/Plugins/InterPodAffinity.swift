@@ -10,6 +10,7 @@
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/interpodaffinity.
 struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
     func preFilter(_ pod: PodInfo, _ cluster: Snapshot) -> (any FilterPlugin)? {
+        guard cluster.mayHaveAffinity || pod.affinity != nil else { return nil }
         var filter = InterPodAffinityFilter()
         // By position, which copies only the few nodes that have such pods.
         for index in cluster.nodes.indices where !cluster.nodes[index].podsWithAffinity.isEmpty {
@@ -42,6 +43,7 @@ struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
     func preScore(
         _ pod: PodInfo, _ nodes: [NodeInfo], _ cluster: Snapshot
     ) -> (any ScorePlugin)? {
+        guard cluster.mayHaveAffinity || pod.affinity != nil else { return nil }
         var scorer = InterPodAffinityScore()
         let preferred = pod.affinity?.preferred ?? []
         for node in cluster.nodes {

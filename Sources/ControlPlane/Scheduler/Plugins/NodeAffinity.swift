@@ -39,7 +39,7 @@ struct NamedNodesFilter: FilterPlugin {
     let name = "NodeAffinity"
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
-        pod.namedNodes?.contains(node.node.metadata.name) != false
+        pod.namedNodes?.contains(node.name) != false
             ? nil
             : Rejection(["node(s) didn't satisfy plugin(s) [NodeAffinity]"], isResolvable: false)
     }

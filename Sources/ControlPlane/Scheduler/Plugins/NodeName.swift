@@ -5,7 +5,7 @@ struct NodeNameFilter: FilterPlugin {
     let name = "NodeName"
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
-        guard let wanted = pod.pod.spec.nodeName, wanted != node.node.metadata.name else {
+        guard let wanted = pod.pod.spec.nodeName, wanted != node.name else {
             return nil
         }
         return Rejection(["node(s) didn't match the requested node name"], isResolvable: false)

@@ -8,8 +8,9 @@ struct TaintToleration: FilterPlugin, ScorePlugin {
     let weight = 3
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
+        if node.taints.isEmpty { return nil }
         let tolerations = pod.pod.spec.tolerations
-        for taint in node.node.spec.taints
+        for taint in node.taints
         where taint.effect == "NoSchedule" || taint.effect == "NoExecute" {
             if !tolerations.contains(where: { $0.tolerates(taint) }) {
                 return Rejection(
@@ -22,10 +23,9 @@ struct TaintToleration: FilterPlugin, ScorePlugin {
 
     /// How many `PreferNoSchedule` taints the pod does not tolerate.
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
-        let tolerations = pod.pod.spec.tolerations
-        return node.node.spec.taints.count { taint in
+        node.taints.count { taint in
             taint.effect == "PreferNoSchedule"
-                && !tolerations.contains { $0.tolerates(taint) }
+                && !pod.pod.spec.tolerations.contains { $0.tolerates(taint) }
         }
     }
 
