@@ -6,7 +6,7 @@ import PodNetwork
 import Simulation
 
 /// What the parts of one kubelet share.
-struct KubeletContext: Sendable {
+final class KubeletContext: Sendable {
     let configuration: KubeletConfiguration
     let client: KubeClient
     let runtime: any RuntimeService
@@ -20,6 +20,8 @@ struct KubeletContext: Sendable {
     let failures: FailureTable
     let probes: ProbeManager
     let allocations: PodAllocations
+    let remoteVolumes: RemoteVolumes
+    private let allocatable: [String: Quantity]
     let started: SimulatedInstant
     /// When the eviction manager last found too little of each resource.
     let lastShortages: Confined<[EvictionThreshold.Resource: SimulatedInstant]>
@@ -27,7 +29,6 @@ struct KubeletContext: Sendable {
     var simulation: Simulation { client.simulation }
     var log: KubeletLog { configuration.log }
     var objects: ObjectCache { ObjectCache(client: client) }
-    var remoteVolumes: RemoteVolumes { RemoteVolumes(client: client, configuration: configuration) }
 
     init(
         configuration: KubeletConfiguration, client: KubeClient, runtime: any RuntimeService
@@ -45,8 +46,9 @@ struct KubeletContext: Sendable {
         statuses = StatusManager(client: client, log: configuration.log)
         tokens = TokenManager(client: client)
         failures = FailureTable(client.simulation)
-        allocations = PodAllocations(
-            client.simulation, allocatable: configuration.allocatable)
+        allocatable = configuration.allocatable
+        allocations = PodAllocations(client.simulation, allocatable: allocatable)
+        remoteVolumes = RemoteVolumes(client: client, configuration: configuration)
         probes = ProbeManager(
             client.simulation, runtime: runtime, recorder: recorder,
             network: configuration.hostNetwork)
@@ -80,7 +82,7 @@ struct KubeletContext: Sendable {
     func downwardSource(_ pod: Pod, podIPs: [String]) -> DownwardSource {
         DownwardSource(
             pod: pod, podIPs: podIPs, hostIP: configuration.address.description,
-            allocatable: configuration.allocatable)
+            allocatable: allocatable)
     }
 
     /// Records an event about one container of a pod.

@@ -93,7 +93,7 @@ package final class KubeletProcess: Sendable {
         context.log.info(
             "kubelet.go:2538", "SyncLoop " + operation,
             [
-                "source": pod.metadata.annotations[StaticPods.sourceAnnotation] ?? "api",
+                "source": pod.metadata.annotation(StaticPods.sourceAnnotation) ?? "api",
                 "pod": pod.namespacedName,
             ], level: 2)
     }
@@ -129,10 +129,10 @@ package final class KubeletProcess: Sendable {
     /// The pod with the two annotations that only the kubelet sees.
     private func annotated(_ pod: Pod, source: String) -> Pod {
         var pod = pod
-        var annotations = pod.metadata.annotations
-        annotations[StaticPods.seenAnnotation] = seen(pod.metadata.uid)
-        annotations[StaticPods.sourceAnnotation] = source
-        pod.metadata.annotations = annotations
+        var annotations = pod.metadata.value["annotations"].object ?? Object()
+        annotations[StaticPods.seenAnnotation] = .string(seen(pod.metadata.uid))
+        annotations[StaticPods.sourceAnnotation] = .string(source)
+        pod.value["metadata"]["annotations"] = .object(annotations.sorted)
         return pod
     }
 
@@ -202,7 +202,7 @@ package final class KubeletProcess: Sendable {
     private func handleMirror(_ change: Informer<Pod>.Change) {
         let mirror = change.object
         // The static pod may have another manifest, or none, while its containers still end.
-        guard let uid = mirror.metadata.annotations[StaticPods.mirrorAnnotation] else { return }
+        guard let uid = mirror.metadata.annotation(StaticPods.mirrorAnnotation) else { return }
         if case .deleted = change { return context.statuses.showOn(nil, for: uid) }
         guard staticPods.original(of: mirror) != nil else { return }
         if mirror.metadata.isBeingDeleted {

@@ -40,11 +40,21 @@ package struct Link: Sendable {
     package let index: Int
     package let mac: String
     package internal(set) var addresses: [InterfaceAddress] = []
-    package internal(set) weak var peer: NetworkNamespace?
+    /// In an object of its own, because a weak reference would make each copy of a link slow.
+    fileprivate var otherEnd: WeakNamespace?
     package internal(set) var peerIndex = 0
     package var master: String?
     package var isUp = true
     package var mtu = 1500
+
+    /// Where the other end of a veth is.
+    package var peer: NetworkNamespace? { otherEnd?.value }
+}
+
+private final class WeakNamespace: Sendable {
+    weak let value: NetworkNamespace?
+
+    init(_ value: NetworkNamespace) { self.value = value }
 }
 
 /// An entry of a routing table.
@@ -71,11 +81,17 @@ package struct IPRoute: Hashable, Sendable {
 
 extension NetworkNamespace {
     /// The interface called `name`.
-    package func link(_ name: String) -> Link? { links.first { $0.name == name } }
+    package func link(_ name: String) -> Link? { position(ofLink: name).map { links[$0] } }
+
+    /// By position, which copies no link: a node has one for each pod.
+    private func position(ofLink name: String) -> Int? {
+        let links = links
+        return links.indices.first { links[$0].name == name }
+    }
 
     /// Changes the interface called `name`, if there is one.
     package func changeLink(_ name: String, _ change: (inout Link) -> Void) {
-        if let index = links.firstIndex(where: { $0.name == name }) { change(&links[index]) }
+        if let index = position(ofLink: name) { change(&links[index]) }
     }
 
     /// Adds an interface, unless one has that name.
@@ -93,8 +109,10 @@ extension NetworkNamespace {
         addLink(name, .veth)
         pod.addLink(peerName, .veth)
         let (own, other) = (link(name)?.index ?? 0, pod.link(peerName)?.index ?? 0)
-        changeLink(name) { ($0.peer, $0.peerIndex, $0.mtu) = (pod, other, mtu) }
-        pod.changeLink(peerName) { ($0.peer, $0.peerIndex, $0.mtu) = (self, own, mtu) }
+        changeLink(name) { ($0.otherEnd, $0.peerIndex, $0.mtu) = (WeakNamespace(pod), other, mtu) }
+        pod.changeLink(peerName) {
+            ($0.otherEnd, $0.peerIndex, $0.mtu) = (WeakNamespace(self), own, mtu)
+        }
     }
 
     /// Gives an interface an address, and a route to that address's network.
@@ -127,8 +145,9 @@ extension NetworkNamespace {
 
     /// The route with the longest prefix that contains `address`.
     package func route(to address: IPv4Address) -> IPRoute? {
-        routes.lazy.filter { $0.destination.contains(address) }.max {
-            $0.destination.prefixLength < $1.destination.prefixLength
-        }
+        let routes = routes
+        return routes.indices.lazy.filter { routes[$0].destination.contains(address) }
+            .max { routes[$0].destination.prefixLength < routes[$1].destination.prefixLength }
+            .map { routes[$0] }
     }
 }

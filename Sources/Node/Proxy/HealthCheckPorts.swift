@@ -31,6 +31,7 @@ final class HealthCheckPorts: Sendable {
 
     /// Listens on the ports of `checks`, and on no others any more.
     func replaceAll(_ checks: [Check]) {
+        if checks.isEmpty, state.value.checks.isEmpty { return }
         state.value.checks = [:]
         for check in checks { state.value.checks[check.port] = check }
         for port in state.value.listeners.keys.sorted() where state.value.checks[port] == nil {

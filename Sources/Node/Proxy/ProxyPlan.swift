@@ -19,7 +19,7 @@ struct ProxyPlan: Sendable {
         Dictionary(grouping: slices.filter { $0.addressType == "IPv4" }) {
             NamespacedName(
                 namespace: $0.metadata.namespace,
-                name: $0.metadata.labels["kubernetes.io/service-name"] ?? "")
+                name: $0.metadata.label("kubernetes.io/service-name") ?? "")
         }
     }
 

@@ -187,7 +187,7 @@ package enum CRI {
     }
 
     /// An image that a node has.
-    package struct ImageStatus: Sendable {
+    package struct ImageStatus: Equatable, Sendable {
         package var image: String
         package var imageID: String
         package var sizeBytes: Int

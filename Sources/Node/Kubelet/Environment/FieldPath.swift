@@ -18,8 +18,8 @@ struct DownwardSource: Sendable {
         let metadata = pod.metadata
         if let (map, key) = Self.subscripted(path) {
             switch map {
-            case "metadata.labels": return metadata.labels[key] ?? ""
-            case "metadata.annotations": return metadata.annotations[key] ?? ""
+            case "metadata.labels": return metadata.label(key) ?? ""
+            case "metadata.annotations": return metadata.annotation(key) ?? ""
             default: return nil
             }
         }

@@ -108,14 +108,19 @@ struct NodeReporter: Sendable {
     /// Writes the first status and each change, and notes in `written` when it did.
     private func reportChanges(_ written: Confined<SimulatedInstant?>) async {
         let routine = Routine(simulation, every: Defaults.nodeStatusUpdateFrequency)
+        // The last status that needed no change, and the state of the machine then.
+        var settled: (NodeStatus, NodeStatusBuilder.Observation)?
         await routine.run(startingNow: true) {
             guard let node = context.node else { return }
-            let now = simulation.now
+            let (now, look) = (simulation.now, (node.status, builder.observation))
+            if let settled, settled == look { return }
             let status = builder.status(old: node.status, now: now)
             tellOfReboot(old: node.status, new: status)
-            guard written.value == nil || !status.isSameButForHeartbeats(as: node.status),
-                await write(status, over: node)
-            else { return }
+            if written.value != nil, status.isSameButForHeartbeats(as: node.status) {
+                settled = look
+                return
+            }
+            guard await write(status, over: node) else { return }
             written.value = now
             reportTransitions(of: node, to: status)
         }

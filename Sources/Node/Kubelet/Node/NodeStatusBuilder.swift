@@ -18,6 +18,25 @@ struct NodeStatusBuilder: Sendable {
         nodeInfo = Self.nodeInfo(context.configuration)
     }
 
+    /// All of a status that can change while the kubelet runs.
+    struct Observation: Equatable, Sendable {
+        var isShortOfMemory: Bool
+        var isShortOfDisk: Bool
+        /// Why the node is not ready.
+        var problem: String?
+        var images: [CRI.ImageStatus]
+    }
+
+    /// The state of the machine now.
+    var observation: Observation {
+        Observation(
+            isShortOfMemory: context.isUnderPressure(.memory),
+            isShortOfDisk: context.isUnderPressure(.disk),
+            problem: context.runtime.isServing
+                ? context.networkProblem : "container runtime is down",
+            images: context.runtime.images())
+    }
+
     /// The node as it registers.
     func newNode(now: SimulatedInstant) -> Node {
         var node = Node(name: configuration.nodeName)
@@ -38,9 +57,10 @@ struct NodeStatusBuilder: Sendable {
 
     /// The status at `now`; what did not change keeps its times of transition.
     func status(old: NodeStatus, now: SimulatedInstant) -> NodeStatus {
+        let seen = observation
         var members = old.value.object ?? Object()
         (members["capacity"], members["allocatable"]) = amounts(old: old.value)
-        members["conditions"] = .array(conditions(old: old, now: now))
+        members["conditions"] = .array(conditions(seen, old: old, now: now))
         members["addresses"] = [
             ["type": "InternalIP", "address": .string(configuration.address.description)],
             ["type": "Hostname", "address": .string(configuration.nodeName)],
@@ -48,7 +68,7 @@ struct NodeStatusBuilder: Sendable {
         members["daemonEndpoints"] = ["kubeletEndpoint": ["Port": .int(Int64(Node.kubeletPort))]]
         members["nodeInfo"] = nodeInfo
         members["features"] = ["supplementalGroupsPolicy": true]
-        let images = context.runtime.images().map { image -> Value in
+        let images = seen.images.map { image -> Value in
             [
                 "names": .array([.string(image.imageID), .string(image.image)]),
                 "sizeBytes": .int(Int64(image.sizeBytes)),
@@ -99,7 +119,8 @@ struct NodeStatusBuilder: Sendable {
         ]
     }
 
-    private func conditions(old: NodeStatus, now: SimulatedInstant) -> [Value] {
+    private func conditions(_ seen: Observation, old: NodeStatus, now: SimulatedInstant) -> [Value]
+    {
         let time = CivilTime(now).rfc3339
         let relaxed = [
             (
@@ -112,19 +133,17 @@ struct NodeStatusBuilder: Sendable {
         var conditions = relaxed.map {
             condition($0.0, isTrue: false, $0.1, $0.2, old: old, time: time)
         }
-        if context.isUnderPressure(.memory) {
+        if seen.isShortOfMemory {
             conditions[0] = condition(
                 "MemoryPressure", isTrue: true, "KubeletHasInsufficientMemory",
                 "kubelet has insufficient memory available", old: old, time: time)
         }
-        if context.isUnderPressure(.disk) {
+        if seen.isShortOfDisk {
             conditions[1] = condition(
                 "DiskPressure", isTrue: true, "KubeletHasDiskPressure", "kubelet has disk pressure",
                 old: old, time: time)
         }
-        if let problem = context.runtime.isServing
-            ? context.networkProblem : "container runtime is down"
-        {
+        if let problem = seen.problem {
             conditions.append(
                 condition(
                     "Ready", isTrue: false, "KubeletNotReady", problem,

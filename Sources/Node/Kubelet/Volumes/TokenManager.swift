@@ -49,7 +49,7 @@ final class TokenManager: Sendable {
     }
 
     func forget(podUID: String) {
-        entries.value = entries.value.filter { $0.key.podUID != podUID }
+        for key in entries.value.keys.filter({ $0.podUID == podUID }) { entries.value[key] = nil }
     }
 
     private func request(
