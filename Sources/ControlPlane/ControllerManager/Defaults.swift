@@ -25,6 +25,8 @@ enum Defaults {
     static let expectationTimeout = Duration.minutes(5)
     /// Upstream: endpointslice controller, `--max-endpoints-per-slice`.
     static let endpointsPerSlice = 100
+    /// Upstream: endpoints controller, `maxCapacity`.
+    static let endpointsAddressesMax = 1000
     /// How often a claim without a volume looks for one. Upstream: `--pvclaimbinder-sync-period`.
     static let claimSyncPeriod = Duration.seconds(15)
     /// How often a volume that is being wiped is looked at.

@@ -55,7 +55,7 @@ struct CronJobReconciler: Reconciler {
         for child in jobs {
             let isActive = job.active.contains { $0["uid"].string == child.metadata.uid }
             guard let ended = child.ended else {
-                if !isActive, child.metadata.annotations["cronjob.kubernetes.io/instantiate"] == nil
+                if !isActive, child.metadata.annotation("cronjob.kubernetes.io/instantiate") == nil
                 {
                     events.record(
                         job, .warning, reason: "UnexpectedJob",

@@ -30,7 +30,7 @@ enum DaemonPlan {
         addTolerations(&spec)
         pod.spec = spec
         pod.metadata.labels[hashLabel] = hash.isEmpty ? nil : hash
-        if let generation = set.metadata.annotations[generationAnnotation] {
+        if let generation = set.metadata.annotation(generationAnnotation) {
             pod.metadata.labels["pod-template-generation"] = generation
         }
         return pod
@@ -160,7 +160,7 @@ enum DaemonPlan {
             if pod.isAvailable(at: now, minReadySeconds: set.minReadySeconds) {
                 counts.available += 1
             }
-            if pod.metadata.labels[hashLabel] == hash { counts.updated += 1 }
+            if pod.metadata.label(hashLabel) == hash { counts.updated += 1 }
         }
         return counts.merged(into: set)
     }

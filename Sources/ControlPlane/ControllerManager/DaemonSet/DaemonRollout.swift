@@ -51,7 +51,7 @@ struct DaemonRollout {
         return excess
     }
 
-    private func isNew(_ pod: Pod) -> Bool { pod.metadata.labels[DaemonPlan.hashLabel] == hash }
+    private func isNew(_ pod: Pod) -> Bool { pod.metadata.label(DaemonPlan.hashLabel) == hash }
 
     private func isAvailable(_ pod: Pod) -> Bool {
         pod.isAvailable(at: now, minReadySeconds: set.minReadySeconds)

@@ -95,13 +95,13 @@ struct DaemonSetReconciler: Reconciler {
         let live = Set(
             informers.pods(claimableBy: DaemonSet.kind, set.namespacedName)
                 .filter { $0.metadata.controller?.uid == set.metadata.uid }
-                .compactMap { $0.metadata.labels[label] })
+                .compactMap { $0.metadata.label(label) })
         let revisions = Revisions<DaemonSet>(
             informers: informers, client: client, hashLabel: label)
         let current = try await revisions.current(of: set) {
-            live.contains($0.metadata.labels[label] ?? "")
+            live.contains($0.metadata.label(label) ?? "")
         }
-        return current.metadata.labels[label] ?? ""
+        return current.metadata.label(label) ?? ""
     }
 
     /// Gives how long the next failed pod has to wait for its replacement; nil if none does.

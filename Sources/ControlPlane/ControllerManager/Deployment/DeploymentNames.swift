@@ -17,7 +17,7 @@ enum DeploymentNames {
 
 extension ReplicaSet {
     var revision: Int {
-        metadata.annotations[DeploymentNames.revision].flatMap { Int($0) } ?? 0
+        metadata.annotation(DeploymentNames.revision).flatMap { Int($0) } ?? 0
     }
 }
 

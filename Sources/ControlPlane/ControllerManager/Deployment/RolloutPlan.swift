@@ -89,7 +89,7 @@ struct RolloutPlan: Sendable {
     var isScaling: Bool {
         all.contains { set in
             set.spec.replicas > 0
-                && (set.metadata.annotations[DeploymentNames.desiredReplicas].flatMap { Int($0) })
+                && (set.metadata.annotation(DeploymentNames.desiredReplicas).flatMap { Int($0) })
                     .map { $0 != wanted } ?? false
         }
     }
@@ -109,7 +109,7 @@ struct RolloutPlan: Sendable {
 
     private func isSaturated(_ set: ReplicaSet) -> Bool {
         set.spec.replicas == wanted && set.status.availableReplicas == wanted
-            && set.metadata.annotations[DeploymentNames.desiredReplicas] == "\(wanted)"
+            && set.metadata.annotation(DeploymentNames.desiredReplicas) == "\(wanted)"
     }
 
     private func proportionalSteps(_ active: [ReplicaSet]) -> [Step] {
@@ -146,7 +146,7 @@ struct RolloutPlan: Sendable {
         } else {
             let limit = Double(wanted + deployment.maxSurge)
             let annotated =
-                set.metadata.annotations[DeploymentNames.maxReplicas].flatMap { Int($0) }
+                set.metadata.annotation(DeploymentNames.maxReplicas).flatMap { Int($0) }
                 ?? deployment.status.replicas
             let scaled = Double(size) * limit / Double(max(1, annotated))
             fraction = Int(Int32(clamping: scaled.rounded())) - size

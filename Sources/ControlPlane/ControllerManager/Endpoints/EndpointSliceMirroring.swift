@@ -28,8 +28,8 @@ struct EndpointSliceMirroring: Reconciler {
         informers.services.onChange { queue.add($0.object.namespacedName) }
         informers.endpointSlices.onChange { change in
             let metadata = change.object.metadata
-            guard metadata.labels[EndpointSliceReconciler.managedBy] == manager,
-                let name = metadata.labels[EndpointSliceReconciler.serviceName]
+            guard metadata.label(EndpointSliceReconciler.managedBy) == manager,
+                let name = metadata.label(EndpointSliceReconciler.serviceName)
             else { return }
             queue.add(NamespacedName(namespace: metadata.namespace, name: name))
         }
@@ -62,8 +62,8 @@ struct EndpointSliceMirroring: Reconciler {
     /// Whether these Endpoints have a service, and nobody else makes slices for it.
     private func isMirrored(_ name: NamespacedName) -> Bool {
         guard let endpoints = informers.endpoints.get(name), !endpoints.metadata.isBeingDeleted,
-            endpoints.metadata.labels[Self.skipLabel] != "true",
-            endpoints.metadata.annotations[Self.leaderAnnotation] == nil,
+            endpoints.metadata.label(Self.skipLabel) != "true",
+            endpoints.metadata.annotation(Self.leaderAnnotation) == nil,
             let service = informers.services.get(name)
         else { return false }
         return service.spec.selector.isEmpty

@@ -5,8 +5,8 @@ import Simulation
 /// Maintains the EndpointSlices of each service with a selector; kube-proxy and CoreDNS read them.
 ///
 /// Upstream: kubernetes staging/src/k8s.io/endpointslice/reconciler.go.
-/// Differs: EndpointSlices are IPv4 only, are filled in the order of the pods' names, and have the
-/// time of the write as their trigger time.
+/// Differs: EndpointSlices are IPv4 only, list their endpoints in the order of the pods' names, and
+/// have the time of the write as their trigger time.
 struct EndpointSliceReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
@@ -38,13 +38,13 @@ struct EndpointSliceReconciler: Reconciler {
         else { return .done }
         let backends = ServiceEndpoints(
             service, pods: informers.livePods[name.namespace])
-        let wanted = Self.slices(backends, zoneOf: zone)
         // Bypasses the cache: slices have generated names, so the server would accept a duplicate.
         let own: ObjectList<EndpointSlice> = try await client.list(
             namespace: name.namespace,
             labelSelector:
                 "\(Self.managedBy)=\(Self.manager),\(Self.serviceName)=\(name.name)")
         let present = own.items.filter { !$0.metadata.isBeingDeleted }
+        let wanted = Self.slices(backends, over: present, zoneOf: zone)
         do { try await SliceWriter(client: client).apply(wanted, over: present) } catch {
             if PodControl.isNamespaceTerminating(error) { return .done }
             throw error
@@ -53,28 +53,36 @@ struct EndpointSliceReconciler: Reconciler {
     }
 
     private func zone(_ node: String) -> String? {
-        informers.nodes.get(name: node)?.metadata.labels["topology.kubernetes.io/zone"]
+        informers.nodes.get(name: node)?.metadata.label("topology.kubernetes.io/zone")
     }
 
     /// Pure: the slices that show these backends; one without endpoints if there are none.
+    ///
+    /// A slice that must replace a certain one of `present` has its name.
     static func slices(
-        _ backends: ServiceEndpoints, zoneOf zone: (String) -> String?
+        _ backends: ServiceEndpoints, over present: [EndpointSlice],
+        zoneOf zone: (String) -> String?
     ) -> [EndpointSlice] {
         var slices: [EndpointSlice] = []
         for (ports, pods) in backends.groups(backends.pods) {
             if ports.isEmpty, !backends.service.spec.ports.isEmpty { continue }
-            for start in stride(from: 0, to: pods.count, by: Defaults.endpointsPerSlice) {
-                let end = min(start + Defaults.endpointsPerSlice, pods.count)
-                let endpoints = pods[start..<end].map { endpoint($0, backends, zoneOf: zone) }
-                slices.append(slice(of: backends.service, endpoints, ports))
+            let empty = slice(of: backends.service, ports)
+            let alike = present.filter {
+                $0.addressType == empty.addressType && $0.ports == empty.ports
+            }
+            for batch in SlicePlacement.batches(of: pods, in: alike) {
+                var slice = empty
+                if let name = batch.slice { slice.metadata.name = name }
+                slice.value["endpoints"] = .array(
+                    batch.pods.map { endpoint($0, backends, zoneOf: zone).value })
+                slices.append(slice)
             }
         }
-        return slices.isEmpty ? [slice(of: backends.service, [], [])] : slices
+        return slices.isEmpty ? [slice(of: backends.service, [])] : slices
     }
 
-    private static func slice(
-        of service: Service, _ endpoints: [Endpoint], _ ports: [EndpointPort]
-    ) -> EndpointSlice {
+    /// A slice without endpoints.
+    private static func slice(of service: Service, _ ports: [EndpointPort]) -> EndpointSlice {
         var slice = EndpointSlice([
             "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice",
         ])
@@ -87,7 +95,7 @@ struct EndpointSliceReconciler: Reconciler {
         slice.metadata.labels = labels
         slice.metadata.ownerReferences = [controllerReference(to: service)]
         slice.addressType = "IPv4"
-        slice.value["endpoints"] = .array(endpoints.map(\.value))
+        slice.value["endpoints"] = []
         // Slices, unlike Endpoints, name a port even when its name is empty.
         slice.ports = ports.map { port in
             var port = port
@@ -101,11 +109,15 @@ struct EndpointSliceReconciler: Reconciler {
         _ pod: Pod, _ backends: ServiceEndpoints, zoneOf zone: (String) -> String?
     ) -> Endpoint {
         let isTerminating = pod.metadata.isBeingDeleted
-        var endpoint = Endpoint(["addresses": [.string(pod.status.podIP ?? "")]])
-        endpoint.conditions.ready =
-            backends.service.spec.publishNotReadyAddresses || pod.isReady && !isTerminating
-        endpoint.conditions.serving = pod.isReady
-        endpoint.conditions.terminating = isTerminating
+        let isServing = pod.isReady
+        let isReady = backends.service.spec.publishNotReadyAddresses || isServing && !isTerminating
+        var endpoint = Endpoint([
+            "addresses": [.string(pod.status.podIP ?? "")],
+            "conditions": [
+                "ready": .bool(isReady), "serving": .bool(isServing),
+                "terminating": .bool(isTerminating),
+            ],
+        ])
         if let hostname = backends.hostname(of: pod) { endpoint.hostname = hostname }
         endpoint.targetRef = ServiceEndpoints.reference(to: pod)
         if let node = pod.spec.nodeName {

@@ -5,11 +5,13 @@ import Simulation
 /// Maintains one Endpoints object for each service with a selector.
 ///
 /// Upstream: kubernetes pkg/controller/endpoint/endpoints_controller.go.
-/// Differs: Endpoints have no limit of 1000 addresses, and their trigger time is the time of the
-/// write.
+/// Differs: the trigger time of Endpoints is the time of the write.
 struct EndpointsReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
+
+    /// The annotation of Endpoints that have more addresses than they list.
+    static let overCapacity = "endpoints.kubernetes.io/over-capacity"
 
     static func start(
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
@@ -29,13 +31,16 @@ struct EndpointsReconciler: Reconciler {
         let pods = informers.livePods[name.namespace]
         let backends = ServiceEndpoints(service, pods: pods)
         backends.record(in: client.simulation.history)
-        let subsets = Self.subsets(backends)
+        let (subsets, isTruncated) = Self.subsets(backends)
         let present = informers.endpoints.get(name)
         var wanted = present ?? Endpoints(namespace: name.namespace, name: name.name)
         wanted.metadata.labels = Self.labels(of: service)
         wanted.subsets = subsets
+        wanted.metadata.annotations[Self.overCapacity] = isTruncated ? "truncated" : nil
         if let present, present.subsets == subsets,
-            present.metadata.labels == wanted.metadata.labels
+            present.metadata.labels == wanted.metadata.labels,
+            present.metadata.annotation(Self.overCapacity)
+                == wanted.metadata.annotation(Self.overCapacity)
         {
             return .done
         }
@@ -56,7 +61,7 @@ struct EndpointsReconciler: Reconciler {
 
     private func remove(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let present = informers.endpoints.get(name),
-            present.metadata.labels["endpoints.kubernetes.io/managed-by"] != nil
+            present.metadata.label("endpoints.kubernetes.io/managed-by") != nil
         else { return .done }
         do {
             try await client.delete(Endpoints.self, namespace: name.namespace, name: name.name)
@@ -73,18 +78,40 @@ struct EndpointsReconciler: Reconciler {
         return labels
     }
 
-    /// Pure: the subsets that show these backends.
-    static func subsets(_ backends: ServiceEndpoints) -> [EndpointSubset] {
+    /// Pure: the subsets that show these backends, and whether some had to be left out.
+    ///
+    /// Ready addresses come before others, and each subset gets its share of the limit.
+    static func subsets(_ backends: ServiceEndpoints) -> (
+        subsets: [EndpointSubset], isTruncated: Bool
+    ) {
         let publishAll = backends.service.spec.publishNotReadyAddresses
         let living = backends.pods.filter { publishAll || !$0.metadata.isBeingDeleted }
-        return backends.groups(living).compactMap { ports, pods in
-            if ports.isEmpty, !backends.service.spec.ports.isEmpty { return nil }
+        let groups = backends.groups(living).filter {
+            !$0.ports.isEmpty || backends.service.spec.ports.isEmpty
+        }
+        var room = Defaults.endpointsAddressesMax
+        let ready = shares(
+            of: groups.map { $0.pods.filter { publishAll || $0.isReady } }, in: &room)
+        let others = shares(
+            of: groups.map { $0.pods.filter { !publishAll && !$0.isReady } }, in: &room)
+        let subsets = groups.indices.compactMap { index -> EndpointSubset? in
+            if ready[index].isEmpty, others[index].isEmpty { return nil }
             var subset = EndpointSubset(.object(Object()))
-            subset.addresses = addresses(of: pods.filter { publishAll || $0.isReady }, backends)
-            subset.notReadyAddresses = addresses(
-                of: pods.filter { !publishAll && !$0.isReady }, backends)
-            subset.ports = ports
+            subset.addresses = addresses(of: ready[index], backends)
+            subset.notReadyAddresses = addresses(of: others[index], backends)
+            subset.ports = groups[index].ports
             return subset
+        }
+        return (subsets, groups.reduce(0) { $0 + $1.pods.count } > Defaults.endpointsAddressesMax)
+    }
+
+    /// The first pods of each list, in proportion to its length, as far as `room` lasts.
+    private static func shares(of lists: [[Pod]], in room: inout Int) -> [[Pod]] {
+        let (total, whole) = (max(1, lists.reduce(0) { $0 + $1.count }), room)
+        return lists.map { pods in
+            let share = pods.prefix(min(room, (pods.count * whole + total - 1) / total))
+            room -= share.count
+            return Array(share)
         }
     }
 
@@ -98,8 +125,7 @@ struct EndpointsReconciler: Reconciler {
             address.targetRef = ServiceEndpoints.reference(to: pod)
             return address
         }
-        return addresses.sorted {
-            ($0.ip, $0.targetRef?.uid ?? "") < ($1.ip, $1.targetRef?.uid ?? "")
-        }
+        let keys = addresses.map { ($0.ip, $0.targetRef?.uid ?? "") }
+        return keys.indices.sorted { keys[$0] < keys[$1] }.map { addresses[$0] }
     }
 }

@@ -12,10 +12,10 @@ struct ServiceEndpoints: Sendable {
 
     init(_ service: Service, pods: [Pod]) {
         self.service = service
-        let selector = service.spec.selector
+        let (selector, namespace) = (service.spec.selector, service.metadata.namespace)
         self.pods = pods.filter { pod in
             let labels = pod.value["metadata"]["labels"]
-            return pod.metadata.namespace == service.metadata.namespace && !pod.isTerminal
+            return pod.metadata.namespace == namespace && !pod.isTerminal
                 && pod.status.podIP != nil
                 && selector.allSatisfy { labels[$0.key].string == $0.value }
         }
@@ -74,6 +74,12 @@ struct ServiceEndpoints: Sendable {
 
     /// Pods that have the same port numbers, in the order of their first pods.
     func groups(_ pods: [Pod]) -> [(ports: [EndpointPort], pods: [Pod])] {
+        // Only a target port that is given by name can differ from pod to pod.
+        if let first = pods.first,
+            !service.spec.ports.contains(where: { $0.value["targetPort"].string != nil })
+        {
+            return [(ports(of: first), pods)]
+        }
         var groups: [(ports: [EndpointPort], pods: [Pod])] = []
         for pod in pods {
             let ports = ports(of: pod)

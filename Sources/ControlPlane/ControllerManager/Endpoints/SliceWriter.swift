@@ -10,13 +10,19 @@ struct SliceWriter {
     var tellsTime = true
 
     /// Writes what differs: reuses slices with the same ports and address type, and creates or
-    /// deletes the rest.
+    /// deletes the rest. A wanted slice with a name replaces the present one of that name.
     func apply(
         _ wanted: [EndpointSlice], over present: [EndpointSlice]
     ) async throws(Status) {
         var spare = present
+        let claimed = Set(wanted.map(\.metadata.name))
         for slice in wanted {
-            let fitting = spare.indices.filter { spare[$0].addressType == slice.addressType }
+            let fitting = spare.indices.filter {
+                let (own, other) = (slice.metadata.name, spare[$0].metadata.name)
+                return own.isEmpty
+                    ? spare[$0].addressType == slice.addressType && !claimed.contains(other)
+                    : own == other
+            }
             let index = fitting.first { spare[$0].ports == slice.ports } ?? fitting.first
             guard let index else {
                 var new = slice

@@ -49,7 +49,7 @@ struct JobIndexes: Sendable {
     }
 
     private static func count(_ name: String, of pod: Pod) -> Int {
-        pod.metadata.annotations[name].flatMap { Int($0) } ?? 0
+        pod.metadata.annotation(name).flatMap { Int($0) } ?? 0
     }
 
     private static func attempts(_ pod: Pod) -> Int {
@@ -120,7 +120,7 @@ extension Pod {
     static let jobIndexName = "batch.kubernetes.io/job-completion-index"
 
     /// Which part of an indexed Job it works on.
-    var jobIndex: Int? { metadata.annotations[Self.jobIndexName].flatMap { Int($0) } }
+    var jobIndex: Int? { metadata.annotation(Self.jobIndexName).flatMap { Int($0) } }
 
     /// When its last container ended, as far as that is known.
     var endOfWork: SimulatedInstant? {

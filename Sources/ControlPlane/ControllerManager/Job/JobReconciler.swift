@@ -105,7 +105,7 @@ struct JobReconciler: Reconciler {
             guard owner.kind == Job.kind else { return nil }
             return NamespacedName(namespace: namespace, name: owner.name)
         }
-        guard pod.isTracked, let name = pod.metadata.labels["batch.kubernetes.io/job-name"] else {
+        guard pod.isTracked, let name = pod.metadata.label("batch.kubernetes.io/job-name") else {
             return nil
         }
         return NamespacedName(namespace: namespace, name: name)

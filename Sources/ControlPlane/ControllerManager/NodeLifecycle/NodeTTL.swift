@@ -40,7 +40,7 @@ struct NodeTTL: Reconciler {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let node = nodes.get(name) else { return .done }
         let wanted = String(Self.seconds(nodeCount: nodes.count))
-        guard node.metadata.annotations[Self.annotation] != wanted else { return .done }
+        guard node.metadata.annotation(Self.annotation) != wanted else { return .done }
         try await client.patch(
             Node.self, name: name.name,
             ["metadata": ["annotations": [Self.annotation: .string(wanted)]]])

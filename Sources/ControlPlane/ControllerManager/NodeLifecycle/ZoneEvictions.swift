@@ -52,7 +52,7 @@ struct ZoneEvictions: Sendable {
     /// Works out the state of each zone from all nodes.
     mutating func judge(_ nodes: [Node], now: SimulatedInstant) -> Turn {
         let counted = nodes.filter {
-            $0.metadata.labels["node.kubernetes.io/exclude-disruption"] == nil
+            $0.metadata.label("node.kubernetes.io/exclude-disruption") == nil
         }
         let members = Dictionary(grouping: counted, by: Self.zone)
         let states = members.mapValues { nodes in

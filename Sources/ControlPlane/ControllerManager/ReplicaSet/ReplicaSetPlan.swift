@@ -44,7 +44,7 @@ enum ReplicaSetPlan {
     }
 
     private static func cost(_ pod: Pod) -> Int {
-        pod.metadata.annotations["controller.kubernetes.io/pod-deletion-cost"]
+        pod.metadata.annotation("controller.kubernetes.io/pod-deletion-cost")
             .flatMap { Int($0) } ?? 0
     }
 

@@ -101,7 +101,7 @@ struct ResourceClaimReconciler: Reconciler {
         // Made already, but the pod could not be told.
         let made = informers.resourceClaims.list(namespace: namespace).first {
             $0.metadata.controller?.uid == pod.metadata.uid
-                && $0.metadata.annotations[Self.podClaimName] == name
+                && $0.metadata.annotation(Self.podClaimName) == name
         }
         if let made { return made }
         guard let found = informers.resourceClaimTemplates.get(namespace: namespace, name: template)

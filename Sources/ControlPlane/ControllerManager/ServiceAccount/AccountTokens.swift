@@ -43,7 +43,7 @@ struct AccountTokens: Reconciler {
         informers.serviceAccounts.onChange { change in
             let account = change.object.metadata
             for secret in informers.tokenSecrets.list(namespace: account.namespace)
-            where secret.metadata.annotations[Self.nameKey] == account.name {
+            where secret.metadata.annotation(Self.nameKey) == account.name {
                 queue.add(secret.namespacedName)
             }
         }

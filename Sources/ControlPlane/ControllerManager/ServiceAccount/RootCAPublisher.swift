@@ -45,7 +45,7 @@ struct RootCAPublisher: Reconciler {
             return try await create(in: name.name)
         }
         if present.data == ["ca.crt": certificate],
-            present.metadata.annotations[Self.descriptionKey] != nil
+            present.metadata.annotation(Self.descriptionKey) != nil
         {
             return .done
         }

@@ -48,7 +48,7 @@ struct StatefulSetPlan {
         isHealthy(pod) && pod.isAvailable(at: now, minReadySeconds: set.minReadySeconds)
     }
 
-    private func isNew(_ pod: Pod) -> Bool { pod.metadata.labels[Self.hashLabel] == update }
+    private func isNew(_ pod: Pod) -> Bool { pod.metadata.label(Self.hashLabel) == update }
 
     /// Everything that can be done at once.
     func steps() -> [Step] {
@@ -106,7 +106,7 @@ struct StatefulSetPlan {
         let all = Array(pods.values) + condemned
         let here = all.filter { !$0.metadata.isBeingDeleted && !$0.isTerminal }
         let updated = here.count(where: isNew)
-        var currentCount = here.count { $0.metadata.labels[Self.hashLabel] == current }
+        var currentCount = here.count { $0.metadata.label(Self.hashLabel) == current }
         var currentName = current
         let ready = here.count(where: isHealthy)
         if set.isRolling, updated == set.replicas, ready == set.replicas, here.count == updated {

@@ -72,7 +72,7 @@ struct StatefulSetReconciler: Reconciler {
     private func revisions(
         of set: StatefulSet, _ pods: [Pod]
     ) async throws(Status) -> (current: ControllerRevision, update: ControllerRevision) {
-        var inUse = Set(pods.compactMap { $0.metadata.labels[StatefulSetPlan.hashLabel] })
+        var inUse = Set(pods.compactMap { $0.metadata.label(StatefulSetPlan.hashLabel) })
         let status = set.value["status"]
         inUse.formUnion(
             ["currentRevision", "updateRevision"].compactMap { status[$0].string })

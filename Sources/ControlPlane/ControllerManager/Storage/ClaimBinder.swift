@@ -63,7 +63,7 @@ struct ClaimBinder: Reconciler {
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let claim = informers.claims.get(name) else { return .done }
-        if claim.metadata.annotations[PersistentVolumeClaim.bindCompleted] != nil {
+        if claim.metadata.annotation(PersistentVolumeClaim.bindCompleted) != nil {
             try await keep(claim)
             return .done
         }
@@ -90,7 +90,7 @@ struct ClaimBinder: Reconciler {
         if mayChoose, let volume = claim.choose(from: volumes) {
             return try await bind(volume, claim)
         }
-        if waits, claim.metadata.annotations[PersistentVolumeClaim.selectedNode] == nil {
+        if waits, claim.metadata.annotation(PersistentVolumeClaim.selectedNode) == nil {
             events.record(
                 claim, .normal, reason: "WaitForFirstConsumer",
                 message: "waiting for first consumer to be created before binding")

@@ -82,7 +82,7 @@ struct VolumeKeeper: Reconciler {
         let spec = volume.value["spec"]
         // A provisioned volume is deleted by its provisioner.
         if spec["csi"] != nil
-            || volume.metadata.annotations["pv.kubernetes.io/provisioned-by"] != nil
+            || volume.metadata.annotation("pv.kubernetes.io/provisioned-by") != nil
         {
             return
         }

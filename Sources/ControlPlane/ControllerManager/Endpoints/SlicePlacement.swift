@@ -1,0 +1,46 @@
+import API
+
+/// Distributes pods with the same ports over EndpointSlices, so that few slices change.
+///
+/// Every change of a slice goes to kube-proxy on every node. A pod therefore stays in the slice that
+/// has it, and new pods fill the free places of the first slices before a slice is added.
+///
+/// Upstream: kubernetes staging/src/k8s.io/endpointslice/reconciler.go reconcileByPortMapping.
+/// Differs: new endpoints go to the first EndpointSlices with room; upstream prefers those that
+/// change anyway, and a new slice over changing several.
+enum SlicePlacement {
+    /// The pods of one slice.
+    struct Batch {
+        /// The present slice that gets them; nil if any will do.
+        var slice: String?
+        /// In the order of their names.
+        var pods: [Pod] = []
+    }
+
+    /// `pods` are in the order of their names, and `present` are the slices with their ports.
+    static func batches(of pods: [Pod], in present: [EndpointSlice]) -> [Batch] {
+        let limit = Defaults.endpointsPerSlice
+        if pods.count <= limit, present.count <= 1 { return [Batch(pods: pods)] }
+        var homes: [String: Int] = [:]
+        for (index, slice) in present.enumerated() {
+            for endpoint in slice.endpoints.prefix(limit) {
+                homes[endpoint.targetRef?.name ?? ""] = index
+            }
+        }
+        var places = pods.map { homes[$0.metadata.name] }
+        var counts = present.map { _ in 0 }
+        for case let place? in places { counts[place] += 1 }
+        var open = 0
+        for index in places.indices where places[index] == nil {
+            while open < counts.count, counts[open] == limit { open += 1 }
+            if open == counts.count { counts.append(0) }
+            places[index] = open
+            counts[open] += 1
+        }
+        var batches = counts.indices.map {
+            Batch(slice: $0 < present.count ? present[$0].metadata.name : nil)
+        }
+        for case let (pod, place?) in zip(pods, places) { batches[place].pods.append(pod) }
+        return batches.filter { !$0.pods.isEmpty }
+    }
+}
