@@ -7,7 +7,8 @@ package import Simulation
 /// A command still reads the file and asks the server; it only skips parsing an unchanged answer.
 package final class KubectlMemory: Sendable {
     private let kubeconfig: Confined<(bytes: [UInt8], value: Value)?>
-    private let discovery: Confined<[String: (document: Value, mapper: ResourceMapper)]>
+    private let discovery:
+        Confined<[String: (base: ResourceMapper, document: Value, mapper: ResourceMapper)]>
 
     /// An empty memory for the commands that run in `simulation`.
     package init(_ simulation: Simulation) {
@@ -25,11 +26,14 @@ package final class KubectlMemory: Sendable {
         return value
     }
 
-    /// The resources that the aggregated discovery `document` at `path` lists.
-    func mapper(of document: Value, at path: String) -> ResourceMapper {
-        if let last = discovery.value[path], last.document == document { return last.mapper }
-        let mapper = ResourceMapper(aggregated: document)
-        discovery.value[path] = (document, mapper)
+    /// The resources of `base`, then those that the aggregated discovery `document` lists.
+    func mapper(_ base: ResourceMapper, adding document: Value, from path: String) -> ResourceMapper
+    {
+        if let last = discovery.value[path], last.base == base, last.document == document {
+            return last.mapper
+        }
+        let mapper = ResourceMapper(base, adding: document)
+        discovery.value[path] = (base, document, mapper)
         return mapper
     }
 }

@@ -3,7 +3,7 @@ import API
 /// Resolves a resource name or kind to a resource that the server serves.
 ///
 /// The order is discovery's: of two groups with a resource of one name (`events`), the first wins.
-struct ResourceMapper: Sendable {
+struct ResourceMapper: Equatable, Sendable {
     private(set) var mappings: [ResourceMapping] = []
     /// Every served group version, in discovery's order.
     private(set) var groupVersions: [GroupVersion] = []
@@ -18,9 +18,7 @@ struct ResourceMapper: Sendable {
         for path in ["/api", "/apis"] {
             let answer = try await client.value("GET", path, form: .discovery)
             if answer["kind"].string == "APIGroupDiscoveryList" {
-                let part = memory.mapper(of: answer, at: path)
-                all.mappings += part.mappings
-                all.groupVersions += part.groupVersions
+                all = memory.mapper(all, adding: answer, from: path)
             } else {
                 try await all.read(plain: answer, client)
             }
@@ -30,8 +28,9 @@ struct ResourceMapper: Sendable {
 
     private init() {}
 
-    /// The resources that an `APIGroupDiscoveryList` names.
-    init(aggregated list: Value) {
+    /// The resources of `base`, then those that an `APIGroupDiscoveryList` names.
+    init(_ base: ResourceMapper, adding list: Value) {
+        self = base
         for group in list["items"].array ?? [] {
             let name = group["metadata"]["name"].string ?? ""
             for version in group["versions"].array ?? [] {
@@ -119,7 +118,7 @@ struct ResourceMapper: Sendable {
             return exact
         }
         let group = parts.dropFirst().joined(separator: ".")
-        let named = mappings.filter { $0.isCalled(parts[0]) }
+        let named = mappings.indices.filter { mappings[$0].isCalled(parts[0]) }.map { mappings[$0] }
         if group.isEmpty {
             // A short name must not hide a resource of that very name.
             return named.first { $0.resource.resource == parts[0] || $0.singular == parts[0] }

@@ -32,7 +32,7 @@ struct ResourceMapping: Hashable, Sendable {
 
     /// Whether somebody may call this resource `word` (in lower case).
     func isCalled(_ word: String) -> Bool {
-        word == resource.resource || word == singular || word == kind.lowercased()
-            || shortNames.contains(word)
+        word == resource.resource || word == singular || shortNames.contains(word)
+            || word.utf8.count == kind.utf8.count && word == kind.lowercased()
     }
 }
