@@ -12,7 +12,7 @@ package struct LanguageOptions: ParsableArguments {
     package init() {}
 
     /// As given, else as the environment's locale says; an empty variable counts as unset.
-    var language: Language {
+    package var language: Language {
         if let lang { return lang }
         let variables = ProcessInfo.processInfo.environment
         let values = ["LC_ALL", "LC_MESSAGES", "LANG"].compactMap { variables[$0] }
