@@ -87,7 +87,7 @@ struct NameServer: Sendable {
             service: { [services] in services.get($0) },
             slices: { [slices] name in
                 slices.list(namespace: name.namespace).filter {
-                    $0.metadata.labels["kubernetes.io/service-name"] == name.name
+                    $0.metadata.label("kubernetes.io/service-name") == name.name
                 }
             },
             hasNamespace: { [namespaces] in namespaces.get(name: $0) != nil })
