@@ -78,8 +78,7 @@ struct ResponseWriter: Sendable {
 
     /// Only compact JSON ends in a newline.
     static func json(_ value: Value, isPretty: Bool) -> [UInt8] {
-        if isPretty { return JSONWriter.pretty(value) }
-        return JSONWriter.compact(value) + [0x0a]
+        isPretty ? JSONWriter.pretty(value) : JSONWriter.line(value)
     }
 
     /// As objects are written outside: kind and apiVersion first, and none on a list's items.

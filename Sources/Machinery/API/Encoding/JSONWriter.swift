@@ -3,7 +3,7 @@ import Encoding
 /// Writes value trees as Go's encoder does.
 ///
 /// `compact` is what the API server stores and streams, `pretty` what it sends to curl (two
-/// spaces) and what `kubectl -o json` prints (four spaces, names sorted). None ends in a newline.
+/// spaces) and what `kubectl -o json` prints (four spaces, names sorted). Neither ends in a newline.
 package struct JSONWriter: ~Copyable {
     private var output: OutputBytes
     private let indent: Int
@@ -24,6 +24,14 @@ package struct JSONWriter: ~Copyable {
         _ value: Value, sortedKeys: Bool = false, escapesHTML: Bool = true
     ) -> [UInt8] {
         pretty(value, indent: 0, sortedKeys: sortedKeys, escapesHTML: escapesHTML)
+    }
+
+    /// `compact` and a newline, without the copy that appending one would make.
+    package static func line(_ value: Value) -> [UInt8] {
+        var writer = JSONWriter(indent: 0, sortsKeys: false, escapesHTML: true)
+        writer.write(value, depth: 0)
+        writer.output.append(UInt8(ascii: "\n"))
+        return writer.output.bytes
     }
 
     /// One member or item a line; empty objects and lists are `{}` and `[]`.
@@ -51,12 +59,16 @@ package struct JSONWriter: ~Copyable {
         case .int(let number): output.append(String(number))
         case .double(let number): output.append(GoNumber.json(number))
         case .string(let text): write(text)
-        case .array(let items): write(items, depth: depth)
-        case .object(let object): write(object, depth: depth)
+        case .array(let items): items.withUnsafeBufferPointer { write($0, depth: depth) }
+        case .object(let object):
+            // Through buffers, which retain no member: a list has millions.
+            (sortsKeys ? object.sorted : object).members.withUnsafeBufferPointer {
+                write($0, depth: depth)
+            }
         }
     }
 
-    private mutating func write(_ items: [Value], depth: Int) {
+    private mutating func write(_ items: UnsafeBufferPointer<Value>, depth: Int) {
         output.append(UInt8(ascii: "["))
         for index in items.indices {
             if index > 0 { output.append(UInt8(ascii: ",")) }
@@ -67,9 +79,8 @@ package struct JSONWriter: ~Copyable {
         output.append(UInt8(ascii: "]"))
     }
 
-    private mutating func write(_ object: Object, depth: Int) {
+    private mutating func write(_ members: UnsafeBufferPointer<Object.Member>, depth: Int) {
         output.append(UInt8(ascii: "{"))
-        let members = sortsKeys ? object.sorted : object
         for index in members.indices {
             if index > 0 { output.append(UInt8(ascii: ",")) }
             newLine(depth + 1)
@@ -92,12 +103,11 @@ package struct JSONWriter: ~Copyable {
     private mutating func write(_ text: String) {
         output.append(UInt8(ascii: "\""))
         let start = output.count
-        var text = text
-        let wasPlain = text.withUTF8 { bytes in
+        let wasPlain = text.utf8.withContiguousStorageIfAvailable { bytes in
             output.append(bytes)
             return isPlain(bytes)
         }
-        if !wasPlain {
+        if wasPlain != true {
             output.cut(to: start)
             writeEscaped(text)
         }
