@@ -128,7 +128,12 @@ final class ResponseChannel: Sendable {
 
     /// Suspends the calling task until more can be written; false if the client is gone.
     func waitUntilWritable() async -> Bool {
-        await withCheckedContinuation { continuation in
+        if channel.isWritable,
+            state.withLock({ !$0.isGone && $0.bytesInFlight < Defaults.answerBytesInFlightMax })
+        {
+            return true
+        }
+        return await withCheckedContinuation { continuation in
             state.withLock { $0.waiter = continuation }
             resumeIfWritable()
         }
