@@ -7,6 +7,8 @@ package struct NodeInfo: Sendable {
     package let name: String
     /// The node's taints.
     package private(set) var taints: [Taint]
+    /// Whether the node is cordoned.
+    package private(set) var isUnschedulable: Bool
     package private(set) var allocatable: Resources
     /// How many pods the node takes.
     package private(set) var podsMax: Int
@@ -25,7 +27,7 @@ package struct NodeInfo: Sendable {
 
     package init(_ node: Node) {
         (self.node, name, taints) = (node, node.metadata.name, node.spec.taints)
-        labels = node.metadata.labels
+        (labels, isUnschedulable) = (node.metadata.labels, node.spec.unschedulable)
         allocatable = Resources(node.status.allocatable)
         podsMax = node.status.allocatable["pods"]?.value ?? 110
         imageBytes = Self.imageBytes(of: node)
@@ -38,6 +40,7 @@ package struct NodeInfo: Sendable {
             node.value[part][name] != old[part][name]
         }
         if isChanged("status", "images") { imageBytes = Self.imageBytes(of: node) }
+        isUnschedulable = node.spec.unschedulable
         if isChanged("spec", "taints") { taints = node.spec.taints }
         if isChanged("metadata", "labels") { labels = node.metadata.labels }
         guard isChanged("status", "allocatable") else { return }

@@ -17,7 +17,7 @@ struct NodeUnschedulableFilter: FilterPlugin {
     let name = "NodeUnschedulable"
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
-        guard node.node.spec.unschedulable else { return nil }
+        guard node.isUnschedulable else { return nil }
         var taint = Taint(["key": "node.kubernetes.io/unschedulable"])
         taint.effect = "NoSchedule"
         if pod.pod.spec.tolerations.contains(where: { $0.tolerates(taint) }) { return nil }
