@@ -78,8 +78,7 @@ private struct KubectlDialer {
             throw .message("the server at \(endpoint) speaks HTTPS: use https://")
         }
         if !config.insecureSkipTLSVerify { try verify(config, address) }
-        let chain = PEM.decode(
-            String(decoding: config.clientCertificate ?? [], as: UTF8.self), type: "CERTIFICATE")
+        let chain = cluster.serverTrust.clientChain(config.clientCertificate ?? [])
         let transport = cluster.transport(
             from: process.network, to: endpoint, certificateChain: chain)
         guard let token = config.token, !token.isEmpty else { return transport }

@@ -1,4 +1,5 @@
 import API
+import Encoding
 package import Simulation
 
 /// Keeps what kubectl has parsed last, because nearly every command reads the same kubeconfig and
@@ -7,12 +8,14 @@ package import Simulation
 /// A command still reads the file and asks the server; it only skips parsing an unchanged answer.
 package final class KubectlMemory: Sendable {
     private let kubeconfig: Confined<(bytes: [UInt8], value: Value)?>
+    private let credentials: Confined<[String: (text: String, bytes: [UInt8]?)]>
     private let discovery:
         Confined<[String: (base: ResourceMapper, document: Value, mapper: ResourceMapper)]>
 
     /// An empty memory for the commands that run in `simulation`.
     package init(_ simulation: Simulation) {
         kubeconfig = Confined(simulation, nil)
+        credentials = Confined(simulation, [:])
         discovery = Confined(simulation, [:])
     }
 
@@ -24,6 +27,14 @@ package final class KubectlMemory: Sendable {
         let value = try parse(bytes)
         kubeconfig.value = (bytes, value)
         return value
+    }
+
+    /// The bytes of the base64 `text` of a kubeconfig's `member`, such as `client-key`.
+    func decoded(_ text: String, of member: String) -> [UInt8]? {
+        if let last = credentials.value[member], last.text == text { return last.bytes }
+        let bytes = Base64.decode(text)
+        credentials.value[member] = (text, bytes)
+        return bytes
     }
 
     /// The resources of `base`, then those that the aggregated discovery `document` lists.

@@ -134,7 +134,9 @@ struct KubeconfigResolution {
     private func bytes(
         _ entry: Value, _ member: String, _ name: String, _ list: String
     ) throws(KubectlError) -> [UInt8]? {
-        if let data = entry[member + "-data"].string { return Base64.decode(data) }
+        if let data = entry[member + "-data"].string {
+            return environment.memory.decoded(data, of: member)
+        }
         guard let path = entry[member].string else { return nil }
         return try file(absolute(path, of: name, in: list), member, of: name)
     }
