@@ -13,7 +13,7 @@ package struct ForkPool {
         var wallClock: Duration
         /// **Unit**: seconds.
         var processorSeconds: UInt
-        /// Beyond what the process has when it is copied. **Unit**: bytes.
+        /// Beyond what the process has when the first job starts. **Unit**: bytes.
         var memory: UInt = 2 << 30
         /// **Unit**: bytes.
         var answer = 4 << 20
@@ -57,9 +57,10 @@ package struct ForkPool {
     ) {
         var next = 0
         var children: [Child] = []
+        let memory = Self.size + limits.memory
         while next < count || !children.isEmpty {
             while next < count, children.count < width {
-                if let child = start(next, work) {
+                if let child = start(next, memory: memory, work) {
                     children.append(child)
                 } else {
                     finished(next, .crashed(0))
@@ -74,13 +75,14 @@ package struct ForkPool {
         }
     }
 
-    private func start(_ job: Int, _ work: (Int) -> [UInt8]) -> Child? {
+    /// `memory` is the address space that the copy may have. **Unit**: bytes.
+    private func start(_ job: Int, memory: UInt, _ work: (Int) -> [UInt8]) -> Child? {
         var ends: [Int32] = [0, 0]
         guard pipe(&ends) == 0 else { return nil }
         let process = fork()
         if process == 0 {
             close(ends[0])
-            limitMyself()
+            limitMyself(to: memory)
             let bytes = work(job)
             Self.write(bytes.prefix(limits.answer), to: ends[1])
             _exit(0)
@@ -94,15 +96,14 @@ package struct ForkPool {
     }
 
     /// In the copy: what the system is to refuse.
-    private func limitMyself() {
+    private func limitMyself(to bytes: UInt) {
         let nowhere = open("/dev/null", O_RDWR)
         for descriptor in 0...2 as ClosedRange<Int32> { dup2(nowhere, descriptor) }
         // One second more: the first limit is told by a signal, the second by the end.
         var time = rlimit(
             rlim_cur: limits.processorSeconds, rlim_max: limits.processorSeconds + 1)
         setrlimit(__rlimit_resource_t(RLIMIT_CPU.rawValue), &time)
-        var memory = rlimit(
-            rlim_cur: Self.size + limits.memory, rlim_max: Self.size + limits.memory)
+        var memory = rlimit(rlim_cur: bytes, rlim_max: bytes)
         setrlimit(__rlimit_resource_t(RLIMIT_AS.rawValue), &memory)
         var core = rlimit(rlim_cur: 0, rlim_max: 0)
         setrlimit(__rlimit_resource_t(RLIMIT_CORE.rawValue), &core)
@@ -146,7 +147,7 @@ package struct ForkPool {
     }
 
     private func receive(_ child: inout Child) {
-        var buffer = [UInt8](repeating: 0, count: 1 << 16)
+        var buffer = [UInt8](repeating: 0, count: 1 << 13)
         let count = read(child.descriptor, &buffer, buffer.count)
         if count > 0, child.bytes.count <= limits.answer {
             child.bytes += buffer[..<count]

@@ -212,7 +212,7 @@ package struct Grader {
         var own = lab
         own.seed = seed(of: job.submission.learner, lab)
         if RecordingText.isRecording(text) {
-            let judge = SubmissionJudge(own, texts: texts)
+            let judge = judge.with(seed: own.seed)
             return GradingMessage(.decided(judge.proof(text, workbench, in: start.fresh)))
         }
         let fresh: SessionConsole

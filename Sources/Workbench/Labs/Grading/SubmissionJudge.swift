@@ -4,10 +4,20 @@ import Transcript
 
 /// Judges one submission on a console of its own: strictly first, and if that fails step by step.
 package struct SubmissionJudge {
-    private let lab: Lab
+    private var lab: Lab
     private let texts: Texts
+    private let programs: Set<String>
 
-    package init(_ lab: Lab, texts: Texts) { (self.lab, self.texts) = (lab, texts) }
+    package init(_ lab: Lab, texts: Texts) {
+        (self.lab, self.texts, programs) = (lab, texts, Judge.programs(of: lab))
+    }
+
+    /// The judge for a learner whose cluster has another seed.
+    func with(seed: UInt64) -> SubmissionJudge {
+        var judge = self
+        judge.lab.seed = seed
+        return judge
+    }
 
     /// A file that cannot be judged.
     package func broken(_ reason: String) -> Verdict { lostAll(.broken, reason) }
@@ -34,7 +44,7 @@ package struct SubmissionJudge {
         do { (screen, transcript) = try CopiedScreen.read(text, of: lab, texts) } catch {
             return .decided(lostAll(.failed, error.message, line: error.line))
         }
-        var judge = Judge(lab, on: console, texts: texts)
+        var judge = Judge(lab, on: console, texts: texts, programs: programs)
         if let finding = judge.judge(transcript, window: screen.window) {
             return .failed(finding, step: judge.stepIndex)
         }
@@ -53,8 +63,8 @@ package struct SubmissionJudge {
     package func proof(
         _ text: String, _ workbench: LabWorkbench, in fresh: LabWorkbench.FreshSession? = nil
     ) -> Verdict {
-        do { return verdict(try ProofJudge(lab, workbench).judge(text, in: fresh), of: text) } catch
-        {
+        let judge = ProofJudge(lab, workbench, programs: programs)
+        do { return verdict(try judge.judge(text, in: fresh), of: text) } catch {
             return broken(error.description)
         }
     }

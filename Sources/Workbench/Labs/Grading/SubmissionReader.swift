@@ -57,7 +57,7 @@ package struct SubmissionReader {
 
     private static func read(_ descriptor: Int32, atMost limit: Int) -> [UInt8] {
         var bytes: [UInt8] = []
-        var buffer = [UInt8](repeating: 0, count: 1 << 16)
+        var buffer = [UInt8](repeating: 0, count: 1 << 13)
         while bytes.count < limit {
             let count = Foundation.read(descriptor, &buffer, buffer.count)
             if count <= 0 { break }

@@ -31,10 +31,11 @@ package struct Judge {
     /// What this file has of its own, by which copies of it can be known.
     private(set) var marks: [CopyMark] = []
 
-    package init(_ lab: Lab, on console: any Console, texts: Texts) {
+    /// `programs` is `programs(of: lab)`, for a caller that judges many texts.
+    package init(_ lab: Lab, on console: any Console, texts: Texts, programs: Set<String>? = nil) {
         (self.lab, self.console, self.texts) = (lab, console, texts)
         matcher = StepFollower(lab)
-        programs = Self.programs(of: lab)
+        self.programs = programs ?? Self.programs(of: lab)
     }
 
     /// The programs whose meaning a lab rests on.

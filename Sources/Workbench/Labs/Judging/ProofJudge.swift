@@ -13,10 +13,13 @@ import Simulation
 package struct ProofJudge {
     private let lab: Lab
     private let workbench: LabWorkbench
+    private let programs: Set<String>
     private var texts: Texts { workbench.texts }
 
-    package init(_ lab: Lab, _ workbench: LabWorkbench) {
+    /// `programs` is `Judge.programs(of: lab)`, for a caller that judges many proofs.
+    package init(_ lab: Lab, _ workbench: LabWorkbench, programs: Set<String>? = nil) {
         (self.lab, self.workbench) = (lab, workbench)
+        self.programs = programs ?? Judge.programs(of: lab)
     }
 
     /// The result of checking a proof.
@@ -43,11 +46,11 @@ package struct ProofJudge {
         }
         if let finding = refusal(of: recording) { return Judgement(finding: finding) }
         let labSession = try LabSession(workbench, recording: recording, fresh: fresh, known: lab)
-        if let finding = Self.departure(of: text, from: labSession, texts) {
+        let isAsThen = labSession.proof.rendered.utf8.elementsEqual(text.utf8)
+        if !isAsThen, let finding = Self.departure(of: text, from: labSession, texts) {
             return Judgement(finding: finding)
         }
         let book = labSession.progress.book
-        let isAsThen = labSession.proof.rendered == text
         let note = isAsThen ? nil : texts.earlierRelease(recording.release)
         guard let step = lab.steps.first(where: { book.mark($0, of: lab) == nil }) else {
             return Judgement(book: book, note: note)
@@ -89,7 +92,6 @@ package struct ProofJudge {
         guard last <= start.advanced(by: Session.Defaults.recordingSpan) else {
             return Finding(line: first, message: texts.headDeparts, next: nil)
         }
-        let programs = Judge.programs(of: lab)
         for (index, entry) in recording.entries.enumerated() {
             guard case .line(let line) = entry.input,
                 let name = Redefinition.find(in: [line], protecting: programs)
