@@ -101,14 +101,8 @@ extension MergeShape {
 
     /// Whether two short lists have items with the same names at each position, each name once.
     func arePaired(_ left: [Value], _ right: [Value]) -> Bool {
-        guard case .list(.keys(let keys), _) = self, keys.count == 1, left.count == right.count,
-            left.count <= 16
-        else { return false }
-        let names = left.map { $0[keys[0]].string }
-        return names.indices.allSatisfy {
-            names[$0] != nil && names[$0] == right[$0][keys[0]].string
-                && !names[..<$0].contains(names[$0])
-        }
+        guard case .list(.keys(let keys), _) = self, keys.count == 1 else { return false }
+        return left.pairsUp(with: right, by: keys[0])
     }
 
     private static func name(
@@ -128,7 +122,8 @@ extension MergeShape {
         }
     }
 
-    private func keyDefault(_ name: String) -> Value? {
+    /// What an object of this shape counts as having for a key that it leaves out.
+    func keyDefault(_ name: String) -> Value? {
         switch self {
         case .object(let type): type.keyDefault(name)
         case .whole(let shape): shape.keyDefault(name)

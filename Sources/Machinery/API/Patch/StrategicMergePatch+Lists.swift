@@ -158,7 +158,7 @@ extension StrategicMergePatch {
     static func ordered(
         _ items: [Value], by order: [Value], then server: [Value], key: String?
     ) -> [Value] {
-        if items.count == order.count, haveSameUniqueKeys(items, order, key) { return items }
+        if items.pairsUp(with: order, by: key) { return items }
         let orderPlaces = places(order, key)
         let serverPlaces = places(server, key)
         func place(_ item: Value, _ places: [Value: Int]) -> Int? {
@@ -183,18 +183,6 @@ extension StrategicMergePatch {
             }
         }
         return result + named + others
-    }
-
-    /// Whether two short lists of one length name the same items in the same order, each once.
-    private static func haveSameUniqueKeys(_ left: [Value], _ right: [Value], _ key: String?)
-        -> Bool
-    {
-        guard left.count <= 16 else { return false }
-        let names = left.map { identity($0, key) }
-        return names.indices.allSatisfy {
-            names[$0] != nil && names[$0] == identity(right[$0], key)
-                && !names[..<$0].contains(names[$0])
-        }
     }
 
     private static func identity(_ item: Value, _ key: String?) -> Value? {
