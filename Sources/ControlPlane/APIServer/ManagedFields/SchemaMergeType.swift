@@ -3,18 +3,34 @@ import Synchronization
 
 /// A built-in type, as `Schema` describes it.
 final class SchemaMergeType: MergeType {
-    private let type: TypeSchema
-    /// Made on first use: types may contain themselves.
-    private let members = AtomicLazyReference<Members>()
+    private let name: String
+    /// Read on first use: a cluster needs few of the types, and some contain themselves.
+    private let found = AtomicLazyReference<Fields>()
 
-    /// In the order of the type's fields.
-    private final class Members: Sendable {
-        let all: [MergeMember]
+    private final class Fields: Sendable {
+        let type: TypeSchema
+        /// In the order of the type's fields.
+        let members: [MergeMember]
 
-        init(_ all: [MergeMember]) { self.all = all }
+        init(_ type: TypeSchema) {
+            self.type = type
+            members = type.fields.map { SchemaMergeType.member($0, of: type) }
+        }
     }
 
-    init(type: TypeSchema) { self.type = type }
+    private init(_ name: String) { self.name = name }
+
+    private static let all = Dictionary(
+        uniqueKeysWithValues: Schema.shared.names.map { ($0, SchemaMergeType($0)) })
+
+    /// The shape of objects of the type with this unique name.
+    static func shape(named name: String) -> MergeShape {
+        all[name].map { .object($0) } ?? .untyped
+    }
+
+    private var fields: Fields? {
+        found.load() ?? Schema.shared.type(named: name).map { found.storeIfNil(Fields($0)) }
+    }
 
     /// Structs without a tag that would leave them out when empty.
     private static let alwaysThere: Set<String> = [
@@ -22,12 +38,11 @@ final class SchemaMergeType: MergeType {
     ]
 
     func member(named name: String) -> MergeMember? {
-        guard let position = type.position(of: name) else { return nil }
-        return (members.load() ?? members.storeIfNil(Members(type.fields.map(member(of:))))).all[
-            position]
+        guard let fields, let position = fields.type.position(of: name) else { return nil }
+        return fields.members[position]
     }
 
-    private func member(of field: FieldSchema) -> MergeMember {
+    private static func member(_ field: FieldSchema, of type: TypeSchema) -> MergeMember {
         MergeMember(
             Self.shape(field),
             isAlwaysWritten: field.zero.isWritten || field.isRequired && field.zero != .omitted
@@ -40,6 +55,7 @@ final class SchemaMergeType: MergeType {
     /// The defaults that upstream's schema gives to fields which are keys of lists: a field that is
     /// always written has its type's zero.
     func keyDefault(_ name: String) -> Value? {
+        guard let type = fields?.type else { return nil }
         switch (type.name, name) {
         case ("core/v1.ContainerPort", "protocol"), ("core/v1.ServicePort", "protocol"):
             return type.field(named: name)?.defaultValue
@@ -80,7 +96,7 @@ final class SchemaMergeType: MergeType {
             return .list(identity, shape(item, list: nil))
         case .object(let name):
             guard let schema = Schema.shared.type(named: name) else { return .untyped }
-            let shape = MergeShape.object(SchemaMergeType(type: schema))
+            let shape = Self.shape(named: name)
             return schema.isAtomic ? .whole(shape) : shape
         }
     }
@@ -90,7 +106,7 @@ extension MergeShape {
     /// The shape of objects of a kind; of one without a schema only the metadata is known.
     init(of kind: GroupVersionKind) {
         if let type = Schema.shared.type(of: kind) {
-            self = .object(SchemaMergeType(type: type))
+            self = SchemaMergeType.shape(named: type.name)
         } else {
             self = .object(UntypedObject())
         }
@@ -103,10 +119,7 @@ struct UntypedObject: MergeType {
         switch name {
         case "apiVersion", "kind": MergeMember(.scalar(.string))
         case "metadata":
-            MergeMember(
-                Schema.shared.type(named: "meta/v1.ObjectMeta").map {
-                    .object(SchemaMergeType(type: $0))
-                } ?? .untyped, isAlwaysWritten: true)
+            MergeMember(SchemaMergeType.shape(named: "meta/v1.ObjectMeta"), isAlwaysWritten: true)
         default: MergeMember(.untyped, isNamed: false)
         }
     }

@@ -121,7 +121,7 @@ struct OpenAPISchemas {
         // makers of clients refuse.
         let values = Discovery.strings(field.allowed)
         if field.allowed.isEmpty {
-            schema["default"] = SchemaMergeType(type: type).keyDefault(field.name)
+            schema["default"] = SchemaMergeType.shape(named: type.name).keyDefault(field.name)
         } else if case .array = field.type {
             schema["items"]["enum"] = values
         } else {
