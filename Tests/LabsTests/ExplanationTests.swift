@@ -69,6 +69,14 @@ struct ExplanationTests {
             ["error: unknown command \"gt\" for \"kubectl\""],
             says: ["kubectl has no command gt; did you mean get?"]),
         Try(
+            "kubectl apply -f a", typed: "kubectl aply -f a",
+            ["error: unknown shorthand flag: 'f' in -f"],
+            says: ["kubectl has no command aply; did you mean apply?"]),
+        Try(
+            "kubectl get po", typed: "kubectl get po -z",
+            ["error: unknown shorthand flag: 'z' in -z"],
+            says: ["the command has no flag 'z'; --help lists those it has"]),
+        Try(
             "kubectl get po", typed: "kubectl get pdo",
             ["error: the server doesn't have a resource type \"pdo\""],
             says: ["the cluster has no kind of object called pdo; did you mean pdb or po?"]),

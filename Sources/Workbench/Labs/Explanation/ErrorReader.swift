@@ -121,6 +121,15 @@ struct ErrorReader {
         return words[1] == "get" && !near.isEmpty ? [] : [.missingKind(verb: words[1], name: word)]
     }
 
+    /// For `kubectl aply -f FILE`, kubectl names the flag and not the command that it does not know.
+    private var misspeltVerb: Reason? {
+        let (words, known) = (attempt.typedWords, KubectlCommand.commandNames)
+        guard words.count > 1, words[0] == "kubectl", !words[1].hasPrefix("-"),
+            !known.contains(words[1])
+        else { return nil }
+        return .unknownVerb(words[1], near: nearest(words[1], known))
+    }
+
     private func kubectl(_ line: String) -> Reason? {
         if let word = between(line, "unknown command \"", "\"") {
             return .unknownVerb(word, near: nearest(word, KubectlCommand.commandNames))
@@ -131,9 +140,10 @@ struct ErrorReader {
             }
             return .unknownResource(word, near: nearest(word, known))
         }
-        if let flag = between(line, "unknown flag: ", "") { return .unknownFlag(flag) }
-        if let flag = between(line, "unknown shorthand flag: ", " in ") {
-            return .unknownFlag(flag)
+        if let flag = between(line, "unknown flag: ", "")
+            ?? between(line, "unknown shorthand flag: ", " in ")
+        {
+            return misspeltVerb ?? .unknownFlag(flag)
         }
         if let name = between(line, "error: the path \"", "\" does not exist") {
             return .noSuchFile(name, near: nearest(name, Array(attempt.labFiles.keys)))
