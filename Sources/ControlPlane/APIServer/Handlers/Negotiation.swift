@@ -143,19 +143,14 @@ struct Negotiation: Sendable {
             (self.type, self.rest) = (trimmed(type), rest)
         }
 
-        var parameters: Object {
-            var parameters = Object()
-            for case let (name, value)? in rest.parts(between: ";").map({
-                trimmed($0).splitOnce("=")
-            }) {
-                parameters[name.lowercased()] = .string(value)
-            }
-            return parameters
+        var parameters: [String: String] {
+            let pairs = rest.parts(between: ";").compactMap { trimmed($0).splitOnce("=") }
+            return Dictionary(pairs.map { ($0.lowercased(), $1) }) { _, last in last }
         }
 
         /// Its quality; then what is named before what only fits: `application/json` before `*/*`.
         var rank: (Double, Int) {
-            let quality = rest.hasPart("q=") || rest.hasPart("Q=") ? parameters["q"].string : nil
+            let quality = rest.hasPart("q=") || rest.hasPart("Q=") ? parameters["q"] : nil
             return (
                 quality.flatMap(Double.init) ?? 1, type == "*/*" ? 0 : type.hasSuffix("/*") ? 1 : 2
             )
@@ -184,11 +179,11 @@ struct Negotiation: Sendable {
 
     private static func representation(_ clause: Clause) -> Representation? {
         let parameters = clause.parameters
-        guard let kind = parameters["as"].string else {
+        guard let kind = parameters["as"] else {
             // A group or version without a kind names nothing.
             return parameters["g"] == nil && parameters["v"] == nil ? .object : nil
         }
-        let version = parameters["v"].string ?? ""
+        let version = parameters["v"] ?? ""
         guard parameters["g"] == "meta.k8s.io", version == "v1" || version == "v1beta1"
         else {
             return nil
