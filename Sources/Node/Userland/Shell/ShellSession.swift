@@ -69,7 +69,9 @@ package final class ShellSession: Sendable {
     @discardableResult
     package func run(line: String) async -> Int32 {
         // Parsing a pasted here-document again for each of its lines would take quadratic time.
-        if wantsMore, let delimiter = input.value.delimiter, !line.hasPart(delimiter) {
+        if wantsMore, let delimiter = input.value.delimiter, !line.hasSuffix(delimiter),
+            !line.hasPart("\n")
+        {
             input.value.pending += line + "\n"
             return interpreter.state.lastStatus
         }
