@@ -16,6 +16,9 @@ final class ResponseChannel: Sendable {
         var lastFlush = NIODeadline.distantPast
         var waiter: CheckedContinuation<Bool, Never>?
         var whenGone: (@Sendable () -> Void)?
+
+        /// Whether the connection's thread may be handed more bytes.
+        var hasRoom: Bool { bytesInFlight < Defaults.answerBytesInFlightMax }
     }
     /// Whether the request was HEAD: the answer has no body.
     let isHead: Bool
@@ -128,11 +131,7 @@ final class ResponseChannel: Sendable {
 
     /// Suspends the calling task until more can be written; false if the client is gone.
     func waitUntilWritable() async -> Bool {
-        if channel.isWritable,
-            state.withLock({ !$0.isGone && $0.bytesInFlight < Defaults.answerBytesInFlightMax })
-        {
-            return true
-        }
+        if channel.isWritable, state.withLock({ !$0.isGone && $0.hasRoom }) { return true }
         return await withCheckedContinuation { continuation in
             state.withLock { $0.waiter = continuation }
             resumeIfWritable()
@@ -154,7 +153,7 @@ final class ResponseChannel: Sendable {
     func resumeIfWritable() {
         let isWritable = channel.isWritable
         let resumption = state.withLock { state -> (CheckedContinuation<Bool, Never>, Bool)? in
-            let hasRoom = isWritable && state.bytesInFlight < Defaults.answerBytesInFlightMax
+            let hasRoom = isWritable && state.hasRoom
             guard hasRoom || state.isGone, let waiter = state.waiter else { return nil }
             state.waiter = nil
             return (waiter, !state.isGone)
