@@ -1,4 +1,5 @@
 import Session
+import Simulation
 import Testing
 import Transcript
 
@@ -13,6 +14,18 @@ private struct FakeView: ClusterView {
 
     func holds(_ condition: StateCondition) -> ConditionOutcome {
         states.contains(condition.description) ? .holds : .differs("\(condition)")
+    }
+}
+
+/// A cluster in which nothing holds, and which notes what it is asked.
+private final class EmptyView: ClusterView {
+    private(set) var asked: [String] = []
+
+    func value(of reference: FieldReference) -> String? { nil }
+
+    func holds(_ condition: StateCondition) -> ConditionOutcome {
+        asked.append(condition.description)
+        return .differs("there is nothing")
     }
 }
 
@@ -169,6 +182,23 @@ struct GoalTests {
             goals.sentences == [
                 "not on the screen yet: .status.podIP of pod/web", "You have not seen the limit.",
             ])
+    }
+
+    @Test("each goal is checked once after a command, and none in a pod that does not run")
+    func checksOnce() throws {
+        let text = Self.lab.replacing(
+            "goal: pod/web is Running",
+            with: """
+                goal: pod/web is Running
+                goal: `kubectl exec web -- env` shows TEAM
+                goal: pod/db is Running
+                """)
+        let lab = try LabParser.parse(
+            text, file: "lab.md", name: "09-sample", transcript: Transcript())
+        let (progress, view) = (LabProgress(Simulation(seed: 1)), EmptyView())
+        progress.open(lab)
+        #expect(progress.settle(Texts(.english), in: view).isEmpty)
+        #expect(view.asked == ["pod/web is Running", "pod/db is Running"])
     }
 
     @Test("a reference is read, written and matched with what the cluster has")

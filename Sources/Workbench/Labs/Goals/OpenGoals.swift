@@ -18,19 +18,23 @@ struct OpenGoals {
         var sentences = facts.map { step.missing[$0.text] ?? texts.notSeen($0) }
         let states = step.states
         var unmet: [(state: StateCondition, reason: String)] = []
-        for state in states {
-            if case .differs(let reason) = view.holds(state) { unmet.append((state, reason)) }
+        var held = 0
+        // A command in a pod that does not run would fail, so it is not tried.
+        for state in states where !unmet.contains(where: { state.needs($0.state) }) {
+            switch view.holds(state) {
+            case .holds: held += 1
+            case .differs(let reason): unmet.append((state, reason))
+            }
         }
         var untold: Set<StateCondition> = []
         for (first, firstReason) in unmet {
             let later = step.checks.drop { $0 != first }.dropFirst()
-            for (state, reason) in unmet where later.contains(state) {
-                // Goals of an object that does not exist all give that as their reason.
-                let repeatsReason =
-                    reason == firstReason && (first.isRunningPod || state.command.isEmpty)
-                let needsPod =
-                    first.isRunningPod && state.command.hasPrefix("kubectl exec \(first.name) ")
-                if repeatsReason || needsPod { untold.insert(state) }
+            // Goals of an object that does not exist all give that as their reason.
+            for (state, reason) in unmet
+            where later.contains(state) && reason == firstReason
+                && (first.isRunningPod || state.command.isEmpty)
+            {
+                untold.insert(state)
             }
         }
         for (state, reason) in unmet where !untold.contains(state) {
@@ -38,10 +42,15 @@ struct OpenGoals {
         }
         self.sentences = sentences
         count = max(allFacts, facts.count) + states.count
-        reached = count - facts.count - unmet.count
+        reached = count - facts.count - states.count + held
     }
 }
 
 extension StateCondition {
     fileprivate var isRunningPod: Bool { test == .isInState("Running") }
+
+    /// Whether this is a command in the pod that `other` wants to be running.
+    fileprivate func needs(_ other: StateCondition) -> Bool {
+        other.isRunningPod && command.hasPrefix("kubectl exec \(other.name) ")
+    }
 }

@@ -99,10 +99,12 @@ package final class LabProgress: Sendable {
     /// Finishes the steps of which only checks are left and hold; gives the lines to show.
     package func settle(_ texts: Texts, in view: any ClusterView) -> String {
         var text = ""
-        while let matcher = state.value.matcher, matcher.onlyStatesAreLeft, let step = matcher.step
-        {
-            for condition in step.states {
-                if case .differs = view.holds(condition) { return text + news(texts, in: view) }
+        while let matcher = state.value.matcher, let step = matcher.step {
+            if matcher.lab.format > 1 {
+                let goals = openGoals(matcher, step, texts, in: view)
+                if goals.reached < goals.count { return text + news(of: goals, texts) }
+            } else if !matcher.onlyStatesAreLeft || !isReached(in: view) {
+                break
             }
             let isSpent = state.value.spent.contains("\(matcher.lab.name)/\(step.name)")
             state.value.book.note(isSpent ? .shown : .done, step.name, of: matcher.lab.name)
@@ -118,20 +120,14 @@ package final class LabProgress: Sendable {
                 state.value.hasJustEnded = true
             }
         }
-        return text + news(texts, in: view)
+        return text
     }
 
     /// How many goals of the open step are reached, if there are more than when it was last said.
-    private func news(_ texts: Texts, in view: any ClusterView) -> String {
-        guard let matcher = state.value.matcher, matcher.lab.format > 1, let step = matcher.step
-        else { return "" }
-        let goals = openGoals(matcher, step, texts, in: view)
-        let reached = goals.reached
-        defer { state.value.reached = reached }
-        guard let before = state.value.reached, reached > before, reached < goals.count else {
-            return ""
-        }
-        return "## \(texts.goalsReached(reached, of: goals.count))\n"
+    private func news(of goals: OpenGoals, _ texts: Texts) -> String {
+        defer { state.value.reached = goals.reached }
+        guard let before = state.value.reached, goals.reached > before else { return "" }
+        return "## \(texts.goalsReached(goals.reached, of: goals.count))\n"
     }
 
     private func openGoals(
