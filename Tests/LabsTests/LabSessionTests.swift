@@ -163,6 +163,16 @@ struct LabSessionTests {
         #expect(!bench.type("sleep 60").contains("no registry"))
     }
 
+    @Test("an image that was built but not pushed gets the command that makes its pod run")
+    func unpushedImage() throws {
+        let bench = try Bench()
+        bench.type("mkdir app; echo 'FROM nginx' > app/Dockerfile; docker build -t mine:1 app")
+        bench.type("kubectl run web --image=mine:1")
+        #expect(bench.type("sleep 9").contains("docker push mine:1"))
+        bench.type("docker push mine:1; sleep 60")
+        #expect(bench.type("kubectl get pod web").contains("Running"))
+    }
+
     @Test(
         "a stay in a container is taken back as a whole once it is over, looks with what was before"
     )

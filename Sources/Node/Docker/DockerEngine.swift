@@ -39,6 +39,9 @@ package final class DockerEngine: Sendable {
     /// Ends all containers, as a loss of power does.
     package func halt() { runtime.halt() }
 
+    /// Whether the image was built, loaded or pulled here.
+    package func hasImage(_ name: String) -> Bool { runtime.image(name) != nil }
+
     /// The container with this name, or whose ID begins so.
     func container(_ name: String) throws -> CRI.ContainerStatus {
         let all = runtime.containers(ofPod: nil)

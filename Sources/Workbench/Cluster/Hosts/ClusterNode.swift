@@ -73,6 +73,11 @@ package final class ClusterNode: Sendable {
         return engine
     }
 
+    /// Whether `docker` has the image on this machine; the kubelet cannot use it from there.
+    package func hasDockerImage(_ name: String) -> Bool {
+        state.value.docker?.hasImage(name) ?? false
+    }
+
     /// How often the machine was started before this time.
     var bootCount: Int { state.value.boots }
 

@@ -373,7 +373,9 @@ package final class LabSession {
         }
         for reference in session.cluster.images.takeMissed()
         where missedImages.insert(reference.familiar).inserted {
-            say("## \(texts.noSuchImage(reference.familiar))\n")
+            let name = reference.familiar
+            let isBuilt = session.cluster.machines.contains { $0.hasDockerImage(name) }
+            say("## \(isBuilt ? texts.unpushedImage(name) : texts.noSuchImage(name))\n")
         }
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }

@@ -50,6 +50,11 @@ extension Texts {
             "no registry of this cluster has \(name); images lists what pods can run",
             "此集群的镜像仓库中没有 \(name)；images 列出可用的镜像")
     }
+    func unpushedImage(_ name: String) -> String {
+        pick(
+            "only docker has \(name), and nodes pull from a registry; type: docker push \(name)",
+            "只有 docker 有 \(name)，而节点从镜像仓库拉取镜像；请输入：docker push \(name)")
+    }
     func addedImage(_ name: String, like model: String) -> String {
         pick(
             "pods can now run \(name); it behaves like \(model)",
