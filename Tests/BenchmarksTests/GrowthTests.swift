@@ -45,6 +45,23 @@ struct GrowthTests {
         }
     }
 
+    @Test("objects that are created one after another share what they have in common")
+    func sharedParts() throws {
+        let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)
+        try cluster.boot()
+        try cluster.simulation.run {
+            for name in ["one", "two"] {
+                var map = ConfigMap(namespace: "default", name: name)
+                map.value["data"] = try JSONParser.parse(#"{"colour": "blue"}"#)
+                try await cluster.admin.create(map)
+            }
+            let one = try await cluster.admin.get(ConfigMap.self, namespace: "default", name: "one")
+            let two = try await cluster.admin.get(ConfigMap.self, namespace: "default", name: "two")
+            let data = try #require(one.value["data"])
+            #expect(two.value["data"]?.isIdentical(to: data) == true)
+        }
+    }
+
     @Test("a list by name, as `kubectl wait` sends for each object, looks at that object alone")
     func listByName() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)

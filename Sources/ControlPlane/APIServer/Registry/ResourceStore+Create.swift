@@ -38,7 +38,8 @@ extension ResourceStore {
         meta += strategy.validate(object, context)
         try throwIfInvalid(meta, object, options.trace)
         options.warnings?.add(strategy.warnings(for: object, old: nil, context))
-        object = arranged(object)
+        object = arranged(object).sharing(lastCreated.value)
+        lastCreated.value = object
 
         request.object = object
         request.name = object["metadata"]["name"].string ?? ""

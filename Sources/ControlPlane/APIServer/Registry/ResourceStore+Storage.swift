@@ -75,12 +75,12 @@ extension ResourceStore {
             StoredObject(StoredObject.stripped(stored)), of: resource, key: key, random)
         let response: TransactionResponse
         do {
-            let put = TransactionRequest.Operation.put(
-                Key(key), payload, lease: lease)
+            let key = Key(key)
+            let put = TransactionRequest.Operation.put(key, payload, lease: lease)
             response = try await commit(
                 operation,
                 TransactionRequest(
-                    compare: [.modRevision(Key(key), .equal, revision)], success: [put]))
+                    compare: [.modRevision(key, .equal, revision)], success: [put]))
         } catch .requestTooLarge where object["metadata"]["managedFields"] != nil {
             var smaller = object
             smaller["metadata"]["managedFields"] = nil

@@ -28,6 +28,8 @@ final class ResourceStore: Sendable {
     /// Uids and generated names are drawn from here.
     let random: RandomStream
     let conversion: VersionConversion
+    /// Objects that are created one after another, as the pods of a ReplicaSet, are mostly alike.
+    let lastCreated: Confined<Value>
 
     init(
         resource: ServedResource, strategy: any Strategy, feed: CacheFeed,
@@ -40,6 +42,7 @@ final class ResourceStore: Sendable {
         cache = feed.cache(for: resource)
         random = simulation.random("objects of \(resource.groupResource)")
         conversion = VersionConversion(resource)
+        lastCreated = Confined(simulation, .null)
     }
 
     /// An object as it is now, in the served version, and the revision that it was read at.

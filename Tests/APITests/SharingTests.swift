@@ -1,0 +1,27 @@
+import API
+import Testing
+
+@Suite("Sharing memory between values")
+struct SharingTests {
+    private static let texts = [
+        #"{"a":{"x":1,"y":[1,2]},"b":"é"}"#, #"{"a":{"y":[1,2],"x":1},"b":"é"}"#,
+        #"{"a":{"x":1,"y":[1,2,3]},"b":"e\u0301"}"#, #"{"c":{"x":1,"y":[1,2]}}"#,
+        #"{"é":[0.0]}"#, #"{"e\u0301":[0.0]}"#, #"{"é":[-0.0]}"#, #"{"é":1}"#, #"{"e\u0301":1}"#,
+        "[]", "{}", "null",
+    ]
+
+    @Test("a value is written as before, whatever its model is", arguments: texts, texts)
+    func sameBytes(_ text: String, _ model: String) throws {
+        let value = try JSONParser.parse(text)
+        let shared = value.sharing(try JSONParser.parse(model))
+        #expect(JSONWriter.compact(shared) == JSONWriter.compact(value))
+    }
+
+    @Test("an equal part of a different value is the model's")
+    func parts() throws {
+        let model = try JSONParser.parse(#"{"name":"a","items":[{"x":1},{"x":2}]}"#)
+        let value = try JSONParser.parse(#"{"name":"b","items":[{"x":1},{"x":3}]}"#)
+        let pairs = zip(value.sharing(model)["items"].array ?? [], model["items"].array ?? [])
+        #expect(pairs.map { $0.isIdentical(to: $1) } == [true, false])
+    }
+}
