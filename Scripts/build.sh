@@ -22,6 +22,8 @@ case $mode in
 release)
     # The tests run with Swift's checks of exclusive access; here they would cost every request.
     options+=(-Xswiftc -enforce-exclusivity=unchecked "${unchecked[@]}")
+    # Looking up a generic type by its mangled name searches all conformances: 6 % of a start.
+    options+=(-Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors)
     # Nothing loads the program as a library, so its symbols need not be exported.
     options+=(-Xlinker --no-export-dynamic -Xlinker --exclude-libs=ALL)
     ;;
