@@ -65,7 +65,6 @@ struct EndpointSliceReconciler: Reconciler {
     ) -> [EndpointSlice] {
         var slices: [EndpointSlice] = []
         for (ports, pods) in backends.groups(backends.pods) {
-            if ports.isEmpty, !backends.service.spec.ports.isEmpty { continue }
             let empty = slice(of: backends.service, ports)
             let alike = present.filter {
                 $0.addressType == empty.addressType && $0.ports == empty.ports

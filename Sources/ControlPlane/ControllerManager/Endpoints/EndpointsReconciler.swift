@@ -86,9 +86,7 @@ struct EndpointsReconciler: Reconciler {
     ) {
         let publishAll = backends.service.spec.publishNotReadyAddresses
         let living = backends.pods.filter { publishAll || !$0.metadata.isBeingDeleted }
-        let groups = backends.groups(living).filter {
-            !$0.ports.isEmpty || backends.service.spec.ports.isEmpty
-        }
+        let groups = backends.groups(living)
         var room = Defaults.endpointsAddressesMax
         let ready = shares(
             of: groups.map { $0.pods.filter { publishAll || $0.isReady } }, in: &room)

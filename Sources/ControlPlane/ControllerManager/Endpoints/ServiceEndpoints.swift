@@ -72,7 +72,8 @@ struct ServiceEndpoints: Sendable {
         }
     }
 
-    /// Pods that have the same port numbers, in the order of their first pods.
+    /// Pods that have the same port numbers, in the order of their first pods. Pods that have none
+    /// of the service's ports are left out.
     func groups(_ pods: [Pod]) -> [(ports: [EndpointPort], pods: [Pod])] {
         // Only a target port that is given by name can differ from pod to pod.
         if let first = pods.first,
@@ -83,6 +84,7 @@ struct ServiceEndpoints: Sendable {
         var groups: [(ports: [EndpointPort], pods: [Pod])] = []
         for pod in pods {
             let ports = ports(of: pod)
+            if ports.isEmpty { continue }
             if let index = groups.firstIndex(where: { $0.ports == ports }) {
                 groups[index].pods.append(pod)
             } else {
