@@ -112,12 +112,12 @@ struct NodeReporter: Sendable {
         var settled: (NodeStatus, NodeStatusBuilder.Observation)?
         await routine.run(startingNow: true) {
             guard let node = context.node else { return }
-            let (now, look) = (simulation.now, (node.status, builder.observation))
-            if let settled, settled == look { return }
-            let status = builder.status(old: node.status, now: now)
+            let (now, seen) = (simulation.now, builder.observation)
+            if let settled, settled == (node.status, seen) { return }
+            let status = builder.status(seen, old: node.status, now: now)
             tellOfReboot(old: node.status, new: status)
             if written.value != nil, status.isSameButForHeartbeats(as: node.status) {
-                settled = look
+                settled = (node.status, seen)
                 return
             }
             guard await write(status, over: node) else { return }
@@ -135,7 +135,7 @@ struct NodeReporter: Sendable {
             let age = written.value?.duration(to: now) ?? .zero
             pause.value = age < period ? period - age : Defaults.nodeStatusUpdateFrequency
             if age >= period, let node = context.node {
-                let status = builder.status(old: node.status, now: now)
+                let status = builder.status(builder.observation, old: node.status, now: now)
                 if status.isSameButForHeartbeats(as: node.status), await write(status, over: node) {
                     (written.value, pause.value) = (now, period)
                     return

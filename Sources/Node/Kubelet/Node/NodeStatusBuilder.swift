@@ -51,13 +51,12 @@ struct NodeStatusBuilder: Sendable {
             "volumes.kubernetes.io/controller-managed-attach-detach": "true"
         ]
         node.spec.taints = configuration.taints
-        node.status = status(old: NodeStatus(.object(Object())), now: now)
+        node.status = status(observation, old: NodeStatus(.object(Object())), now: now)
         return node
     }
 
-    /// The status at `now`; what did not change keeps its times of transition.
-    func status(old: NodeStatus, now: SimulatedInstant) -> NodeStatus {
-        let seen = observation
+    /// The status that reports `seen`; what did not change keeps its times of transition.
+    func status(_ seen: Observation, old: NodeStatus, now: SimulatedInstant) -> NodeStatus {
         var members = old.value.object ?? Object()
         (members["capacity"], members["allocatable"]) = amounts(old: old.value)
         members["conditions"] = .array(conditions(seen, old: old, now: now))
