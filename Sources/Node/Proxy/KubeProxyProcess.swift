@@ -26,8 +26,6 @@ package final class KubeProxyProcess: Sendable {
     private let proxier: Proxier
     /// As of the last change; nil before the first sync.
     private let plan: Confined<ProxyPlan?>
-    /// The plan's port numbers; nil after a change of a service. Most changes are of endpoints.
-    private let portNumbers: Confined<Set<Int>?>
 
     /// `host` is the node's own network namespace.
     package init(
@@ -47,7 +45,6 @@ package final class KubeProxyProcess: Sendable {
         self.configuration = configuration
         proxier = Proxier(configuration, host: host)
         plan = Confined(simulation, nil)
-        portNumbers = Confined(simulation, nil)
     }
 
     /// Runs until the task is cancelled.
@@ -89,14 +86,13 @@ package final class KubeProxyProcess: Sendable {
 
     private func writeRules() {
         guard let plan = plan.value else { return }
-        let numbers = portNumbers.value ?? plan.portNumbers
-        portNumbers.value = numbers
-        proxier.sync(numbers: numbers) { plan.ports }
+        proxier.sync(numbers: plan.portNumbers) { plan.ports }
     }
 
     private func sync() {
-        let plan = ProxyPlan(services: services.list(), slices: slices.list(), node: nodeName)
-        if self.plan.value?.services != plan.services { portNumbers.value = nil }
+        let plan = ProxyPlan(
+            services: services.list(), slices: slices.list(), node: nodeName,
+            previous: self.plan.value)
         self.plan.value = plan
         writeRules()
         health.replaceAll(plan.healthChecks)
