@@ -78,7 +78,9 @@ private struct KubectlDialer {
             throw .message("the server at \(endpoint) speaks HTTPS: use https://")
         }
         if !config.insecureSkipTLSVerify { try verify(config, address) }
-        let chain = cluster.serverTrust.clientChain(config.clientCertificate ?? [])
+        let chain = cluster.kubectlMemory.chain(in: config.clientCertificate ?? []) {
+            PEM.decode(String(decoding: $0, as: UTF8.self), type: "CERTIFICATE")
+        }
         let transport = cluster.transport(
             from: process.network, to: endpoint, certificateChain: chain)
         guard let token = config.token, !token.isEmpty else { return transport }

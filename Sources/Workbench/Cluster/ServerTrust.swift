@@ -11,23 +11,11 @@ final class ServerTrust: Sendable {
     private let simulation: Simulation
     private let chain: [[UInt8]]
     private let acceptedUntil: Confined<[Question: SimulatedInstant]>
-    private let lastClient: Confined<(pem: [UInt8], chain: [[UInt8]])>
 
     /// `chain` is what the server presents.
     init(_ simulation: Simulation, chain: [[UInt8]]) {
         (self.simulation, self.chain) = (simulation, chain)
         acceptedUntil = Confined(simulation, [:])
-        lastClient = Confined(simulation, ([], []))
-    }
-
-    /// The certificates in `pem`, which a client shows in return; nearly always the last one's.
-    func clientChain(_ pem: [UInt8]) -> [[UInt8]] {
-        if lastClient.value.pem != pem {
-            lastClient.value = (
-                pem, PEM.decode(String(decoding: pem, as: UTF8.self), type: "CERTIFICATE")
-            )
-        }
-        return lastClient.value.chain
     }
 
     /// `authorities` is the PEM text of the certificates that the client trusts.

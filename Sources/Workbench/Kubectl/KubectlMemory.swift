@@ -9,6 +9,7 @@ package import Simulation
 package final class KubectlMemory: Sendable {
     private let kubeconfig: Confined<(bytes: [UInt8], value: Value)?>
     private let credentials: Confined<[String: (text: String, bytes: [UInt8]?)]>
+    private let certificates: Confined<(pem: [UInt8], chain: [[UInt8]])>
     private let discovery:
         Confined<[String: (base: ResourceMapper, document: Value, mapper: ResourceMapper)]>
 
@@ -16,6 +17,7 @@ package final class KubectlMemory: Sendable {
     package init(_ simulation: Simulation) {
         kubeconfig = Confined(simulation, nil)
         credentials = Confined(simulation, [:])
+        certificates = Confined(simulation, ([], []))
         discovery = Confined(simulation, [:])
     }
 
@@ -35,6 +37,12 @@ package final class KubectlMemory: Sendable {
         let bytes = Base64.decode(text)
         credentials.value[member] = (text, bytes)
         return bytes
+    }
+
+    /// The DER certificates in `pem`, a kubeconfig's client certificate.
+    package func chain(in pem: [UInt8], decode: ([UInt8]) -> [[UInt8]]) -> [[UInt8]] {
+        if certificates.value.pem != pem { certificates.value = (pem, decode(pem)) }
+        return certificates.value.chain
     }
 
     /// The resources of `base`, then those that the aggregated discovery `document` lists.
