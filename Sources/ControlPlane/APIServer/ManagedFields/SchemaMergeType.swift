@@ -104,12 +104,11 @@ final class SchemaMergeType: MergeType {
 
 extension MergeShape {
     /// The shape of objects of a kind; of one without a schema only the metadata is known.
-    init(of kind: GroupVersionKind) {
-        if let type = Schema.shared.type(of: kind) {
-            self = SchemaMergeType.shape(named: type.name)
-        } else {
-            self = .object(UntypedObject())
-        }
+    init(of kind: GroupVersionKind) { self.init(of: Schema.shared.type(of: kind)) }
+
+    /// The shape of a built-in type; untyped for nil.
+    init(of type: TypeSchema?) {
+        self = type.map { SchemaMergeType.shape(named: $0.name) } ?? .object(UntypedObject())
     }
 }
 

@@ -49,7 +49,7 @@ package final class ServedResource: Sendable {
         type = Schema.shared.type(of: named)
         mergeShape =
             custom.map { .object(CustomMergeType($0.schema, isResource: true)) }
-            ?? MergeShape(of: named)
+            ?? MergeShape(of: type)
         emptyObject = (try? Schema.shared.decode([:], as: named))?.value ?? [:]
         traits = ResourceTraits(resource.groupResource)
         keyPrefix = "/registry/\(traits.storagePath)/"

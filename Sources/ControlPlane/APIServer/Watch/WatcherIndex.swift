@@ -27,8 +27,6 @@ struct WatcherIndex {
             found += byValue[new] ?? []
             if old != new { found += byValue[old] ?? [] }
         }
-        // Often they all come from one list.
-        let isInOrder = found.indices.dropFirst().allSatisfy { found[$0 - 1].id < found[$0].id }
-        return isInOrder ? found : found.sorted { $0.id < $1.id }
+        return found.sorted { $0.id < $1.id }
     }
 }
