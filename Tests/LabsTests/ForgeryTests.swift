@@ -152,6 +152,9 @@ struct ForgeryTests {
         #expect(accepted == [])
         #expect(!session.recording.hasDeparted)
         try wholeSession(session)
+        // The recording says that every state holds; a cluster makes the judge wait for them.
+        var judge = Judge(session.lab, on: try RealLab.console(session.lab), texts: Texts(.english))
+        #expect(judge.judge(session.commands.map(\.rendered).joined()) == nil)
     }
 
     /// All of a short output, some forty lines of a long one: its first, and then one in every few.

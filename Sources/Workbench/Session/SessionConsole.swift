@@ -9,6 +9,8 @@ package final class SessionConsole: Console {
     private let limit: Duration
     private let steps: Int
     private let output: Int
+    /// Whether the time for typing the next command has passed already.
+    private var hasPaused = false
 
     package init(
         _ session: LearnerSession, commandLimit: Duration = Defaults.commandLimit,
@@ -24,8 +26,10 @@ package final class SessionConsole: Console {
     package func run(_ command: ConsoleCommand) -> ConsoleResult {
         let terminal = session.terminal(command.terminal)
         // What an earlier command left running may go on without end, too.
-        _ = advance(until: { false }, terminal, limit: Defaults.typingPause)
-        _ = terminal.takeOutput()
+        if !hasPaused { _ = advance(until: { false }, terminal, limit: Defaults.typingPause) }
+        // A command without input is that pause alone, and shows what was printed in it.
+        hasPaused = command.input.isEmpty
+        if !hasPaused { _ = terminal.takeOutput() }
         if let text = command.editorText { terminal.prepareEditor(text) }
         let start = session.simulation.now
         var reached: CommandLimit?

@@ -7,9 +7,9 @@ import Transcript
 /// Typed lines are commands, here-documents and the file below an editor. Outputs are joined later,
 /// beside those of the replay (`CopiedScreen.joined`).
 ///
-/// A row that fills the window goes on in the next. A row that is one column short may have lost a
-/// blank when it was copied, or may be complete: it is joined only if its words say so, or if
-/// the lab has such a command.
+/// A row that fills the window goes on in the next, unless it ends a command of the lab. A row that
+/// is one column short may have lost a blank when it was copied, or may be complete: it is joined
+/// only if its words say so, or if the lab has such a command.
 /// ```
 /// [root@server4-master ~]$ kubectl create configmap shop     joined: an option follows
 /// --from-literal=price=10
@@ -68,7 +68,7 @@ struct BrokenLines {
         guard kind != .output, Prompt.split(next) == nil, !next.hasPrefix("##") else { return nil }
         if kind == .file, Self.beginsLineOfFile(next) { return nil }
         let missing = width - TextWidth.columns(row)
-        if missing == 0 { return "" }
+        if missing == 0 { return kind == .command && isComplete(line, before: next) ? nil : "" }
         // The whole line is read for each row, so its length has a limit.
         guard missing == 1, kind != .own, !row.hasSuffix(" "), line.utf8.count < 50 * width,
             kind == .file ? Self.isYAML(line) : continues(line, with: next)
@@ -95,6 +95,12 @@ struct BrokenLines {
     }
 
     // MARK: - Commands
+
+    /// Whether `line` is a command of the lab, and `next` does not look like more arguments.
+    private func isComplete(_ line: String, before next: String) -> Bool {
+        guard let typed = Prompt.split(line)?.command, known.contains(typed) else { return false }
+        return !next.hasPrefix(" ") && !known.contains { $0.hasPrefix(typed + next) }
+    }
 
     /// Whether `next` is the rest of a command line rather than the first line of its output.
     private func continues(_ line: String, with next: String) -> Bool {

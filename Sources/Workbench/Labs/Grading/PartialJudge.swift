@@ -41,6 +41,7 @@ struct PartialJudge {
     mutating func judge(
         _ commands: [Transcript.Command], first: Finding, lost: Int
     ) -> [StepVerdict] {
+        judge.shown.survey(commands)
         for command in commands { take(command) }
         for index in lab.steps.indices where steps.isTyped(index) && !isDone[index] {
             settle(index, waiting: !isSettled[index])
@@ -50,6 +51,12 @@ struct PartialJudge {
     }
 
     private mutating func take(_ command: Transcript.Command) {
+        for index in lab.steps.indices
+        where lab.format > 1 && steps.isTyped(index) && !isDone[index] && !isSettled[index]
+            && judge.shown.isDone(index, before: command)
+        {
+            settle(index, waiting: true)
+        }
         places.append((command.line, firstOpen ?? lab.steps.count - 1))
         switch judge.replay(command) {
         case .own: break

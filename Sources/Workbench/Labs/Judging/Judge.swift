@@ -22,6 +22,10 @@ package struct Judge {
     private let console: any Console
     private var matcher: StepFollower
     private var mask = TimingMask()
+    /// What the text says about the steps, up to the last command that was replayed.
+    var shown: ShownProgress
+    /// How many steps the replay has given their whole time to be reached.
+    private var awaitedCount = 0
     /// The programs whose meaning the lab rests on.
     private let programs: Set<String>
     /// The width at which the learner's window has broken lines, if it has.
@@ -34,7 +38,7 @@ package struct Judge {
     /// `programs` is `programs(of: lab)`, for a caller that judges many texts.
     package init(_ lab: Lab, on console: any Console, texts: Texts, programs: Set<String>? = nil) {
         (self.lab, self.console, self.texts) = (lab, console, texts)
-        matcher = StepFollower(lab)
+        (matcher, shown) = (StepFollower(lab), ShownProgress(lab))
         self.programs = programs ?? Self.programs(of: lab)
     }
 
@@ -69,15 +73,27 @@ package struct Judge {
     /// The same for a text that is parsed already, copied from a window that is `window` wide.
     mutating func judge(_ transcript: Transcript, window: Int?) -> Finding? {
         self.window = window
-        for command in TakenBack.removed(from: transcript.commands) {
-            if let finding = take(command) { return finding }
+        let commands = TakenBack.removed(from: transcript.commands)
+        shown.survey(commands)
+        for command in commands {
+            if let finding = take(command) { return withAdvice(finding) }
         }
-        return finish()
+        return finish().map(withAdvice)
+    }
+
+    /// A text does not say when its lines were typed, so an honest one can differ from its replay.
+    private func withAdvice(_ finding: Finding) -> Finding {
+        guard shown.hasEndings, [texts.replayDiffers, texts.contradicts].contains(finding.message)
+        else { return finding }
+        var finding = finding
+        finding.message += texts.proofIsExact(lab)
+        return finding
     }
 
     /// Nil if what has been taken so far is the whole lab; else what is missing or contradicts.
     mutating func finish() -> Finding? {
-        if lab.format > 1 { awaitStates() }
+        awaitedCount = 0
+        awaitSteps { _ in true }
         if let finding = settleIfTyped() { return finding }
         if let finding = contradiction() { return finding }
         guard let step = matcher.step else { return nil }
@@ -107,7 +123,8 @@ package struct Judge {
 
     /// Types the next command of the file again; a finding if that shows something else.
     mutating func take(_ command: Transcript.Command) -> Finding? {
-        switch replay(command) {
+        awaitSteps { [shown] in shown.isDone($0, before: command) }
+        return switch replay(command) {
         case .own: nil
         case .differs(let finding): finding
         case .same(let result, let replayed): follow(command, result, replayed)
@@ -126,6 +143,7 @@ package struct Judge {
     /// Types the next command of the file again and compares; which step it is for is not asked.
     mutating func replay(_ command: Transcript.Command) -> Replay {
         lastLine = command.line + command.output.count
+        defer { shown.take(command) }
         if Self.isOwn(command) {
             takeOwn(command)
             return .own
@@ -146,8 +164,7 @@ package struct Judge {
             terminal: command.prompt.terminal, input: command.input,
             editorText: command.isEditor && hadScreen ? editorText : nil,
             linesBeforeInterrupt: Self.linesBeforeInterrupt(editorText))
-        let isLook = lab.format > 1 && Look.isAtObjects(command.input.joined(separator: "\n"))
-        if lab.format > 1, !isLook { awaitStates() }
+        if lab.format > 1, shown.mayBeDone(matcher.stepIndex, before: command) { awaitStates() }
         var result = console.run(line)
         if let limit = result.limit {
             return .differs(
@@ -164,19 +181,22 @@ package struct Judge {
         if let count = line.linesBeforeInterrupt { replayed = Array(replayed.prefix(count)) }
         let before = mask
         var difference = compare(command, replayed, result.start)
-        if isLook, difference != nil {
-            // The learner may have looked later: the replay types as fast as a person can.
-            for pause in Self.retryDelays {
+        // The learner may have been slower: the replay types as fast as a person can.
+        let isLook = Look.isAtObjects(command.input.joined(separator: "\n"))
+        for pause in Self.retryDelays where lab.format > 1 && difference != nil {
+            if isLook {
                 guard let again = console.runAgain(line, after: pause) else { break }
-                let shown = again.output.droppingEmptyEnd
-                mask = before
-                let other = compare(command, shown, again.start)
-                (result, replayed) = (again, shown)
-                if other == nil {
-                    difference = nil
-                    break
-                }
+                (result, replayed) = (again, again.output.droppingEmptyEnd)
+            } else {
+                // A job in the background goes on printing until the next command.
+                let nothing = ConsoleCommand(terminal: line.terminal, input: [])
+                guard Self.claimedOutput(of: command, beside: replayed).count > replayed.count,
+                    let more = console.runAgain(nothing, after: pause - .seconds(1))
+                else { break }
+                replayed += more.output.droppingEmptyEnd
             }
+            mask = before
+            if compare(command, replayed, result.start) == nil { difference = nil }
         }
         marks += CopyMark.marks(
             of: command, claimed: editorText, replayed: replayed, exitCode: result.exitCode,
@@ -187,6 +207,22 @@ package struct Judge {
     /// How long a replay lets the cluster go on, one time after another, before it takes another
     /// look at something that is on its way.
     private static let retryDelays: [Duration] = [1, 2, 4, 8, 16, 32].map { .seconds($0) }
+
+    /// Waits for the states of the open steps, and finishes them, as long as they are `due`.
+    private mutating func awaitSteps(due: (_ index: Int) -> Bool) {
+        while lab.format > 1, matcher.onlyStatesAreLeft, let step = matcher.step,
+            matcher.stepIndex >= awaitedCount, due(matcher.stepIndex)
+        {
+            awaitedCount = matcher.stepIndex + 1
+            for state in step.states {
+                let limit = step.waits.first { $0.condition == state }?.limit
+                let outcome = console.wait(
+                    until: state, within: limit ?? Session.Defaults.conditionLimit)
+                if outcome != .holds { break }
+            }
+            _ = settleIfTyped()
+        }
+    }
 
     /// Waits for the states of the open step that are on their way: a learner who goes on has seen
     /// that a pod runs.

@@ -96,7 +96,7 @@ struct LineScanner {
         let rest = String(characters[end...].prefix(4))
         let isFirstColumn = start == 0 && (rest.hasPrefix("  ") || rest.hasPrefix(" (x"))
         return rest.hasPrefix(" ago") || isFirstColumn
-            || String(characters[..<start].suffix(5)) == "over "
+            || ["over ", "lasts "].contains(where: String(characters[..<start].suffix(6)).hasSuffix)
             || (start >= 2 && characters[start - 1] == " " && characters[start - 2] == " ")
     }
 
@@ -104,6 +104,8 @@ struct LineScanner {
         guard word.allSatisfy({ $0.isASCII && $0.isNumber }) else { return nil }
         let before = String(characters[..<start].suffix(32)).lowercased()
         let key = String(before.filter { $0.isLetter || $0 == "_" }.suffix(24))
+        // A list has the store's revision, which need not be that of any item.
+        if before.hasSuffix(#"{"resourceversion":""#) { return .storeRevision }
         if key.hasSuffix("resourceversion") || key.hasSuffix("modrevision")
             || key.hasSuffix("mod_revision") || key.hasSuffix("createrevision")
             || key.hasSuffix("create_revision")
@@ -111,7 +113,8 @@ struct LineScanner {
             return .version
         }
         if key == "revision" || key.hasSuffix("_revision") || before.hasSuffix("\"revision\":")
-            || before.hasSuffix("\"revision\" : ")
+            || before.hasSuffix("\"revision\" : ") || before.hasSuffix("at revision ")
+            || before.hasSuffix("(revision ")
         {
             return .storeRevision
         }

@@ -24,6 +24,7 @@ struct TimingLedger {
     }
 
     private let origin: SessionOrigin
+    private let noisy: [TimingMask.Line]
     private var clock: ClaimedClock
     private var forward: [Item: String] = [:]
     private var backward: [Item: String] = [:]
@@ -35,8 +36,9 @@ struct TimingLedger {
     private var minuteCommand = -1
     private let horizon: SimulatedInstant
 
-    init(origin: SessionOrigin, starts: [SimulatedInstant]) {
-        self.origin = origin
+    /// `noisy` are lines that differ in values which are tied to no others.
+    init(origin: SessionOrigin, starts: [SimulatedInstant], noisy: [TimingMask.Line] = []) {
+        (self.origin, self.noisy) = (origin, noisy)
         horizon = (starts.last ?? origin.instant).advanced(by: .hours(48))
         clock = ClaimedClock(origin: origin.instant, starts: starts)
     }
@@ -78,7 +80,7 @@ struct TimingLedger {
             return leastDifferentVersion == .max
                 || Int64(item.replayed) ?? 0 > leastDifferentVersion
         }
-        if differing.count <= evidence.count { return firstDifferent }
+        if differing.count + noisy.count <= evidence.count { return firstDifferent ?? noisy.first }
         return clock.contradiction
     }
 
@@ -127,9 +129,12 @@ struct TimingLedger {
         // What lies further ahead than a token lives does not follow from when something was typed.
         if other > horizon { return one == other }
         if one == other { equal.insert(Item(kind: .instant, replayed: replayed)) }
-        guard let fraction = claimed.splitOnce(".")?.1, let real = replayed.splitOnce(".")?.1
+        // All renewals of a lease have nearly the same fraction of a second.
+        guard !line.replayed.lowercased().contains("renew"),
+            let fraction = claimed.splitOnce(".")?.1, let real = replayed.splitOnce(".")?.1
         else { return enter(one, other, line) }
-        if Self.isChangedCopy(fraction[...], of: real[...], one != other) { return false }
+        let digits = (fraction.prefix(while: \.isNumber), real.prefix(while: \.isNumber))
+        if Self.isChangedCopy(digits.0, of: digits.1, one != other) { return false }
         return enter(one, other, line)
     }
 

@@ -9,8 +9,8 @@ import Transcript
 /// replayed  pod/web   1/1   Running   0     9s         the same: an age
 /// ```
 /// **Invariants**
-/// 1. All text but tokens, versions, points in time and ages is equal. Uids, names and addresses
-///    come from the seed.
+/// 1. All text but tokens, versions, points in time, ages and `TimingNoise` is equal. Uids, names
+///    and addresses come from the seed.
 /// 2. Blanks are equal, too, unless something in the same table has another width.
 /// 3. What may vary is consistent over the whole file: see `TimingLedger`.
 struct TimingMask {
@@ -26,6 +26,8 @@ struct TimingMask {
     }
     private var lines: [Line] = []
     private var starts: [SimulatedInstant] = []
+    /// The first different line of each output that differs in `TimingNoise`.
+    private var noisy: [Line] = []
 
     /// The number of the first line that differs, counted from 0; nil if all are the same.
     ///
@@ -35,8 +37,31 @@ struct TimingMask {
         claimed: [String], replayed: [String], command: String, line: Int = 1,
         start: SimulatedInstant = SimulatedInstant(secondsSinceEpoch: 0)
     ) -> Int? {
+        let before = (lines: lines.count, starts: starts.count)
+        guard let index = take(claimed, replayed, command, line, start) else { return nil }
+        var retry = self
+        retry.lines.removeSubrange(before.lines...)
+        retry.starts.removeSubrange(before.starts...)
+        let quiet = TimingNoise.removed(from: claimed, and: replayed, of: command)
+        guard quiet != (claimed, replayed),
+            retry.take(quiet.claimed, quiet.replayed, command, line, start, mayShift: true) == nil
+        else { return index }
+        self = retry
+        noisy.append(
+            Line(
+                claimed: claimed.dropFirst(index).first ?? "",
+                replayed: replayed.dropFirst(index).first ?? "", number: line + index,
+                command: before.starts, input: command))
+        return nil
+    }
+
+    /// Stores the lines up to the first that differs, and returns its number.
+    private mutating func take(
+        _ claimed: [String], _ replayed: [String], _ command: String, _ line: Int,
+        _ start: SimulatedInstant, mayShift: Bool = false
+    ) -> Int? {
         var shifted: Int?
-        var mayShift = false
+        var mayShift = mayShift
         for index in 0..<max(claimed.count, replayed.count) {
             guard index < claimed.count, index < replayed.count else { return index }
             if claimed[index] != replayed[index] {
@@ -57,8 +82,8 @@ struct TimingMask {
 
     /// The first line that contradicts the others; nil if all can be true together.
     func contradiction(origin: SessionOrigin) -> Line? {
-        guard lines.contains(where: { $0.claimed != $0.replayed }) else { return nil }
-        var ledger = TimingLedger(origin: origin, starts: starts)
+        if noisy.isEmpty, lines.allSatisfy({ $0.claimed == $0.replayed }) { return nil }
+        var ledger = TimingLedger(origin: origin, starts: starts, noisy: noisy)
         for line in lines {
             let claimed = LineScanner(line.claimed, line.input).segments
             let replayed =

@@ -1,0 +1,69 @@
+import Encoding
+import Transcript
+
+/// Reads from a console text how many steps were done when a command was typed.
+///
+/// The replay uses it only to wait where the learner has waited; no step counts because of it.
+///
+/// ```
+/// $ power off server6-node2
+/// ## step off done (3 of 8)              the replay waits here until the node is NotReady
+/// $ kubectl describe node server6-node2
+/// ```
+struct ShownProgress {
+    private let lab: Lab
+    /// For each line that ends a step, in every language, how many steps are done then.
+    private let endings: [String: Int]
+    /// Whether the text has such lines; that of `demo --plain` has none.
+    private(set) var hasEndings = false
+    private var doneCount = 0
+    private var lastInput: [String] = []
+
+    init(_ lab: Lab) {
+        self.lab = lab
+        let steps = lab.steps
+        let lines = steps.enumerated().flatMap { index, step in
+            Language.allCases.map {
+                (Texts($0).stepDone(step.name, index + 1, of: steps.count), index + 1)
+            }
+        }
+        endings = Dictionary(lines, uniquingKeysWith: max)
+    }
+
+    /// Looks at the whole text, before its commands are taken one by one.
+    mutating func survey(_ commands: [Transcript.Command]) {
+        hasEndings = commands.contains { doneCount(behind: $0) > 0 }
+    }
+
+    mutating func take(_ command: Transcript.Command) {
+        doneCount = max(doneCount, doneCount(behind: command))
+        lastInput = command.input
+    }
+
+    /// Whether the step at `index` was done before `command` was typed.
+    ///
+    /// Without endings, that is assumed behind the last command of the step's solution, unless
+    /// `command` only looks: the judge repeats a look until it fits.
+    func isDone(_ index: Int, before command: Transcript.Command) -> Bool {
+        if hasEndings { return index < doneCount }
+        guard let step = lab.step(at: index) else { return false }
+        return Solution(lab).commands(of: step).last?.input == lastInput
+            && !Look.isAtObjects(command.input.joined(separator: "\n"))
+    }
+
+    /// Whether the step at `index` may have been done before `command`, although the text does not
+    /// say so there. Release 1 ended a step only behind the next command, which matters if that
+    /// command needs a running pod.
+    func mayBeDone(_ index: Int, before command: Transcript.Command) -> Bool {
+        let line = command.input.joined(separator: "\n")
+        guard hasEndings else { return !Look.isAtObjects(line) }
+        return index < doneCount(behind: command)
+            && CommandWords(line).commands.joined().joined()
+                .contains(where: ["exec", "curl", "wait"].contains)
+    }
+
+    private func doneCount(behind command: Transcript.Command) -> Int {
+        command.output.lazy.filter { $0.hasPrefix("## ") }
+            .compactMap { endings[$0.withoutBlankEnd] }.max() ?? 0
+    }
+}
