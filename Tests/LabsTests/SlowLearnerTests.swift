@@ -12,8 +12,10 @@ struct SlowLearnerTests {
 
     private final class Screen: Sendable { let text = Mutex("") }
 
-    /// The screen of a session in which `lines`, or else the lab's solution, are typed with pauses.
-    private func screen(of lab: Lab, typing lines: [String]? = nil) throws -> String {
+    /// The screen and the proof of a session in which `lines`, or else the lab's solution, are typed with pauses.
+    private func session(of lab: Lab, typing lines: [String]? = nil) throws -> (
+        screen: String, proof: String
+    ) {
         let screen = Screen()
         let labSession = try LabSession(
             LabWorkbench(library: nil, texts: Self.texts),
@@ -45,7 +47,7 @@ struct SlowLearnerTests {
             pause(seconds: 180) { labSession.progress.stepIndex == index }
         }
         pause(seconds: 9)
-        return screen.text.withLock(\.self)
+        return (screen.text.withLock(\.self), labSession.proof.rendered)
     }
 
     private func judge(_ text: String, _ lab: Lab) throws -> Finding? {
@@ -53,16 +55,19 @@ struct SlowLearnerTests {
         return judge.judge(text)
     }
 
-    @Test("the lab's solution passes", arguments: RealLab.chosen)
+    @Test("the lab's solution passes, as a copied screen and as a proof", arguments: RealLab.chosen)
     func solution(_ name: String) throws {
         let lab = try RealLab.lab(name)
-        #expect(try judge(try screen(of: lab), lab) == nil)
+        let (screen, proof) = try session(of: lab)
+        #expect(try judge(screen, lab) == nil)
+        let workbench = LabWorkbench(library: nil, texts: Self.texts)
+        #expect(try ProofJudge(lab, workbench).judge(proof).finding == nil)
     }
 
     @Test("a changed line costs its own step, and none of those that need time")
     func partialCredit() throws {
         let lab = try RealLab.lab("25-static-pods")
-        let text = try screen(of: lab).replacing("is a directory", with: "is a file")
+        let text = try session(of: lab).screen.replacing("is a directory", with: "is a file")
         let judge = SubmissionJudge(lab, texts: Self.texts)
         guard case .failed(let finding, let step) = judge.strict(text, on: try RealLab.console(lab))
         else { return #expect(Bool(false), "the changed text passes") }
@@ -81,7 +86,18 @@ struct SlowLearnerTests {
         ])
     func noise(_ lines: [String]) throws {
         let lab = try RealLab.lab("03-downward-env")
-        let finding = try judge(try screen(of: lab, typing: lines), lab)
+        let finding = try judge(try session(of: lab, typing: lines).screen, lab)
+        #expect(finding?.message.contains("is missing") == true, "\(String(describing: finding))")
+    }
+
+    @Test("what the prompt checks while the learner thinks does not change a proof's outputs")
+    func peeks() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let proof = try session(
+            of: lab, typing: ["kubectl get --raw /metrics | grep _total", "kubectl get pods -v=8"]
+        ).proof
+        let finding = try ProofJudge(lab, LabWorkbench(library: nil, texts: Self.texts))
+            .judge(proof).finding
         #expect(finding?.message.contains("is missing") == true, "\(String(describing: finding))")
     }
 

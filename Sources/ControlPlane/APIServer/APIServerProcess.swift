@@ -244,6 +244,7 @@ package final class APIServerProcess: APITransport {
             turn.expire()
         }
         registry.metrics.end(context, status: response.status)
+        if Peek.isActive { return response }
         await configuration.audit?.record(context, response, simulation)
         // Unauthenticated and in-process requests skip flow control.
         guard response.status != 401, request.headers["Accept"] != MediaType.valueTree else {

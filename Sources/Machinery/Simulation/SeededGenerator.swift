@@ -31,10 +31,13 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
 
 /// A named stream of random values shared by the tasks of one cluster.
 package final class RandomStream: Sendable {
-    private let generator: Confined<SeededGenerator>
+    private let own: Confined<SeededGenerator>
+    private let forPeeks: Confined<SeededGenerator>
+    private var generator: Confined<SeededGenerator> { Peek.isActive ? forPeeks : own }
 
     init(_ simulation: Simulation, seed: UInt64, name: String) {
-        generator = Confined(simulation, SeededGenerator(seed: seed, stream: name))
+        own = Confined(simulation, SeededGenerator(seed: seed, stream: name))
+        forPeeks = Confined(simulation, SeededGenerator(seed: ~seed, stream: name))
     }
 
     package func int(in range: Range<Int>) -> Int { .random(in: range, using: &generator.value) }

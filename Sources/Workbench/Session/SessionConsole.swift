@@ -11,6 +11,8 @@ package final class SessionConsole: Console {
     private let output: Int
     /// Whether the time for typing the next command has passed already.
     private var hasPaused = false
+    /// Whether states are checked as a `Peek`.
+    package var isPeeking = false
 
     package init(
         _ session: LearnerSession, commandLimit: Duration = Defaults.commandLimit,
@@ -145,6 +147,7 @@ package final class SessionConsole: Console {
     package func wait(
         until condition: StateCondition, within limit: Duration
     ) -> ConditionOutcome {
+        let isPeek = isPeeking
         let checker = ConditionChecker(client: session.cluster.admin, machine: session.master)
         let simulation = session.simulation
         let end = simulation.now.advanced(by: limit)
@@ -152,7 +155,9 @@ package final class SessionConsole: Console {
             return try untraced {
                 try simulation.run(limit: limit + Defaults.commandLimit) {
                     while true {
-                        let outcome = await checker.check(condition)
+                        let outcome = await Peek.$isActive.withValue(isPeek) {
+                            await checker.check(condition)
+                        }
                         if outcome == .holds || simulation.now >= end { return outcome }
                         try await simulation.sleep(for: Defaults.conditionPoll)
                     }

@@ -94,6 +94,7 @@ final class ServerMetrics: Sendable {
 
     /// Counts once now, and again for each skipped turn of the routine that made the request.
     private func count(_ change: @escaping @Sendable (inout State, _ times: Int) -> Void) {
+        if Peek.isActive { return }
         change(&state.value, 1)
         Routine.turn?.onSkip { [state] in change(&state.value, $0.count) }
     }

@@ -391,7 +391,9 @@ package final class LabSession {
             let terminal = session.existingTerminal(session.control.terminal), terminal.isWaiting,
             !follower.isDue(at: terminal)
         else { return false }
-        return progress.isReached(in: SessionConsole(session))
+        let console = SessionConsole(session)
+        console.isPeeking = true
+        return progress.isReached(in: console)
     }
 
     /// Tells the lab to look at the cluster.
