@@ -33,6 +33,15 @@ struct CopiedScreenTests {
         #expect(finding?.message.contains("[root@server4-master ~]$") == true)
     }
 
+    @Test("a command that the line editor wrapped in a recording by script is one line")
+    func wrappedByEditor() throws {
+        let typed = "kubectl get --raw /metrics | grep request_total | grep "
+        let text =
+            Self.host + typed + "\r\u{1b}[K\r## step create done (1 of 5)\r\n"
+            + Self.host + typed + " \r404\r\n"
+        #expect(try inputs(text) == [[typed + "404"]])
+    }
+
     @Test("a pasted here-document is read like a typed one")
     func pasted() throws {
         let typed = ["cat > a.yaml <<'EOF'", "kind: Pod", "", "  name: x", "EOF"]

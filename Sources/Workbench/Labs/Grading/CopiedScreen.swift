@@ -27,8 +27,8 @@ struct CopiedScreen {
 
     /// Nil if the text has no prompt of the master. `commands` are those that the lab expects.
     init?(_ copied: String, commands: [Transcript.Command] = []) {
-        lines = SavedText.lines(Self.withoutEditorScreens(copied).withoutTerminalCodes).map(
-            String.init)
+        let recorded = Self.withoutWraps(Self.withoutEditorScreens(copied))
+        lines = SavedText.lines(recorded.withoutTerminalCodes).map(String.init)
         window = Self.brokenWidth(lines)
         if let window {
             lines = BrokenLines(width: window, known: commands.flatMap(\.input)).joined(lines)
@@ -78,12 +78,29 @@ struct CopiedScreen {
         return (pieces.prefix(1) + rest).joined()
     }
 
+    /// Drops the blank and carriage return with which readline moves to a command's next row.
+    private static func withoutWraps(_ copied: String) -> String {
+        guard copied.utf8.contains(27) else { return copied }
+        return copied.parts(between: "\n").map { line in
+            let rows = line.parts(between: " \r")
+            // Before readline erases a line, it sends a carriage return, too.
+            guard rows.count > 1, !rows[1].hasPrefix("\u{1b}") else { return line }
+            let first = rows[0].withoutTerminalCodes
+            let isTyped = Prompt.split(first) != nil || first.hasPrefix("> ")
+            return isTyped && TextWidth.columns(first) >= narrowestWindow ? rows.joined() : line
+        }.joined(separator: "\n")
+    }
+
     // MARK: - Broken lines
+
+    /// **Unit**: columns.
+    private static let narrowestWindow = 40
 
     /// The width of the widest lines, if there are several of that width.
     private static func brokenWidth(_ lines: [String]) -> Int? {
         let widths = lines.map { TextWidth.columns($0) }
-        guard let widest = widths.max(), widest >= 40, widths.count(where: { $0 == widest }) > 2
+        guard let widest = widths.max(), widest >= narrowestWindow,
+            widths.count(where: { $0 == widest }) > 2
         else { return nil }
         return widest
     }
