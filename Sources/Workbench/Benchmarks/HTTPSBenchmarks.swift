@@ -89,7 +89,7 @@ enum HTTPSBenchmarks {
         }
     }
 
-    static let memory = Benchmark("10,000 pods created over HTTPS", aim: "270 MB idle") {
+    static let memory = Benchmark("10,000 pods created over HTTPS", aim: "150 MB alone") {
         try ServedCluster.with { served in
             let time = try Stopwatch.time { try createPods(served, 10_000) }
             return Measurement(
