@@ -9,6 +9,7 @@ import Encoding
 /// Waiting for 2 pods to be ready...        how far a rollout was when the learner asked
 /// ```
 enum TimingNoise {
+    /// Times in seconds or nanoseconds begin with the digits of March 2023, when every lab starts.
     private static let stamps = try? LinearPattern(
         [
             #"[IWEF]\d{4} \d\d:\d\d:\d\d\.\d{6}"#,  // klog
