@@ -8,6 +8,7 @@ import Simulation
 /// Makes a cluster out of nodes: what `kubeadm init` and Calico's manifest do once the API answers.
 struct AddOnInstaller: Sendable {
     let cluster: Cluster
+    let onProgress: Cluster.BootProgress
 
     /// Creates the add-ons' objects; those that are there (a kept data directory) stay.
     func install() async throws {
@@ -144,6 +145,12 @@ struct AddOnInstaller: Sendable {
         let nodes = try await client.list(Node.self).items.filter {
             names.contains($0.metadata.name)
         }
+        // Static pods, two of DNS, Calico's controllers, and two daemons for each node.
+        let expected =
+            StaticPods.manifests(cluster.topology).count + 2 + 1 + 2 * cluster.nodes.count
+        let readyNodes = nodes.count { $0.status[condition: "Ready"]?.status == "True" }
+        let total = 2 * cluster.nodes.count + expected
+        if readyNodes < cluster.nodes.count { onProgress(nodes.count + readyNodes, total) }
         if nodes.count < cluster.nodes.count { return "some nodes have not registered" }
         for node in nodes {
             let ready = node.status[condition: "Ready"]
@@ -154,9 +161,7 @@ struct AddOnInstaller: Sendable {
         let pods = try await client.list(Pod.self, namespace: "kube-system").items.filter {
             names.contains($0.spec.nodeName ?? "")
         }
-        // Static pods, two of DNS, Calico's controllers, and two daemons for each node.
-        let expected =
-            StaticPods.manifests(cluster.topology).count + 2 + 1 + 2 * cluster.nodes.count
+        onProgress(2 * nodes.count + pods.count(where: \.isReady), total)
         if pods.count < expected {
             return "kube-system has \(pods.count) of \(expected) pods"
         }

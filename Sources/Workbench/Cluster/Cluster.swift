@@ -193,11 +193,17 @@ package final class Cluster: Sendable {
 
     // MARK: - Life
 
+    /// Hears how many nodes have registered and are Ready and how many pods of kube-system are
+    /// ready, as one sum.
+    package typealias BootProgress = @Sendable (_ done: Int, _ total: Int) -> Void
+
     /// Starts all nodes and drives the simulation until the cluster is up: every node Ready and
     /// everything in kube-system Running. A kept cluster only gets a minute for that.
     ///
     /// **Throws** if that has not come true after ten minutes of the cluster's time.
-    package func boot() throws(ClusterError) {
+    package func boot(onProgress: @escaping BootProgress = { _, _ in }) throws(ClusterError) {
+        onProgress(0, 1)
+        defer { onProgress(1, 1) }
         let reboot = Reboot(cluster: self)
         try etcdGroup?.start()
         let (boot, isReboot) = (simulation.now, reboot.recallPods(try reboot.keptPods()))
@@ -208,7 +214,7 @@ package final class Cluster: Sendable {
             }
         }
         for machine in machines { machine.powerOn() }
-        let installer = AddOnInstaller(cluster: self)
+        let installer = AddOnInstaller(cluster: self, onProgress: onProgress)
         do {
             try simulation.run(limit: Defaults.bootLimit * 2) {
                 try await installer.install()

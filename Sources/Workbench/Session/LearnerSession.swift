@@ -28,6 +28,7 @@ package final class LearnerSession {
         package var pace: Pace
         /// Commands of the master besides the usual ones: `labs`, `check`.
         package var programs: [String: any Program]
+        package var onBoot: Cluster.BootProgress = { _, _ in }
 
         package init(
             simulation: Simulation, topology: Topology = .document,
@@ -60,7 +61,7 @@ package final class LearnerSession {
         master = try MasterHost(
             cluster: cluster, control: control, editor: editor, faults: faults
         ).machine(with: configuration.programs)
-        try cluster.boot()
+        try cluster.boot(onProgress: configuration.onBoot)
         let store = cluster.etcd
         let status = try? simulation.run { try await store.status() }
         origin = SessionOrigin(instant: simulation.now, revision: status?.revision ?? 0)
