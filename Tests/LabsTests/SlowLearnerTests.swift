@@ -1,3 +1,4 @@
+import Foundation
 import Session
 import Simulation
 import Synchronization
@@ -12,10 +13,11 @@ struct SlowLearnerTests {
 
     private final class Screen: Sendable { let text = Mutex("") }
 
-    /// The screen and the proof of a session in which `lines`, or else the lab's solution, are typed with pauses.
-    private func session(of lab: Lab, typing lines: [String]? = nil) throws -> (
-        screen: String, proof: String
-    ) {
+    /// The screen and the proof of a session in which `lines`, or else the lab's solution, are typed
+    /// with pauses of `seconds` besides the time for typing.
+    private func session(
+        of lab: Lab, typing lines: [String]? = nil, pausing seconds: Int = 9
+    ) throws -> (screen: String, proof: String) {
         let screen = Screen()
         let labSession = try LabSession(
             LabWorkbench(library: nil, texts: Self.texts),
@@ -36,7 +38,7 @@ struct SlowLearnerTests {
         }
         _ = labSession.open(lab)
         for line in lines ?? [] {
-            pause(seconds: 9)
+            pause(seconds: seconds)
             labSession.play(ConsoleCommand(terminal: "", input: [line]).asTyped(in: lab.steps[0]))
         }
         for (index, step) in lab.steps.enumerated() where lines == nil {
@@ -51,7 +53,8 @@ struct SlowLearnerTests {
     }
 
     private func judge(_ text: String, _ lab: Lab) throws -> Finding? {
-        var judge = Judge(lab, on: try RealLab.console(lab), texts: Self.texts)
+        let console = try LabWorkbench(library: nil, texts: Self.texts).judgingConsole(for: lab)
+        var judge = Judge(lab, on: console, texts: Self.texts)
         return judge.judge(text)
     }
 
@@ -79,15 +82,79 @@ struct SlowLearnerTests {
     @Test(
         "what follows from the clock may differ",
         arguments: [
-            ["kubectl get pods -w &", "kubectl create -f dow.yaml"],
-            ["kubectl create -f dow.yaml", "trace", "kubectl get events -o name"],
+            ["kubectl get pods -w &", "kubectl run web --image=nginx"],
+            ["kubectl run web --image=nginx", "trace", "kubectl get events -o name"],
+            ["kubectl run web --image=ngimx", "sleep 20", "kubectl describe pod web"],
             ["kubectl create deployment web --image=nginx", "kubectl rollout status deploy/web"],
             ["kubectl get pods -v=6", "kubectl describe lease -n kube-node-lease server5-node1"],
         ])
     func noise(_ lines: [String]) throws {
         let lab = try RealLab.lab("03-downward-env")
-        let finding = try judge(try session(of: lab, typing: lines).screen, lab)
-        #expect(finding?.message.contains("is missing") == true, "\(String(describing: finding))")
+        #expect(try isAccepted(try session(of: lab, typing: Self.firstStep + lines).screen, lab))
+    }
+
+    /// Lab 3's first step, which makes the text one of the prompt.
+    private static let firstStep = ["kubectl create -f dow.yaml", "sleep 5"]
+
+    private func isAccepted(_ text: String, _ lab: Lab) throws -> Bool {
+        try judge(text, lab)?.message.contains("step environment is missing") == true
+    }
+
+    @Test("numbers that move with the pace may differ; the rest of their output may not")
+    func movingNumbers() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let lines = ["echo uptime $(($(date +%s) - 1678918000)); echo limit 8192; echo end"]
+        let screen = try session(of: lab, typing: Self.firstStep + lines, pausing: 17).screen
+        #expect(try isAccepted(screen, lab))
+        for (real, forged) in [
+            ("\nlimit 8192\n", "\nlimit 8193\n"), ("\nlimit 8192\n", "\n"),
+            ("\nlimit 8192\nend\n", "\nend\nlimit 8192\n"), ("\nend\n", "\nend\nall is well\n"),
+        ] {
+            #expect(screen.contains(real))
+            #expect(try !isAccepted(screen.replacing(real, with: forged), lab), "\(forged)")
+        }
+    }
+
+    @Test("a learner who is faster than the replay has seen an earlier state")
+    func earlierState() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let lines = ["kubectl run late --image=busybox -- sleep 999", "kubectl get pod late"]
+        let screen = try session(of: lab, typing: Self.firstStep + lines).screen
+        func showing(_ row: String) -> String {
+            screen.replacing(/late +1\/1 +Running +0 +\w+/, with: row)
+        }
+        #expect(showing("") != screen)
+        #expect(try isAccepted(showing("late   0/1     ContainerCreating   0          1s"), lab))
+        #expect(try !isAccepted(showing("late   0/1     Completed   0          1s"), lab))
+    }
+
+    @Test("a watch in the background may print before the command that it reports")
+    func interleaving() {
+        let lines = ["pod/web labeled", "web   1/1   Running   0   9s"]
+        for hasJobs in [false, true] {
+            var samples = OutputSamples(of: "kubectl label pod web a=b", hasJobs: hasJobs)
+            samples.add(lines)
+            #expect((samples.lines(behind: lines.reversed()) != nil) == hasJobs)
+            #expect(samples.lines(behind: [lines[1]]) == nil)
+        }
+    }
+
+    @Test("a file shows ages that were true when it was written")
+    func agesInFile() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let lines = ["kubectl get pods > a", "true", "true", "kubectl get pods", "true", "cat a"]
+        let screen = try session(of: lab, typing: Self.firstStep + lines, pausing: 50).screen
+        #expect(try isAccepted(screen, lab))
+    }
+
+    @Test("an age that no pace explains is refused")
+    func impossibleAge() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let lines = ["kubectl get pods", "true", "kubectl get pods"]
+        let screen = try session(of: lab, typing: Self.firstStep + lines).screen
+        let row = try #require(screen.firstMatch(of: /Running   0          \d+s/))
+        let forged = screen.replacingCharacters(in: row.range, with: "Running   0          19h")
+        #expect(try judge(forged, lab)?.message.contains("contradicts") == true)
     }
 
     @Test("what the prompt checks while the learner thinks does not change a proof's outputs")
@@ -107,7 +174,7 @@ struct SlowLearnerTests {
             ["  managedFields:"] + managers.flatMap { ["  - manager: \($0)", "    time: 1"] }
                 + ["  name: web"]
         }
-        var mask = TimingMask()
+        var mask = TimingMask(isFromPrompt: true)
         let replayed = object(["calico", "kubectl"])
         for (managers, expected) in [(["kubectl", "calico"], nil), (["kubectl", "helm"], 1)] {
             let index = mask.firstDifference(

@@ -24,6 +24,14 @@ package protocol Console: AnyObject, ClusterView {
     /// cannot. Only for commands that change nothing.
     func runAgain(_ command: ConsoleCommand, after pause: Duration) -> ConsoleResult?
 
+    /// Lets `pause` of the cluster's time go by; returns what jobs in the background have printed
+    /// at the terminal since its last prompt.
+    func idle(for pause: Duration, at terminal: String) -> [String]
+
+    /// What the command that was typed at `start` shows in a session with the same commands and
+    /// `pause` between them; nil if the console cannot tell.
+    func result(ofCommandAt start: SimulatedInstant, withPausesOf pause: Duration) -> ConsoleResult?
+
     /// The prompt that stands in the terminal now.
     func prompt(of terminal: String) -> String
 
@@ -32,6 +40,14 @@ package protocol Console: AnyObject, ClusterView {
 
     /// Lets the cluster go on until it is in this state, at most for `limit` of its time.
     func wait(until condition: StateCondition, within limit: Duration) -> ConditionOutcome
+}
+
+extension Console {
+    package func idle(for pause: Duration, at terminal: String) -> [String] { [] }
+
+    package func result(
+        ofCommandAt start: SimulatedInstant, withPausesOf pause: Duration
+    ) -> ConsoleResult? { nil }
 }
 
 extension ClusterView {
@@ -53,6 +69,8 @@ package struct ConsoleCommand: Sendable, Hashable {
     package var editorText: [String]?
     /// For a command that does not end: Ctrl-C is pressed once it has shown so many lines.
     package var linesBeforeInterrupt: Int?
+    /// How long the cluster goes on before the command is typed.
+    package var pause = Defaults.typingPause
 
     package init(
         terminal: String = "", input: [String], editorText: [String]? = nil,

@@ -9,17 +9,15 @@ package final class SessionConsole: Console {
     private let limit: Duration
     private let steps: Int
     private let output: Int
-    /// Whether the time for typing the next command has passed already.
-    private var hasPaused = false
-    /// Whether states are checked as a `Peek`.
-    package var isPeeking = false
+    private let isPeeking: Bool
 
+    /// `isPeeking` says whether states are checked as a `Peek`.
     package init(
         _ session: LearnerSession, commandLimit: Duration = Defaults.commandLimit,
         commandSteps: Int = Defaults.commandSteps,
-        commandOutputBytes: Int = Defaults.commandOutputBytes
+        commandOutputBytes: Int = Defaults.commandOutputBytes, isPeeking: Bool = false
     ) {
-        self.session = session
+        (self.session, self.isPeeking) = (session, isPeeking)
         (limit, steps, output) = (commandLimit, commandSteps, commandOutputBytes)
     }
 
@@ -27,11 +25,7 @@ package final class SessionConsole: Console {
 
     package func run(_ command: ConsoleCommand) -> ConsoleResult {
         let terminal = session.terminal(command.terminal)
-        // What an earlier command left running may go on without end, too.
-        if !hasPaused { _ = advance(until: { false }, terminal, limit: Defaults.typingPause) }
-        // A command without input is that pause alone, and shows what was printed in it.
-        hasPaused = command.input.isEmpty
-        if !hasPaused { _ = terminal.takeOutput() }
+        _ = idle(for: command.pause, at: command.terminal)
         if let text = command.editorText { terminal.prepareEditor(text) }
         let start = session.simulation.now
         var reached: CommandLimit?
@@ -56,6 +50,13 @@ package final class SessionConsole: Console {
     ) -> ConsoleResult? {
         session.advance(until: { false }, limit: pause)
         return run(command)
+    }
+
+    package func idle(for pause: Duration, at name: String) -> [String] {
+        let terminal = session.terminal(name)
+        // What an earlier command left running may go on without end, too.
+        _ = advance(until: { false }, terminal, limit: pause)
+        return Self.lines(terminal.takeOutput())
     }
 
     /// Presses Ctrl-C once `count` lines are there, as the learner did, or after some minutes.

@@ -41,8 +41,9 @@ struct OpenGoals {
             sentences.append(step.missing[state.description] ?? texts.notSo(reason))
         }
         self.sentences = sentences
-        count = max(allFacts, facts.count) + states.count
-        reached = count - facts.count - states.count + held
+        let seen = max(0, allFacts - facts.count)
+        count = seen + facts.count + states.count
+        reached = seen + held
     }
 }
 

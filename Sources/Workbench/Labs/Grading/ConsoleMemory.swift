@@ -13,6 +13,8 @@ struct ConsoleMemory {
     enum Call: Hashable {
         case run(ConsoleCommand)
         case runAgain(ConsoleCommand, after: Duration)
+        case idle(Duration, terminal: String)
+        case paced(SimulatedInstant, Duration)
         case prompt(terminal: String)
         case leaveShell(terminal: String)
         case holds(StateCondition)
@@ -85,6 +87,10 @@ extension ConsoleMemory.Call {
             .array([.string("run")] + command.json)
         case .runAgain(let command, let pause):
             .array([.string("again"), .int(pause.nanoseconds)] + command.json)
+        case .idle(let pause, let terminal):
+            .array([.string("idle"), .int(pause.nanoseconds), .string(terminal)])
+        case .paced(let start, let pause):
+            .array([.string("paced"), .int(start.nanosecondsSinceEpoch), .int(pause.nanoseconds)])
         case .prompt(let terminal): .strings(["prompt", terminal])
         case .leaveShell(let terminal): .strings(["leave", terminal])
         case .holds(let condition): .strings(["holds", condition.description])
@@ -98,7 +104,7 @@ extension ConsoleMemory.Call {
 extension ConsoleCommand {
     fileprivate var json: [Value] {
         [
-            .string(terminal), .strings(input),
+            .string(terminal), .strings(input), .int(pause.nanoseconds),
             editorText.map { Value.strings($0) } ?? Value.null,
         ] + (linesBeforeInterrupt.map { [Value.int(Int64($0))] } ?? [])
     }

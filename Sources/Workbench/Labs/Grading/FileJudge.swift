@@ -36,7 +36,7 @@ package struct FileJudge {
             return failure(texts.refused(.large(bytes: text.utf8.count)))
         }
         let isProof = RecordingText.isRecording(text)
-        let console = isProof ? nil : try workbench.console(for: lab)
+        let console = isProof ? nil : try workbench.judgingConsole(for: lab)
         var answer = ForkPool.Answer.crashed(0)
         ForkPool(limits: limits, width: 1).run(
             1, work: { _ in work(text, console).bytes }, finished: { answer = $1 })
@@ -59,7 +59,7 @@ package struct FileJudge {
     }
 
     /// In the copy.
-    private func work(_ text: String, _ console: SessionConsole?) -> StrictAnswer {
+    private func work(_ text: String, _ console: PacedConsole?) -> StrictAnswer {
         let judge = SubmissionJudge(lab, texts: texts)
         if let console {
             var strict = Judge(lab, on: LimitedConsole(console), texts: texts)

@@ -215,10 +215,9 @@ package struct Grader {
             let judge = judge.with(seed: own.seed)
             return GradingMessage(.decided(judge.proof(text, workbench, in: start.fresh)))
         }
-        let fresh: SessionConsole
+        let fresh: PacedConsole
         do {
-            let session = try (start.fresh ?? workbench.session(for: own)).session
-            fresh = LabWorkbench.console(for: own, in: session)
+            fresh = try workbench.judgingConsole(for: own, in: start.fresh?.session)
         } catch { return GradingMessage(.decided(judge.broken("\(error)"))) }
         let console = RememberingConsole(fresh, memory: start.memory)
         let limited = LimitedConsole(console)

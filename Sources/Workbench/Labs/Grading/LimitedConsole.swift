@@ -34,19 +34,34 @@ final class LimitedConsole: Console {
 
     func run(_ command: ConsoleCommand) -> ConsoleResult {
         if let limit { return ConsoleResult(limit: limit, start: latest) }
-        commands += 1
         let result = console.run(command)
-        output += result.output.reduce(0) { $0 + $1.utf8.count + 1 }
+        count(result.output)
         latest = result.start
         return result
     }
 
     func runAgain(_ command: ConsoleCommand, after pause: Duration) -> ConsoleResult? {
         guard limit == nil, let result = console.runAgain(command, after: pause) else { return nil }
-        commands += 1
-        output += result.output.reduce(0) { $0 + $1.utf8.count + 1 }
+        count(result.output)
         latest = result.start
         return result
+    }
+
+    func idle(for pause: Duration, at terminal: String) -> [String] {
+        guard limit == nil else { return [] }
+        let lines = console.idle(for: pause, at: terminal)
+        count(lines)
+        return lines
+    }
+
+    func result(ofCommandAt start: SimulatedInstant, withPausesOf pause: Duration) -> ConsoleResult?
+    {
+        console.result(ofCommandAt: start, withPausesOf: pause)
+    }
+
+    private func count(_ lines: [String]) {
+        commands += 1
+        output += lines.reduce(0) { $0 + $1.utf8.count + 1 }
     }
 
     func prompt(of terminal: String) -> String { console.prompt(of: terminal) }

@@ -12,66 +12,79 @@ import Transcript
 /// 3. A step that has only checks is asked about once the step before it is done, and at the end.
 struct PartialJudge {
     private let lab: Lab
+    private let commands: [Transcript.Command]
     private let console: any Console
     private let texts: Texts
-    private var judge: Judge
+    private var outputs: OutputJudge
+    private var shown: ShownProgress
     private var steps: StepsInAnyOrder
     private var isDone: [Bool]
     /// Steps that are typed and have been waited for.
     private var isSettled: [Bool]
+    /// Steps that the text shows as done, and that have had their whole time.
+    private var awaited: Set<Int> = []
     /// What went wrong with a step, first.
     private var findings: [Int: Finding] = [:]
     /// Where each command stands in the file, and the step that was open then.
     private var places: [(line: Int, step: Int)] = []
 
-    init(_ lab: Lab, on console: any Console, texts: Texts, window: Int? = nil) {
-        (self.lab, self.console, self.texts) = (lab, console, texts)
-        judge = Judge(lab, on: console, texts: texts)
-        judge.window = window
-        steps = StepsInAnyOrder(lab)
+    init(
+        _ lab: Lab, commands: [Transcript.Command], on console: any Console, texts: Texts,
+        window: Int?
+    ) {
+        (self.lab, self.commands, self.console, self.texts) = (lab, commands, console, texts)
+        (steps, shown) = (StepsInAnyOrder(lab), ShownProgress(lab))
+        shown.survey(commands)
+        outputs = OutputJudge(
+            lab, on: console, texts: texts, programs: Judge.programs(of: lab), window: window,
+            isFromPrompt: shown.hasEndings)
         isDone = Array(repeating: false, count: lab.steps.count)
         isSettled = isDone
     }
 
     /// The marks of all commands.
-    var marks: [CopyMark] { judge.marks }
+    var marks: [CopyMark] { outputs.marks }
 
     /// Judges all commands. `first` is what a strict judge has found, in step `lost`: that step is
     /// lost in any case, since the whole has not passed.
-    mutating func judge(
-        _ commands: [Transcript.Command], first: Finding, lost: Int
-    ) -> [StepVerdict] {
-        judge.shown.survey(commands)
+    mutating func judge(first: Finding, lost: Int) -> [StepVerdict] {
         for command in commands { take(command) }
         for index in lab.steps.indices where steps.isTyped(index) && !isDone[index] {
-            settle(index, waiting: !isSettled[index])
+            settle(index, patience: isSettled[index] ? .none : .asWritten)
         }
-        if let finding = judge.contradiction() { blame(step(of: finding.line), finding) }
+        if let finding = outputs.contradiction() { blame(step(of: finding.line), finding) }
         return verdicts(first, min(lost, lab.steps.count - 1))
     }
 
     private mutating func take(_ command: Transcript.Command) {
-        for index in lab.steps.indices
-        where lab.format > 1 && steps.isTyped(index) && !isDone[index] && !isSettled[index]
-            && judge.shown.isDone(index, before: command)
-        {
-            settle(index, waiting: true)
-        }
+        if lab.format > 1 { awaitSteps(before: command) }
         places.append((command.line, firstOpen ?? lab.steps.count - 1))
-        switch judge.replay(command) {
+        shown.take(command)
+        switch outputs.replay(command) {
         case .own: break
         case .differs(let finding):
             blame(steps.step(meantBy: command) ?? firstOpen, finding)
-        case .same(let result, let output):
+        case .same(let exitCode, let output):
             if !command.isEditor {
                 let typed = steps.take(
-                    command, output: output, exitCode: result.exitCode, written: [], in: console)
-                if let typed { settle(typed, waiting: true) }
+                    command, output: output, exitCode: exitCode, written: [], in: console)
+                if let typed { settle(typed, patience: .asWritten) }
             } else if lab.format > 1 {
                 _ = steps.take(command, output: [], exitCode: nil, written: output, in: console)
             }
             for index in lab.steps.indices where isToBeAsked(index) {
-                settle(index, waiting: false)
+                settle(index, patience: .none)
+            }
+        }
+    }
+
+    /// Waits where the learner has waited.
+    private mutating func awaitSteps(before command: Transcript.Command) {
+        for index in lab.steps.indices where steps.isTyped(index) && !isDone[index] {
+            if shown.isDone(index, before: command), awaited.insert(index).inserted {
+                settle(index, patience: .full)
+            } else if index == firstOpen, shown.needsStates(of: index, command) {
+                console.awaitStatesUnderWay(of: lab.steps[index])
             }
         }
     }
@@ -84,17 +97,9 @@ struct PartialJudge {
         return isSettled[index] || index == 0 || isDone[index - 1]
     }
 
-    private mutating func settle(_ index: Int, waiting: Bool) {
-        let step = lab.steps[index]
-        isSettled[index] = isSettled[index] || waiting
-        for wait in step.waits {
-            let outcome = console.wait(
-                until: wait.condition, within: waiting ? wait.limit : .zero)
-            if case .differs = outcome { return }
-        }
-        for check in step.checks {
-            if case .differs = console.holds(check) { return }
-        }
+    private mutating func settle(_ index: Int, patience: Patience) {
+        if patience != .none { isSettled[index] = true }
+        guard console.unmetState(of: lab.steps[index], patience: patience) == nil else { return }
         isDone[index] = true
         findings[index] = nil
     }

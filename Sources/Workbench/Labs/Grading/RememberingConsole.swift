@@ -1,4 +1,5 @@
 import Session
+import Simulation
 import Transcript
 
 /// A console that answers from a cache as long as its calls match those of an earlier console.
@@ -21,15 +22,20 @@ final class RememberingConsole: Console {
     var origin: SessionOrigin { console.origin }
 
     func run(_ command: ConsoleCommand) -> ConsoleResult {
-        guard case .result(let result) = answer(.run(command)) else { return ConsoleResult() }
-        return result
+        result(.run(command)) ?? ConsoleResult()
     }
 
     func runAgain(_ command: ConsoleCommand, after pause: Duration) -> ConsoleResult? {
-        guard case .result(let result) = answer(.runAgain(command, after: pause)) else {
-            return nil
-        }
-        return result
+        result(.runAgain(command, after: pause))
+    }
+
+    func idle(for pause: Duration, at terminal: String) -> [String] {
+        result(.idle(pause, terminal: terminal))?.output ?? []
+    }
+
+    func result(ofCommandAt start: SimulatedInstant, withPausesOf pause: Duration) -> ConsoleResult?
+    {
+        result(.paced(start, pause))
     }
 
     func prompt(of terminal: String) -> String {
@@ -48,6 +54,10 @@ final class RememberingConsole: Console {
 
     func wait(until condition: StateCondition, within limit: Duration) -> ConditionOutcome {
         outcome(.wait(condition, within: limit))
+    }
+
+    private func result(_ call: ConsoleMemory.Call) -> ConsoleResult? {
+        if case .result(let result) = answer(call) { result } else { nil }
     }
 
     private func outcome(_ call: ConsoleMemory.Call) -> ConditionOutcome {
@@ -75,6 +85,10 @@ extension Console {
         case .run(let command): return .result(run(command))
         case .runAgain(let command, let pause):
             return runAgain(command, after: pause).map { .result($0) } ?? .nothing
+        case .idle(let pause, let terminal):
+            return .result(ConsoleResult(output: idle(for: pause, at: terminal)))
+        case .paced(let start, let pause):
+            return result(ofCommandAt: start, withPausesOf: pause).map { .result($0) } ?? .nothing
         case .prompt(let terminal): return .prompt(prompt(of: terminal))
         case .leaveShell(let terminal):
             leaveShell(of: terminal)

@@ -94,9 +94,10 @@ package struct SubmissionJudge {
         guard let (screen, transcript) = try? CopiedScreen.read(text, of: lab, texts),
             !lab.steps.isEmpty
         else { return lostAll(.failed, first.oneLine(texts), line: first.line) }
-        var judge = PartialJudge(lab, on: console, texts: texts, window: screen.window)
-        let commands = TakenBack.removed(from: transcript.commands)
-        let steps = judge.judge(commands, first: first, lost: step)
+        var judge = PartialJudge(
+            lab, commands: TakenBack.removed(from: transcript.commands), on: console, texts: texts,
+            window: screen.window)
+        let steps = judge.judge(first: first, lost: step)
         return Verdict(
             .failed, steps: steps, reason: first.oneLine(texts),
             line: first.line > 1 ? first.line : nil,

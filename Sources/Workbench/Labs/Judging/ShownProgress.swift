@@ -14,7 +14,7 @@ struct ShownProgress {
     private let lab: Lab
     /// For each line that ends a step, in every language, how many steps are done then.
     private let endings: [String: Int]
-    /// Whether the text has such lines; that of `demo --plain` has none.
+    /// Whether the text has such lines, and so is a screen of the prompt. `demo --plain` prints none.
     private(set) var hasEndings = false
     private var doneCount = 0
     private var lastInput: [String] = []
@@ -51,11 +51,16 @@ struct ShownProgress {
             && !Look.isAtObjects(command.input.joined(separator: "\n"))
     }
 
-    /// Whether the step at `index` may have been done before `command`, although the text does not
-    /// say so there. Release 1 ended a step only behind the next command, which matters if that
-    /// command needs a running pod.
-    func mayBeDone(_ index: Int, before command: Transcript.Command) -> Bool {
+    /// Whether the replay should let the states of the step at `index` come true before `command`,
+    /// although the text does not show the step as done yet.
+    ///
+    /// Release 1 announced a step only below the next command. If that command is an `exec`, a
+    /// `curl` or a `wait`, the learner's pod was running already.
+    func needsStates(of index: Int, _ command: Transcript.Command) -> Bool {
+        if Judge.isOwn(command) { return false }
         let line = command.input.joined(separator: "\n")
+        // This command prints an object only if that was still there.
+        if line.contains("--for=delete") { return false }
         guard hasEndings else { return !Look.isAtObjects(line) }
         return index < doneCount(behind: command)
             && CommandWords(line).commands.joined().joined()
@@ -63,7 +68,12 @@ struct ShownProgress {
     }
 
     private func doneCount(behind command: Transcript.Command) -> Int {
-        command.output.lazy.filter { $0.hasPrefix("## ") }
+        doneCount(in: command.output)
+    }
+
+    /// How many steps these lines show as done.
+    func doneCount(in lines: [String]) -> Int {
+        lines.lazy.filter { $0.hasPrefix("## ") }
             .compactMap { endings[$0.withoutBlankEnd] }.max() ?? 0
     }
 }

@@ -12,7 +12,8 @@ import Simulation
 /// 2. What came into being after the session's start keeps its order.
 /// 3. What is as old as the session's start is as it was, or was renewed since.
 /// 4. A value with many digits that differs in a few of them is a copy that was changed.
-/// 5. If most of what would differ does not, nothing may.
+/// 5. If most of what would differ does not, nothing may. A person at the prompt can be as fast as
+///    the replay by chance, so there only a single time that is far off is refused.
 /// 6. One time at which each command was typed explains all ages and points in time
 ///    (`ClaimedClock`).
 ///
@@ -24,7 +25,6 @@ struct TimingLedger {
     }
 
     private let origin: SessionOrigin
-    private let noisy: [TimingMask.Line]
     private var clock: ClaimedClock
     private var forward: [Item: String] = [:]
     private var backward: [Item: String] = [:]
@@ -35,10 +35,14 @@ struct TimingLedger {
     private var leastDifferentVersion = Int64.max
     private var minuteCommand = -1
     private let horizon: SimulatedInstant
+    private let isFromPrompt: Bool
+    /// Whether an age or a point in time is further from the replay's than rounding explains.
+    private var isFarOff = false
+    /// **Unit**: seconds.
+    private static let rounding = 2
 
-    /// `noisy` are lines that differ in values which are tied to no others.
-    init(origin: SessionOrigin, starts: [SimulatedInstant], noisy: [TimingMask.Line] = []) {
-        (self.origin, self.noisy) = (origin, noisy)
+    init(origin: SessionOrigin, starts: [SimulatedInstant], isFromPrompt: Bool) {
+        (self.origin, self.isFromPrompt) = (origin, isFromPrompt)
         horizon = (starts.last ?? origin.instant).advanced(by: .hours(48))
         clock = ClaimedClock(origin: origin.instant, starts: starts)
     }
@@ -80,8 +84,10 @@ struct TimingLedger {
             return leastDifferentVersion == .max
                 || Int64(item.replayed) ?? 0 > leastDifferentVersion
         }
-        if differing.count + noisy.count <= evidence.count { return firstDifferent ?? noisy.first }
-        return clock.contradiction
+        let count = differing.count
+        let isChanged =
+            isFromPrompt ? count == 1 && isFarOff && evidence.count >= 3 : count <= evidence.count
+        return isChanged ? firstDifferent : clock.contradiction
     }
 
     private mutating func enterToken(_ claimed: String, _ replayed: String) -> Bool {
@@ -142,11 +148,15 @@ struct TimingLedger {
         _ claimed: SimulatedInstant, _ replayed: SimulatedInstant, _ line: TimingMask.Line
     ) -> Bool {
         clock.showed(claimed, replayed: replayed, on: line)
+        if abs(claimed.secondsSinceEpoch - replayed.secondsSinceEpoch) > Self.rounding {
+            isFarOff = true
+        }
         // The start is known only to the second, as points in time are shown.
         let isAfterStart = claimed.secondsSinceEpoch >= origin.instant.secondsSinceEpoch
         return isAfterStart
             && keepsOrder(
-                .instant, claimed.nanosecondsSinceEpoch, replayed.nanosecondsSinceEpoch)
+                .instant, claimed.nanosecondsSinceEpoch, replayed.nanosecondsSinceEpoch,
+                slack: isFromPrompt ? Int64(Self.rounding) * 1_000_000_000 : 0)
     }
 
     private mutating func enterAge(
@@ -158,6 +168,7 @@ struct TimingLedger {
             equal.insert(Item(kind: .age, replayed: "\(line.command) \(replayed)"))
         }
         clock.showed(one, replayed: other, on: line)
+        if max(one.least - other.most, other.least - one.most) >= Self.rounding { isFarOff = true }
         return true
     }
 
@@ -174,12 +185,13 @@ struct TimingLedger {
         return forward[there] == replayed && backward[back] == claimed
     }
 
+    /// Values that are at most `slack` apart may change places.
     private mutating func keepsOrder(
-        _ kind: LineSegment.Kind, _ claimed: Int64, _ replayed: Int64
+        _ kind: LineSegment.Kind, _ claimed: Int64, _ replayed: Int64, slack: Int64 = 0
     ) -> Bool {
         for pair in ordered[kind] ?? [] {
-            if pair.replayed < replayed, claimed < pair.claimed { return false }
-            if replayed < pair.replayed, pair.claimed < claimed { return false }
+            if pair.replayed < replayed, claimed < pair.claimed - slack { return false }
+            if replayed < pair.replayed, pair.claimed < claimed - slack { return false }
         }
         if ordered[kind, default: []].count < 500 {
             ordered[kind, default: []].append((claimed, replayed))
@@ -192,8 +204,9 @@ struct TimingLedger {
         _ claimed: Substring, of replayed: Substring, _ differ: Bool
     ) -> Bool {
         let kept = zip(claimed.utf8, replayed.utf8).filter { $0 == $1 }.count
-        // Eight digits of nine agree by chance once in ten million sessions.
-        return differ && replayed.utf8.count >= 6 && kept * 3 >= replayed.utf8.count * 2
+        // Five digits of six agree by chance once in 20,000 values.
+        return differ && replayed.utf8.count >= 6 && kept >= 5
+            && kept * 3 >= replayed.utf8.count * 2
             && replayed.utf8.contains { $0 >= 49 && $0 <= 57 }
     }
 }

@@ -9,8 +9,8 @@ import Transcript
 /// replayed  pod/web   1/1   Running   0     9s         the same: an age
 /// ```
 /// **Invariants**
-/// 1. All text but tokens, versions, points in time, ages and `TimingNoise` is equal. Uids, names
-///    and addresses come from the seed.
+/// 1. All text but tokens, versions, points in time and ages is equal; on a screen of the prompt,
+///    `TimingNoise` may differ, too. Uids, names and addresses come from the seed.
 /// 2. Blanks are equal, too, unless something in the same table has another width.
 /// 3. What may vary is consistent over the whole file: see `TimingLedger`.
 struct TimingMask {
@@ -24,12 +24,23 @@ struct TimingMask {
         var command: Int
         var input: String
     }
-    private var lines: [Line] = []
-    private var starts: [SimulatedInstant] = []
-    /// The first different line of each output that differs in `TimingNoise`.
-    private var noisy: [Line] = []
 
-    /// The number of the first line that differs, counted from 0; nil if all are the same.
+    /// A command whose claimed output was accepted.
+    private struct Output {
+        var input: String
+        var replayed: [String]
+        var start: SimulatedInstant
+        /// Those whose values are compared with the rest of the file.
+        var lines: [Line] = []
+    }
+    private var outputs: [Output] = []
+    /// Whether the text was copied from the prompt, where a person chooses the pace.
+    let isFromPrompt: Bool
+
+    init(isFromPrompt: Bool = false) { self.isFromPrompt = isFromPrompt }
+
+    /// The number of the first line that differs, counted from 0. Nil if all are the same, and only
+    /// then is the output kept.
     ///
     /// `command` is what was typed: it says whether bare numbers can be resource versions.
     /// `line` is where the output begins in the learner's file, `start` when the replay began it.
@@ -37,53 +48,69 @@ struct TimingMask {
         claimed: [String], replayed: [String], command: String, line: Int = 1,
         start: SimulatedInstant = SimulatedInstant(secondsSinceEpoch: 0)
     ) -> Int? {
-        let before = (lines: lines.count, starts: starts.count)
-        guard let index = take(claimed, replayed, command, line, start) else { return nil }
-        var retry = self
-        retry.lines.removeSubrange(before.lines...)
-        retry.starts.removeSubrange(before.starts...)
-        let quiet = TimingNoise.removed(from: claimed, and: replayed, of: command)
-        guard quiet != (claimed, replayed),
-            retry.take(quiet.claimed, quiet.replayed, command, line, start, mayShift: true) == nil
-        else { return index }
-        self = retry
-        noisy.append(
+        var compared = (claimed: claimed, replayed: replayed)
+        if let index = Self.firstDifference(claimed, replayed, command) {
+            guard isFromPrompt else { return index }
+            compared = TimingNoise.removed(from: claimed, and: replayed, of: command)
+            guard compared != (claimed, replayed),
+                Self.firstDifference(compared.claimed, compared.replayed, command, mayShift: true)
+                    == nil
+            else { return index }
+        }
+        var output = Output(input: command, replayed: replayed, start: start)
+        output.lines = zip(compared.claimed, compared.replayed).enumerated().map { index, pair in
             Line(
-                claimed: claimed.dropFirst(index).first ?? "",
-                replayed: replayed.dropFirst(index).first ?? "", number: line + index,
-                command: before.starts, input: command))
+                claimed: pair.0, replayed: pair.1, number: line + index, command: outputs.count,
+                input: command)
+        }
+        outputs.append(output)
         return nil
     }
 
-    /// Stores the lines up to the first that differs, and returns its number.
-    private mutating func take(
-        _ claimed: [String], _ replayed: [String], _ command: String, _ line: Int,
-        _ start: SimulatedInstant, mayShift: Bool = false
+    private static func firstDifference(
+        _ claimed: [String], _ replayed: [String], _ command: String, mayShift: Bool = false
     ) -> Int? {
         var shifted: Int?
         var mayShift = mayShift
         for index in 0..<max(claimed.count, replayed.count) {
             guard index < claimed.count, index < replayed.count else { return index }
-            if claimed[index] != replayed[index] {
-                guard let shape = Shape(claimed[index], replayed[index], command) else {
-                    return index
-                }
-                if shape.isShifted, shifted == nil { shifted = index }
-                mayShift = mayShift || shape.hasOtherWidth
-            }
-            lines.append(
-                Line(
-                    claimed: claimed[index], replayed: replayed[index], number: line + index,
-                    command: starts.count, input: command))
+            if claimed[index] == replayed[index] { continue }
+            guard let shape = Shape(claimed[index], replayed[index], command) else { return index }
+            if shape.isShifted, shifted == nil { shifted = index }
+            mayShift = mayShift || shape.hasOtherWidth
         }
-        starts.append(start)
         return mayShift ? nil : shifted
     }
 
+    /// Notes a command whose output was accepted in another way, and whose values are not compared.
+    mutating func skip(commandAt start: SimulatedInstant) {
+        outputs.append(Output(input: "", replayed: [], start: start))
+    }
+
+    /// The same replay beside the outputs of another session, which `claim` gives for each start.
+    func beside(_ claim: (SimulatedInstant) -> [String]?) -> TimingMask {
+        var other = TimingMask(isFromPrompt: isFromPrompt)
+        for output in outputs {
+            if !output.lines.isEmpty, let claimed = claim(output.start),
+                other.firstDifference(
+                    claimed: claimed, replayed: output.replayed, command: output.input,
+                    start: output.start) == nil
+            {
+                continue
+            }
+            other.skip(commandAt: output.start)
+        }
+        return other
+    }
+
     /// The first line that contradicts the others; nil if all can be true together.
-    func contradiction(origin: SessionOrigin) -> Line? {
-        if noisy.isEmpty, lines.allSatisfy({ $0.claimed == $0.replayed }) { return nil }
-        var ledger = TimingLedger(origin: origin, starts: starts, noisy: noisy)
+    ///
+    /// The commands in `ignored` are left out.
+    func contradiction(origin: SessionOrigin, ignoring ignored: Set<Int> = []) -> Line? {
+        let lines = outputs.flatMap(\.lines).filter { !ignored.contains($0.command) }
+        if lines.allSatisfy({ $0.claimed == $0.replayed }) { return nil }
+        var ledger = TimingLedger(
+            origin: origin, starts: outputs.map(\.start), isFromPrompt: isFromPrompt)
         for line in lines {
             let claimed = LineScanner(line.claimed, line.input).segments
             let replayed =

@@ -3,6 +3,8 @@ import Encoding
 
 /// Removes from two outputs what follows from the clock but cannot be checked against other values.
 ///
+/// These cases are frequent, or not shown by other replays (`OutputSamples`), which cost far more.
+///
 /// ```
 /// I0315 22:10:28.858640 1 server.go:7]     the time of a log line
 /// web-0.174cb7381e28e9cd                   the name of an Event ends in its time
@@ -12,15 +14,24 @@ enum TimingNoise {
     /// Times in seconds or nanoseconds begin with the digits of March 2023, when every lab starts.
     private static let stamps = try? LinearPattern(
         [
-            #"[IWEF]\d{4} \d\d:\d\d:\d\d\.\d{6}"#,  // klog
+            #"[IWEF]\d{4} \d\d:\d\d:\d\d\.\d{6} +\d+"#,  // klog, with a process number
             #"^[A-Z][a-z][a-z] \d\d \d\d:\d\d:\d\d"#,  // the journal
             #"\.\.\d{4}(?:_\d\d){5}"#,  // the folder of a projected volume
             #"\.174[0-9a-f]{13}"#,  // the name of an Event
             #"\b167[89]\d{6}(?:\.\d+)?\b"#,  // seconds since 1970
-            #"\(x\d+"#,  // how often an Event has recurred
+            #"(?:PID: |pid=|\w\[|^\[\d+\] )\d+"#,  // a process number
+            #"^ +[\d.]* \|[ *o+x#@]*$"#,  // a row of Grafana's chart
         ].joined(separator: "|"))
+    /// How often an Event has recurred.
+    private static let recurrence = try? LinearPattern(#" \(x\d+ over \w+\)"#)
     /// Protobuf writes a time as bytes above 127, which are shown escaped or as other characters.
     private static let highBytes = try? LinearPattern(#"(?:\\x[89a-f][0-9a-f]|[^\x00-\x7f])+"#)
+
+    /// The line with `*` for each time or count that no other value confirms.
+    static func withoutStamps(_ line: String) -> String {
+        let line = recurrence?.replacing(in: line) { _ in "" } ?? line
+        return stamps?.replacing(in: line) { _ in "*" } ?? line
+    }
 
     /// Both outputs of `command` without noise.
     static func removed(
@@ -28,10 +39,10 @@ enum TimingNoise {
     ) -> (claimed: [String], replayed: [String]) {
         let isRollout = command.contains("rollout status")
         let isBinary = replayed.contains { $0.contains("\u{fffd}") || $0.contains("\\x00") }
-        let patterns = [isBinary ? highBytes : nil, stamps].compactMap(\.self)
+        let highBytes = isBinary ? highBytes : nil
         func cleaned(_ lines: [String]) -> [String] {
             lines.filter { !isRollout || !$0.hasPrefix("Waiting for ") }.map { line in
-                patterns.reduce(line) { $1.replacing(in: $0) { _ in "*" } }
+                withoutStamps(highBytes?.replacing(in: line) { _ in "*" } ?? line)
             }
         }
         var (claimed, replayed) = (cleaned(claimed), cleaned(replayed))
@@ -39,6 +50,10 @@ enum TimingNoise {
         for block in managedFields(in: replayed) where block.upperBound <= claimed.count {
             guard unordered(claimed[block]) == unordered(replayed[block]) else { continue }
             for index in block { (claimed[index], replayed[index]) = ("", "") }
+        }
+        // In protobuf they have no lines of their own.
+        if isBinary, claimed.flatMap(\.utf8).sorted() == replayed.flatMap(\.utf8).sorted() {
+            claimed = replayed
         }
         return (claimed, replayed)
     }

@@ -391,9 +391,7 @@ package final class LabSession {
             let terminal = session.existingTerminal(session.control.terminal), terminal.isWaiting,
             !follower.isDue(at: terminal)
         else { return false }
-        let console = SessionConsole(session)
-        console.isPeeking = true
-        return progress.isReached(in: console)
+        return progress.isReached(in: SessionConsole(session, isPeeking: true))
     }
 
     /// Tells the lab to look at the cluster.

@@ -11,6 +11,8 @@ package struct LabWorkbench: Sendable {
     package let library: LabLibrary?
     package let texts: Texts
     package var topology: Topology
+    /// Hears how far each cluster is that this workbench starts.
+    package var onBoot: Cluster.BootProgress = { _, _ in }
 
     package init(library: LabLibrary?, texts: Texts, topology: Topology = .document) {
         (self.library, self.texts, self.topology) = (library, texts, topology)
@@ -35,11 +37,11 @@ package struct LabWorkbench: Sendable {
     ) throws(ClusterError) -> FreshSession {
         let simulation = try Cluster.world(seed: seed, storage: storage)
         let progress = LabProgress(simulation, spent: spent)
-        let session = try LearnerSession(
-            LearnerSession.Configuration(
-                simulation: simulation, topology: topology, storage: storage,
-                pace: pace, programs: PromptCommands.programs(progress)))
-        return (session, progress)
+        var configuration = LearnerSession.Configuration(
+            simulation: simulation, topology: topology, storage: storage, pace: pace,
+            programs: PromptCommands.programs(progress))
+        configuration.onBoot = onBoot
+        return (try LearnerSession(configuration), progress)
     }
 
     /// A fresh console from the lab's seed, on a cluster as the lab wants it, with the lab's files in the master's home.
@@ -55,9 +57,26 @@ package struct LabWorkbench: Sendable {
     }
 
     /// The console of `lab` in an unused `session`.
-    static func console(for lab: Lab, in session: LearnerSession) -> SessionConsole {
+    static func console(
+        for lab: Lab, in session: LearnerSession,
+        commandLimit: Duration = Session.Defaults.commandLimit
+    ) -> SessionConsole {
         layOut(lab, in: session)
-        return SessionConsole(session)
+        return SessionConsole(session, commandLimit: commandLimit)
+    }
+
+    /// How long a command of a learner's text may run. Some wait for a Job of a quarter of an hour.
+    private static let patience: Duration = .hours(1)
+
+    /// The console on which a learner's text is judged, in an `unused` session or in a new one.
+    func judgingConsole(
+        for lab: Lab, in unused: LearnerSession? = nil
+    ) throws(ClusterError) -> PacedConsole {
+        func console(in session: LearnerSession) -> SessionConsole {
+            Self.console(for: lab, in: session, commandLimit: Self.patience)
+        }
+        let first = if let unused { unused } else { try session(for: lab).session }
+        return PacedConsole(console(in: first)) { try? console(in: session(for: lab).session) }
     }
 
     /// Puts the lab's files into the master's home, where none of that name is yet.
