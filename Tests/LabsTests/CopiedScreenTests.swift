@@ -116,6 +116,31 @@ struct CopiedScreenTests {
         #expect(found.map(\.input) == [[line]])
     }
 
+    @Test("only what was typed into the lab's own cluster is judged")
+    func visits() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        func typed(_ parts: String...) throws -> [String] {
+            let text = parts.map { $0.hasPrefix("$") ? Self.host + $0.dropFirst(2) : $0 }
+            return try CopiedScreen.read(text.joined(separator: "\n"), of: lab, Texts(.english))
+                .transcript.commands.flatMap(\.input)
+        }
+        let (title, task) = ("## 03-downward-env: API", "\n##\n## Do: this")
+        let (fresh, again) = (title + task, title + " (step 2\n## of 5)" + task)
+        let done = "## step create done (1 of 5)"
+        #expect(
+            try typed("$ a", "$ lab 3", fresh, "$ b", "$ lab 3", again, "$ c") == [
+                "b", "lab 3", "c",
+            ])
+        #expect(try typed("$ a", done, "$ next", "## 04-volume: V" + task, "$ b") == ["a", "next"])
+        #expect(try typed(fresh, "$ a", done, "$ lab 3", fresh, "$ b") == ["a", "lab 3"])
+        #expect(
+            try typed(
+                fresh, "$ a", "$ exit", "logout", "laptop$ kubarium run 3",
+                "## going on after 1 command", again, "$ b") == ["a", "b"])
+        // Release 1 opened a lab in the same cluster.
+        #expect(try typed("$ a", "$ lab 3", title, "$ b") == ["a", "lab 3", "b"])
+    }
+
     @Test("what an editor drew on its own screen is not a part of the file")
     func editorScreen() throws {
         let text = Self.host + "nano a\r\n\u{1b}[?1049h  nano\r\n^X Exit\u{1b}[?1049lhello\r\n"

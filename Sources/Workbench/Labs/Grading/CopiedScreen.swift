@@ -15,7 +15,7 @@ import Transcript
 /// EOF
 /// [root@server4-master ~]$ kubectl delete^C      given up
 /// [root@server4-master ~]$ exit
-/// logout                                         behind it: passed over
+/// logout                                         behind it: passed over (`LabVisits`)
 /// ```
 /// Lines that are passed over become `##`, an empty line of Kubarium's own, so that every other line
 /// keeps its number.
@@ -25,15 +25,16 @@ struct CopiedScreen {
     /// The width at which a window has broken lines; nil if it has broken none.
     let window: Int?
 
-    /// Nil if the text has no prompt of the master. `commands` are those that the lab expects.
-    init?(_ copied: String, commands: [Transcript.Command] = []) {
+    /// Nil if the text has no prompt of the master. `commands` are those that the lab expects;
+    /// `lab` chooses among the labs on the screen.
+    init?(_ copied: String, commands: [Transcript.Command] = [], lab: Lab? = nil) {
         let recorded = Self.withoutWraps(Self.withoutEditorScreens(copied))
         lines = SavedText.lines(recorded.withoutTerminalCodes).map(String.init)
         window = Self.brokenWidth(lines)
         if let window {
             lines = BrokenLines(width: window, known: commands.flatMap(\.input)).joined(lines)
         }
-        guard dropAround() else { return nil }
+        guard dropAround(lab) else { return nil }
         markPastedLines()
         dropWhatWasNotRun()
     }
@@ -44,7 +45,7 @@ struct CopiedScreen {
     static func read(_ copied: String, of lab: Lab, _ texts: Texts) throws(Unreadable)
         -> (screen: CopiedScreen, transcript: Transcript)
     {
-        guard let screen = CopiedScreen(copied, commands: lab.transcript.commands) else {
+        guard let screen = CopiedScreen(copied, commands: lab.transcript.commands, lab: lab) else {
             throw Unreadable(line: 1, message: texts.noPrompt)
         }
         let transcript: Transcript
@@ -132,24 +133,14 @@ struct CopiedScreen {
 
     // MARK: - Around the session
 
-    private mutating func dropAround() -> Bool {
+    private mutating func dropAround(_ lab: Lab?) -> Bool {
+        var kept = Array(repeating: Self.nothing, count: lines.count)
+        for range in LabVisits(lines).lines(of: lab) { kept[range] = lines[range] }
+        lines = kept
         guard let first = lines.firstIndex(where: { Prompt.split($0)?.prompt.isHost == true })
-        else {
-            return false
-        }
+        else { return false }
         for index in 0..<first where !lines[index].hasPrefix("#") { lines[index] = Self.nothing }
-        // `logout` below `exit` at the first terminal is the end of the session.
-        let end = lines.indices.dropFirst(first + 1).first { index in
-            lines[index] == "logout" && isExit(lines[index - 1])
-        }
-        if let end { for index in lines.indices[(end + 1)...] { lines[index] = Self.nothing } }
         return true
-    }
-
-    private func isExit(_ line: String) -> Bool {
-        guard let (prompt, typed) = Prompt.split(line) else { return false }
-        let word = typed.trimmed
-        return prompt.isHost && prompt.terminal.isEmpty && (word == "exit" || word.isEmpty)
     }
 
     // MARK: - Here-documents
