@@ -24,6 +24,14 @@ struct WindowTests {
         #expect(TextWidth.row("abcdefgh  ", "one two", width: 12) == "abcdefgh\n    one two")
     }
 
+    @Test("a command in backticks stays on one line, so that it can be copied")
+    func code() {
+        #expect(
+            OwnLines.wrapped("## Now type `ls -l /a`, or `echo one two three four`. Go on", to: 18)
+                == "## Now type\n## `ls -l /a`, or\n## `echo one two three four`.\n## Go on")
+        #expect(OwnLines.wrapped("## a ` b c d e", to: 10) == "## a ` b c\n## d e")
+    }
+
     @Test("the timeline of five members fits")
     func timeline() throws {
         let console = try RealLab.console(RealLab.lab("23-brain-split"))

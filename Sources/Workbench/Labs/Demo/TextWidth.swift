@@ -50,10 +50,14 @@ package enum TextWidth {
     }
 
     /// `line` in parts of at most `width` columns, broken at blanks and between Chinese characters.
-    static func wrapWords(_ line: String, to width: Int) -> [String] {
+    ///
+    /// With `keepsCode`, text in backticks stays on one line even if that is too wide, so that it
+    /// can be copied.
+    static func wrapWords(_ line: String, to width: Int, keepsCode: Bool = false) -> [String] {
+        let keepsCode = keepsCode && line.count { $0 == "`" }.isMultiple(of: 2)
         var lines: [String] = []
         var current = ""
-        for piece in pieces(of: line) {
+        for piece in pieces(of: line, keepsCode: keepsCode) {
             let isFull = columns(current) + columns(piece.trimmingEnd) > max(2, width)
             if isFull, !current.isEmpty {
                 lines.append(current.trimmingEnd)
@@ -61,6 +65,7 @@ package enum TextWidth {
             } else {
                 current += piece
             }
+            if keepsCode, piece.contains("`") { continue }
             while columns(current.trimmingEnd) > max(2, width) {
                 let parts = wrap(current, to: width)
                 lines.append(parts[0])
@@ -72,17 +77,18 @@ package enum TextWidth {
 
     /// The pieces between which a line may be broken: words with the blanks behind them, Chinese
     /// characters with the signs that must not begin a line.
-    private static func pieces(of line: String) -> [String] {
+    private static func pieces(of line: String, keepsCode: Bool) -> [String] {
         var pieces: [String] = []
-        var mayBreak = true
+        var (mayBreak, isInCode) = (true, false)
         for character in line {
             let isWide = columns(character) == 2
             let closes = "，。；：、！？）」』”’".contains(character)
-            if pieces.isEmpty || !closes && (mayBreak && character != " " || isWide) {
+            if pieces.isEmpty || !isInCode && !closes && (mayBreak && character != " " || isWide) {
                 pieces.append(String(character))
             } else {
                 pieces[pieces.count - 1].append(character)
             }
+            if keepsCode, character == "`" { isInCode.toggle() }
             mayBreak = character == " " || isWide && !"（「『“‘".contains(character)
         }
         return pieces

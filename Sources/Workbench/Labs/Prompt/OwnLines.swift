@@ -19,8 +19,10 @@ enum OwnLines {
             guard line.hasPrefix(mark), TextWidth.columns(line) > columns, !hasCommand(line) else {
                 return [String(line)]
             }
-            return TextWidth.wrapWords(String(line.dropFirst(mark.count)), to: columns - mark.count)
-                .map { mark + $0 }
+            return TextWidth.wrapWords(
+                String(line.dropFirst(mark.count)), to: columns - mark.count, keepsCode: true
+            )
+            .map { mark + $0 }
         }.joined(separator: "\n")
     }
 

@@ -32,12 +32,12 @@ extension Texts {
     }
     package func solution(_ step: String, points: Int) -> String {
         pick(
-            "solution of step \(step); you will not get its \(points) points",
+            "solution of step \(step); you will not get its \(counted(points, "point"))",
             "步骤 \(step) 的参考解答；你将得不到它的 \(points) 分")
     }
     package func skipping(_ step: String, points: Int) -> String {
         pick(
-            "step \(step) is done for you; you do not get its \(points) points",
+            "step \(step) is done for you; you do not get its \(counted(points, "point"))",
             "代为完成步骤 \(step)；你得不到它的 \(points) 分")
     }
     package func skipFailed(_ step: String) -> String {
@@ -131,7 +131,7 @@ extension Texts {
             """)
     }
     package func wentOn(_ commands: Int) -> String {
-        pick("going on after \(commands) commands", "已恢复 \(commands) 条命令")
+        pick("going on after \(counted(commands, "command"))", "已恢复 \(commands) 条命令")
     }
 
     package func otherSeed(_ seed: UInt64) -> String {

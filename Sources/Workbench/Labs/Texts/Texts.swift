@@ -17,6 +17,11 @@ package struct Texts: Sendable {
         language == .chinese ? chinese : english
     }
 
+    /// `1 point`, `2 points`.
+    func counted(_ count: Int, _ noun: String) -> String {
+        "\(count) \(noun)" + (count == 1 ? "" : "s")
+    }
+
     package var expected: String { pick("expected:", "应为：") }
     package var found: String { pick("found:   ", "实际：") }
     package var nothing: String { pick("(nothing more)", "（没有更多内容）") }
