@@ -16,7 +16,9 @@ struct ErrorReader {
 
     /// The reasons that the command and its output name themselves.
     var reasons: [Reason] {
-        if let reason = aboutPrompt ?? placeholder ?? notExported { return [reason] }
+        if let reason = aboutPrompt ?? placeholder ?? notExported ?? fileWithoutFlag {
+            return [reason]
+        }
         var reasons: [Reason] = []
         for line in attempt.output where reasons.count < Self.mostReasons { reasons += read(line) }
         return reasons
@@ -64,6 +66,23 @@ struct ErrorReader {
             let (name, _) = line.splitOnce("="), Self.variablesOfPrograms.contains(name)
         else { return nil }
         return .notExported(name)
+    }
+
+    private static let verbsWithFiles: Set<String> = [
+        "apply", "create", "delete", "describe", "get", "replace",
+    ]
+
+    /// A manifest that kubectl was given in the place of a kind or a name.
+    private var fileWithoutFlag: Reason? {
+        let words = attempt.typedWords
+        guard words.count > 2, words[0] == "kubectl", Self.verbsWithFiles.contains(words[1]),
+            attempt.manifests.isEmpty,
+            attempt.output.contains(where: { $0.lowercased().hasPrefix("error") }),
+            let file = words[2...].prefix(2).first(where: { word in
+                !word.hasPrefix("-") && [".yaml", ".yml", ".json"].contains(where: word.hasSuffix)
+            }), attempt.file(file) != nil
+        else { return nil }
+        return .fileWithoutFlag(verb: words[1], file: file)
     }
 
     // MARK: - The shell and its tools

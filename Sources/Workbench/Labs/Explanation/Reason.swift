@@ -22,6 +22,8 @@ package enum Reason: Hashable, Sendable {
     case execWithoutDashes
     /// `kubectl describe hello`: a name where the kind belongs.
     case missingKind(verb: String, name: String)
+    /// `kubectl create web.yaml`: a manifest without `-f`.
+    case fileWithoutFlag(verb: String, file: String)
     /// A change to a part of a pod that cannot be changed.
     case immutablePod(String, namespace: String?)
     /// No command of kubectl has this name.

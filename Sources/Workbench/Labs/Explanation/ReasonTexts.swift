@@ -32,6 +32,8 @@ extension Texts {
             "put -- between the pod and the command: kubectl exec POD -- COMMAND"
         case .missingKind(let verb, let name):
             "if \(name) is a pod, put the kind before the name: kubectl \(verb) pod \(name)"
+        case .fileWithoutFlag(let verb, let file):
+            "put -f before the name of a file: kubectl \(verb) -f \(file)"
         case .immutablePod(let name, let namespace):
             "this part of a pod cannot be changed; delete the pod first, then create it again: "
                 + deletion("pod", name, namespace)
@@ -155,6 +157,7 @@ extension Texts {
         case .execWithoutDashes: "Pod 和命令之间要写 --：kubectl exec POD -- 命令"
         case .missingKind(let verb, let name):
             "如果 \(name) 是 Pod，名称前面要写类型：kubectl \(verb) pod \(name)"
+        case .fileWithoutFlag(let verb, let file): "文件名前面要写 -f：kubectl \(verb) -f \(file)"
         case .immutablePod(let name, let namespace):
             "Pod 的这一部分不能修改；请先删除 Pod，再重新创建：" + deletion("pod", name, namespace)
         case .unknownVerb(let word, let near): "kubectl 没有 \(word) 这个子命令" + meant(near)
