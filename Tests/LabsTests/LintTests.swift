@@ -77,12 +77,21 @@ struct LintTests {
         let lint = LabLint(library: library, texts: Texts(.english))
         let findings = try library.labs().flatMap(lint.textFindings)
         #expect(findings.isEmpty, "\(findings.map { "\n\($0)" }.joined())")
+        let chinese = try LabLibrary(root: RealLab.root, language: .chinese).labs()
+        #expect(chinese.allSatisfy { $0.file.hasSuffix("/lab.zh.md") })
     }
 
     @Test("the example of docs/writing-labs.md is good")
     func example() throws {
         #expect(try ExampleLab.files().count == 4)
         #expect(try ExampleLab().findings(rehearsals: 2).map(\.description) == [])
+    }
+
+    @Test("a lab needs no translation")
+    func withoutTranslation() throws {
+        let lab = try ExampleLab()
+        try FileManager.default.removeItem(atPath: lab.root + "/labs/90-prices/lab.zh.md")
+        #expect(try lab.findings(rehearsals: 2).map(\.description) == [])
     }
 
     @Test("holes that are too wide and outputs that vary are told by file and line")

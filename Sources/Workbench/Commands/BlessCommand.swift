@@ -10,16 +10,15 @@ struct BlessCommand: ParsableCommand {
         commandName: "bless", abstract: "Rewrite what no longer matches in lab N's transcript.",
         discussion: "Shows the changes; --write applies them. Holes that still fit stay.")
 
-    @Argument(help: "The lab's number.")
+    @Argument(help: "The lab's number, or a file that `record` wrote.")
     var lab: String
     @Flag(help: "Write the transcript rather than only show what would change.")
     var write = false
     @OptionGroup var language: LanguageOptions
 
     func run() throws {
-        let library = try language.library()
+        let (library, lab) = try language.lab(lab)
         do {
-            let lab = try library.lab(lab)
             guard let data = FileManager.default.contents(atPath: lab.transcriptFile) else {
                 throw Failure("\(lab.transcriptFile) cannot be read")
             }

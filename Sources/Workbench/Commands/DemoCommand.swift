@@ -15,7 +15,7 @@ struct DemoCommand: ParsableCommand {
             step, t takes over the prompt (resume or Ctrl-D gives it back), q ends.
             """)
 
-    @Argument(help: "The lab's number.")
+    @Argument(help: "The lab's number, or a file that `record` wrote.")
     var lab: String
     @Flag(help: "Print the whole session at once.")
     var plain = false
@@ -39,10 +39,9 @@ struct DemoCommand: ParsableCommand {
     }
 
     func run() throws {
-        let library = try language.library()
-        let workbench = LabWorkbench(library: library, texts: language.texts)
-        var found: Lab
-        do { found = try library.lab(lab) } catch { throw Failure("\(error)") }
+        let named = try language.lab(lab)
+        let workbench = LabWorkbench(library: named.library, texts: language.texts)
+        var found = named.lab
         if let seed { found.seed = seed }
         if let cast { return try record(found, workbench, to: cast) }
         let isTerminal = isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1

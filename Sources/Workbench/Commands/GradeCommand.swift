@@ -42,11 +42,8 @@ struct GradeCommand: ParsableCommand {
     }
 
     func run() throws {
-        let library = try language.library()
-        let forced: Lab?
-        do { forced = try lab.map { word throws(LabError) in try library.lab(word) } } catch {
-            throw Failure("\(error)")
-        }
+        let named = try lab.map(language.lab)
+        let (library, forced) = (try named?.library ?? language.library(), named?.lab)
         var (labs, faults) = (forced.map { [$0] } ?? [], [LabLibrary.Fault]())
         if forced == nil { (labs, faults) = library.readableLabs() }
         for fault in faults { StandardError.write("kubarium: \(fault.error)\n") }
@@ -61,8 +58,9 @@ struct GradeCommand: ParsableCommand {
         let grader = Grader(
             LabWorkbench(library: library, texts: language.texts), labs: labs, seeds: seeds,
             isolation: .processes(width), secondsPerFile: seconds)
-        var bar = ProgressBar("grade", of: submissions.count)
-        let report = grader.grade(submissions, in: folder) { bar.show($0) }
+        let bar = ProgressBar("grade")
+        bar.show(0, of: submissions.count)
+        let report = grader.grade(submissions, in: folder) { bar.show($0, of: submissions.count) }
         bar.clear()
         print(format.text(report, language.texts, width: ScreenSize.tableWidth), terminator: "")
         if !report.hasPassed { throw ExitCode(1) }

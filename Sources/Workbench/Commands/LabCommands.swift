@@ -45,7 +45,7 @@ struct VerifyCommand: ParsableCommand {
             at the prompt); - is standard input.
             """)
 
-    @Argument(help: "The lab's number.")
+    @Argument(help: "The lab's number, or a file that `record` wrote.")
     var lab: String?
     @Argument(help: "The learner's console text.")
     var file: String?
@@ -65,21 +65,18 @@ struct VerifyCommand: ParsableCommand {
     }
 
     func run() throws {
-        let library = try language.library()
+        let named = try lab.map(language.lab)
+        let library = try named?.library ?? language.library()
         var hasFailed = false
-        var labs: [Lab]
-        do {
-            labs =
-                try lab.map { [try library.lab($0)] }
-                ?? library.usableLabs { hasFailed = true }
-        } catch { throw Failure("\(error)") }
+        var labs = named.map { [$0.lab] } ?? library.usableLabs { hasFailed = true }
         for index in labs.indices { labs[index].seed = seed ?? labs[index].seed }
-        var bar = ProgressBar("verify", of: labs.count)
+        let bar = ProgressBar("verify")
+        bar.show(0, of: labs.count)
         let workbench = LabWorkbench(library: library, texts: language.texts)
         // A lab that fails is replayed again, to report why.
-        let passed = all ? ParallelReplay.passing(labs, on: workbench) { bar.show($0) } : []
+        let passed =
+            all ? ParallelReplay.passing(labs, on: workbench) { bar.show($0, of: labs.count) } : []
         for (index, lab) in labs.enumerated() {
-            if !all { bar.show(index) }
             let outcome =
                 try passed.contains(index)
                 ? FileJudge.Outcome(finding: nil, points: lab.points) : judge(lab, workbench)

@@ -1,39 +1,52 @@
 import Foundation
+import Synchronization
 
 /// A progress bar for work longer than a second, shown on standard error if that is a terminal.
 ///
 /// It is drawn on one line and taken away at the end. A dumb terminal, which cannot go back, and a
 /// screen reader, to which a redrawn line is noise, get none.
-struct ProgressBar {
+package final class ProgressBar: Sendable {
+    private struct State {
+        /// When the work began; nil while there is none.
+        var start: ContinuousClock.Instant?
+        var lastLine = ""
+    }
+
     private let name: String
-    private let total: Int
     private let isShown: Bool
-    private let start = ContinuousClock().now
-    private var lastLine = ""
+    private let state = Mutex(State())
 
     private static let width = 30
 
-    init(_ name: String, of total: Int) {
-        (self.name, self.total) = (name, total)
+    package init(_ name: String) {
+        self.name = name
         let variables = ProcessInfo.processInfo.environment
         isShown =
             isatty(STDERR_FILENO) == 1 && variables["TERM"] != "dumb"
             && variables["KUBARIUM_SCREEN_READER"] == nil
     }
 
-    /// Shows that `done` of all are done.
-    mutating func show(_ done: Int) {
-        guard isShown, ContinuousClock().now - start > .seconds(1) else { return }
-        let line = Self.line(name, done, of: total)
-        if line != lastLine { StandardError.write("\r" + line) }
-        lastLine = line
+    /// Shows that `done` of `total` are done. The first call starts the second without a bar, and
+    /// the call that has all done takes the bar away.
+    package func show(_ done: Int, of total: Int) {
+        guard done < total else { return clear() }
+        state.withLock { state in
+            let start = state.start ?? .now
+            state.start = start
+            guard isShown, .now - start > .seconds(1) else { return }
+            let line = Self.line(name, done, of: total)
+            if line != state.lastLine { StandardError.write("\r" + line) }
+            state.lastLine = line
+        }
     }
 
     /// Takes the bar away.
-    mutating func clear() {
-        guard !lastLine.isEmpty else { return }
-        StandardError.write("\r" + String(repeating: " ", count: lastLine.count) + "\r")
-        lastLine = ""
+    package func clear() {
+        state.withLock { state in
+            let blanks = String(repeating: " ", count: state.lastLine.count)
+            if !blanks.isEmpty { StandardError.write("\r\(blanks)\r") }
+            state = State()
+        }
     }
 
     private static func line(_ name: String, _ done: Int, of total: Int) -> String {

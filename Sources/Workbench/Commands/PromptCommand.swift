@@ -50,14 +50,7 @@ struct RunCommand: ParsableCommand {
     }
 
     func run() throws {
-        let isFile = Int(lab) == nil && FileManager.default.fileExists(atPath: lab)
-        let library =
-            isFile
-            ? LabLibrary(looseFile: lab, language: language.language) : try language.library()
-        let found: Lab
-        do throws(LabError) {
-            found = try library.lab(isFile ? LabLibrary.name(ofFile: lab) : lab)
-        } catch { throw Failure(error.description) }
+        let (library, found) = try language.lab(lab)
         let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
         let continues = self.continues
         try MainActor.assumeIsolated {
@@ -121,8 +114,12 @@ private struct SessionRunner {
         let recording = try recording(lab, store, continues)
         let labSession: LabSession
         do {
+            var workbench = LabWorkbench(
+                library: library, texts: language.texts, topology: options.topology)
+            let bar = ProgressBar("start")
+            workbench.onBoot = { bar.show($0, of: $1) }
             labSession = try LabSession(
-                LabWorkbench(library: library, texts: language.texts, topology: options.topology),
+                workbench,
                 recording: recording, storage: try options.storage(),
                 workspace: try options.workspace.map { try Workspace(path: $0) }, store: store,
                 onShown: isTerminal ? PromptLoop.printer(appearance) : StandardOutput.show)
@@ -131,7 +128,7 @@ private struct SessionRunner {
         let opened = continues ? nil : lab
         let code =
             isTerminal
-            ? promptLoop(labSession, page).run(lab: opened)
+            ? promptLoop(labSession, page).run(lab: opened, showsTask: continues)
             : PipedSession(labSession, show: StandardOutput.show)
                 .run(lines: StandardInputLines(), lab: opened)
         try proof?.write(labSession.proof.rendered)
@@ -168,7 +165,6 @@ private struct SessionRunner {
             print(language.texts.welcome)
         } else if continues {
             print("## " + language.texts.wentOn(labSession.commands.count))
-            labSession.showTask()
         }
     }
 }

@@ -22,7 +22,7 @@ struct RecordCommand: ParsableCommand {
 
     func run() throws {
         let paths = RecordingPaths(file)
-        for path in [paths.transcript] + paths.labTexts
+        for path in [paths.transcript, paths.lab]
         where FileManager.default.fileExists(atPath: path) {
             throw Failure("\(path) exists already")
         }
@@ -47,12 +47,16 @@ struct RecordCommand: ParsableCommand {
         let inputs = try typed(workbench, seed, options)
         let recording: LabRecorder.Recording
         do {
-            recording = try LabRecorder(workbench, seed: seed).record(inputs, name: paths.name)
+            let bar = ProgressBar("record")
+            defer { bar.clear() }
+            recording = try LabRecorder(workbench, seed: seed, onProgress: bar.show)
+                .record(inputs, name: paths.name)
         } catch { throw Failure("\(error)", code: 1) }
         try paths.write(recording)
         for remark in recording.remarks { StandardError.write("kubarium: \(remark)\n") }
         guard let finding = recording.finding else {
             StandardError.write(language.texts.recorded(paths.transcript, paths.lab) + "\n")
+            StandardError.write(language.texts.runRecorded(paths.argument) + "\n")
             return 0
         }
         StandardError.write(
@@ -77,6 +81,7 @@ struct RecordCommand: ParsableCommand {
                     pace: options.pace ?? (isTerminal ? .real : .instant)),
                 onShown: isTerminal ? PromptLoop.printer(appearance) : StandardOutput.show)
         } catch { throw Failure("\(error)", code: 1) }
+        if isTerminal { print(workbench.texts.recordingBegins) }
         _ =
             isTerminal
             ? PromptLoop(labSession, appearance: appearance).run()
@@ -90,11 +95,8 @@ private struct RecordingPaths {
     let name: String
     let transcript: String
     let lab: String
-
-    /// In a folder of labs, lint asks for a Chinese text, too: it starts as a copy.
-    var labTexts: [String] {
-        lab.hasSuffix("/lab.md") ? [lab, lab.dropLast("md".count) + "zh.md"] : [lab]
-    }
+    /// What names the lab to `kubarium run`.
+    var argument: String { lab.hasSuffix("/lab.md") ? name : transcript }
 
     init(_ file: String) {
         let url = URL(fileURLWithPath: file)
@@ -110,7 +112,7 @@ private struct RecordingPaths {
     /// Writes all files, or none: one that is left would refuse the next try.
     func write(_ recording: LabRecorder.Recording) throws(Failure) {
         var written: [URL] = []
-        let files = [(transcript, recording.transcript)] + labTexts.map { ($0, recording.markdown) }
+        let files = [(transcript, recording.transcript), (lab, recording.markdown)]
         for (path, text) in files {
             let url = URL(fileURLWithPath: path)
             let folder = url.deletingLastPathComponent()

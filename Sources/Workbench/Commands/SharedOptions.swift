@@ -22,6 +22,19 @@ package struct LanguageOptions: ParsableArguments {
 
     package var texts: Texts { Texts(language) }
 
+    /// The lab that an argument names, and the library that has it.
+    func lab(_ word: String) throws(Failure) -> (library: LabLibrary, lab: Lab) {
+        let (library, name) = try library(for: word)
+        do { return (library, try library.lab(name)) } catch { throw Failure(error.description) }
+    }
+
+    /// The library for a lab's number or name, or for a file that `record` wrote; and the lab's
+    /// name there.
+    func library(for word: String) throws(Failure) -> (library: LabLibrary, name: String) {
+        guard let file = LabLibrary.looseTranscript(for: word) else { return (try library(), word) }
+        return (LabLibrary(looseFile: file, language: language), LabLibrary.name(ofFile: file))
+    }
+
     /// The labs of this installation.
     package func library() throws(Failure) -> LabLibrary {
         do {

@@ -11,7 +11,7 @@ struct SubmitCommand: ParsableCommand {
             your teacher reads it with `kubarium grade`.
             """)
 
-    @Argument(help: "The lab's number.")
+    @Argument(help: "The lab's number, or a file that `record` wrote.")
     var lab: String
     @Argument(help: "The file; without it, NN-name.proof here.")
     var file: String?
@@ -19,16 +19,13 @@ struct SubmitCommand: ParsableCommand {
     @OptionGroup var language: LanguageOptions
 
     func run() throws {
-        let found: Lab
-        let library = try language.library()
-        do { found = try library.lab(lab) } catch { throw Failure(error.description) }
+        let found = try language.lab(lab).lab
         guard let store = state.store else {
             throw Failure("without state (--no-state) nothing is kept")
         }
         guard let proof = store.proof(of: found) else {
             throw Failure(
-                "no step of lab \(found.number) was done here yet; start with: "
-                    + "kubarium run \(found.number)", code: 1)
+                "no step of lab \(lab) was done here yet; start with: kubarium run \(lab)", code: 1)
         }
         let path = file ?? found.name + ".proof"
         try OutputFile(path: path, kind: .proof, texts: language.texts).write(proof)

@@ -56,8 +56,9 @@ package final class PromptLoop {
 
     /// Runs until the first terminal's shell ends; gives its exit code.
     ///
-    /// `lab` is opened at the start, and its introduction shown.
-    package func run(lab: Lab? = nil) -> Int32 {
+    /// `lab` is opened at the start, and its introduction shown. `showsTask` is for a session that
+    /// goes on in a lab.
+    package func run(lab: Lab? = nil, showsTask: Bool = false) -> Int32 {
         let editor = LineEditor(isPlain: appearance.isPlain, history: history) { [weak self] in
             self?.keepUp()
             if self?.change != nil { self?.editor?.abandonLine() }
@@ -74,6 +75,7 @@ package final class PromptLoop {
         labSession.ask = Question.isYes
         labSession.columns = { FullScreen.Size.current.columns }
         if let lab { Screen.show(appearance.paint(labSession.open(lab))) }
+        if showsTask { labSession.showTask() }
         pacer.restart(at: session.simulation.now)
         // A class limits the memory and time of one process for each learner, so a seat takes no snapshots.
         let snapshots =

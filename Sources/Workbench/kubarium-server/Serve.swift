@@ -30,7 +30,8 @@ extension ServeCommand {
                 storage: storage)
             cluster = try Cluster(
                 simulation: simulation, topology: topology, storage: storage)
-            try cluster.boot()
+            let bar = ProgressBar("start")
+            try cluster.boot { bar.show($0, of: $1) }
             simulation.onEndlessWork { work in
                 print("kubarium: \(work)")
                 fflush(nil)

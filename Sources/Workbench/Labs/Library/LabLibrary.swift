@@ -6,7 +6,7 @@ import Transcript
 package struct LabLibrary: Sendable {
     /// The folder that holds `labs` and `transcripts`.
     package let root: String
-    package let language: Language
+    package var language: Language
     /// A lab that lies elsewhere, as `record` has written it: the path of its transcript.
     private var looseFile: String?
 
@@ -116,6 +116,19 @@ package struct LabLibrary: Sendable {
             if let lab = try? lab(named: name) { return lab }
         }
         return try lab(named: first)
+    }
+
+    /// The transcript of the recorded lab that `word` names: one of its two files. Nil if `word` is
+    /// a lab's number, or no file.
+    package static func looseTranscript(for word: String) -> String? {
+        var isFolder: ObjCBool = false
+        guard Int(word) == nil,
+            FileManager.default.fileExists(atPath: word, isDirectory: &isFolder),
+            !isFolder.boolValue
+        else { return nil }
+        guard word.hasSuffix(".lab.md") else { return word }
+        let stem = String(word.dropLast(".lab.md".count))
+        return FileManager.default.fileExists(atPath: stem) ? stem : stem + ".txt"
     }
 
     /// The name of a lab whose transcript is the file at `path`.

@@ -11,11 +11,11 @@ import Session
 /// 2. No check holds before its step, and no step passes by itself.
 /// 3. Every ladder has three hints or more, and each is seen in some state of its step.
 /// 4. No hole is wider than what stands in it at all seeds and paces.
-/// 5. Both languages have the same steps, with the same checks, hints, points and solutions.
+/// 5. A translation, if there is one, has the same steps, with the same checks, hints, points and solutions.
 /// 6. Every file of the lab is used, valid, and the same as where the transcript types it.
 /// 7. Goals are reached by the solution and by nothing before it; no text gives a fact away, and none
 ///    of them is a literal that differs from cluster to cluster.
-/// 8. What must have a certain name is named in the prose, in both languages.
+/// 8. What must have a certain name is named in the prose, in each language.
 package struct LabLint {
     /// A seed to play at, counted from the lab's own, and how slowly.
     private struct Performance {
@@ -26,14 +26,15 @@ package struct LabLint {
         var pause: Duration
     }
 
-    private let root: String
+    private let library: LabLibrary
     private let texts: Texts
-
+    /// Hears how many of the rehearsals of one way through a lab are done.
+    package var onProgress: (_ done: Int, _ total: Int) -> Void = { _, _ in }
     private let performances: [Performance]
 
     /// `rehearsals`: how often each lab is played, each time at another seed; 1 to 3.
     package init(library: LabLibrary, texts: Texts, rehearsals: Int = 3) {
-        (root, self.texts) = (library.root, texts)
+        (self.library, self.texts) = (library, texts)
         performances = Array(Self.performances.prefix(rehearsals))
     }
 
@@ -47,7 +48,7 @@ package struct LabLint {
     /// All that is wrong with the lab of this number or name, in the order of files and lines.
     package func findings(for word: String) throws(ClusterError) -> [LintFinding] {
         let lab: Lab
-        do { lab = try LabLibrary(root: root, language: .english).lab(word) } catch {
+        do { lab = try self.lab(word, in: .english) } catch {
             return [syntaxFinding(error)]
         }
         var findings = textFindings(lab)
@@ -69,11 +70,19 @@ package struct LabLint {
         var findings = LadderLint(lab, texts).countFindings + NameLint(lab, texts).findings
         findings += GoalLint(lab, texts).textFindings
         do {
-            let other = try LabLibrary(root: root, language: .chinese).lab(lab.name)
-            findings += LanguageLint(lab, other, texts).findings + NameLint(other, texts).findings
-            findings += GoalLint(other, texts).textFindings
+            let other = try self.lab(lab.name, in: .chinese)
+            if other.file != lab.file {
+                findings += LanguageLint(lab, other, texts).findings
+                findings += NameLint(other, texts).findings + GoalLint(other, texts).textFindings
+            }
         } catch { findings.append(syntaxFinding(error)) }
         return findings + FileLint(lab, texts).findings
+    }
+
+    private func lab(_ word: String, in language: Language) throws(LabError) -> Lab {
+        var library = library
+        library.language = language
+        return try library.lab(word)
     }
 
     /// Another way through the lab has its own outputs, and nothing else of its own.
@@ -87,6 +96,7 @@ package struct LabLint {
         var rehearsals: [Rehearsal] = []
         let last = performances.count - 1
         for (index, performance) in performances.enumerated() {
+            onProgress(index, performances.count)
             var lab = lab
             lab.seed &+= performance.seedOffset
             let console = try LabWorkbench(library: nil, texts: texts).console(for: lab)
@@ -115,7 +125,8 @@ package struct LabLint {
     }
 
     private func shortened(_ path: String) -> String {
-        path.hasPrefix(root + "/") ? String(path.dropFirst(root.count + 1)) : path
+        let root = library.root
+        return path.hasPrefix(root + "/") ? String(path.dropFirst(root.count + 1)) : path
     }
 
     private static func sorted(_ findings: [LintFinding]) -> [LintFinding] {

@@ -9,9 +9,6 @@ struct LanguageLint {
     }
 
     var findings: [LintFinding] {
-        guard chinese.file != english.file else {
-            return [LintFinding(.languages, english.file, 0, texts.noChineseText)]
-        }
         var messages: [(line: Int, text: String)] = []
         func compare(_ key: String, _ own: String, _ other: String) {
             if own != other { messages.append((1, texts.otherHead(key, own, other))) }

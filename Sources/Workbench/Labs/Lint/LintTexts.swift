@@ -6,7 +6,6 @@ extension Texts {
         language == .chinese ? chinese : english
     }
 
-    var noChineseText: String { say("there is no lab.zh.md", "缺少 lab.zh.md") }
     func otherHead(_ key: String, _ own: String, _ other: String) -> String {
         say(
             "\(key) is \(own) here and \(other) in lab.md",
@@ -25,7 +24,7 @@ extension Texts {
     }
     func fewHints(_ step: String, _ count: Int, _ least: Int) -> String {
         say(
-            "the step \(step) has \(count) hints; it needs at least \(least)",
+            "the step \(step) has \(counted(count, "hint")); it needs at least \(least)",
             "步骤 \(step) 只有 \(count) 条提示，至少应有 \(least) 条")
     }
     func untoldName(_ step: String, _ name: String) -> String {

@@ -16,9 +16,14 @@ package struct LabRecorder {
     private let workbench: LabWorkbench
     private let seed: UInt64
     private var texts: Texts { workbench.texts }
+    private let onProgress: (_ done: Int, _ total: Int) -> Void
 
-    package init(_ workbench: LabWorkbench, seed: UInt64) {
-        (self.workbench, self.seed) = (workbench, seed)
+    /// `onProgress` hears how many replays of the current round are done.
+    package init(
+        _ workbench: LabWorkbench, seed: UInt64,
+        onProgress: @escaping (_ done: Int, _ total: Int) -> Void = { _, _ in }
+    ) {
+        (self.workbench, self.seed, self.onProgress) = (workbench, seed, onProgress)
     }
 
     /// A lab as it was recorded.
@@ -36,6 +41,7 @@ package struct LabRecorder {
         _ inputs: [TypedInput], name: String
     ) throws(LabError) -> Recording {
         var remarks: [String] = []
+        onProgress(0, firstTakes.count + 1)
         let draft = try replay(inputs, &remarks)
         guard !draft.steps.isEmpty else { throw LabError(texts.nothingRecorded) }
         var takes = firstTakes
@@ -58,6 +64,7 @@ package struct LabRecorder {
         var draft = draft
         try makeHoles(&draft, takes)
         let leftOut = draft.chooseGoals(texts).compactMap(\.input.first)
+        onProgress(takes.count, takes.count + 1)
         return Recording(
             transcript: draft.transcript.rendered,
             markdown: draft.markdown(
@@ -180,6 +187,8 @@ package struct LabRecorder {
         var codes: [Int?] = []
         var nodes: [String] = []
         for take in takes {
+            // The last part is the proof.
+            onProgress(outputs.count, takes.count + 1)
             let console = try console(take.seed)
             nodes = console.session.cluster.nodes.map(\.plan.name)
             let shown = type(draft, on: console, pause: take.pause)
@@ -266,6 +275,22 @@ extension Texts {
     }
     func leadsToNoGoal(_ line: String) -> String {
         pick("left out because it leads to no goal: \(line)", "已略去，因为它不对应任何目标：\(line)")
+    }
+    package var recordingBegins: String {
+        pick(
+            """
+            ## What you type here becomes a lab.
+            ## A line that begins with # starts a step, and says what to do in it.
+            ## exit ends the recording and writes the lab.
+            """,
+            """
+            ## 你在这里输入的内容会被录制成实验。
+            ## 以 # 开头的行开始一个新步骤，并说明这一步要做什么。
+            ## 输入 exit 结束录制并写出实验。
+            """)
+    }
+    package func runRecorded(_ lab: String) -> String {
+        pick("try it with: kubarium run \(lab)", "试运行：kubarium run \(lab)")
     }
     package func recorded(_ file: String, _ lab: String) -> String {
         pick(
