@@ -12,7 +12,7 @@ CLASS_PACKAGES = libjs-xterm node-xterm python3-websocket
 
 .PHONY: run build server install package package-test test bench soak lint format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler
-.PHONY: compare-prometheus bench-real bench-class browser-test
+.PHONY: compare-prometheus bench-real bench-class browser-test homework
 .NOTPARALLEL:
 
 run: setup
@@ -52,6 +52,10 @@ bench: build
 
 bench-real: server
 	@Scripts/bench-real.sh .build/release/kubarium-server
+
+homework: server
+	@Scripts/build.sh debug --build-tests
+	@Scripts/homework.sh .build/release/kubarium-server $(ARGS)
 
 soak: build
 	@.build/release/kubarium soak --seeds $(or $(SEEDS),10000)

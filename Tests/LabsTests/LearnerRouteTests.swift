@@ -56,7 +56,26 @@ struct LearnerRoute: Sendable {
     }
 }
 
-/// What Kubarium has said since the last command.
+/// Where the routes' screens and proofs are saved, and how slowly they are typed then.
+///
+/// `Scripts/homework.sh` sets the variables, and verifies the files.
+private struct Homework {
+    var folder: String
+    /// The longest pause before a command. **Unit**: seconds.
+    var longestPause: Double
+    var seed: UInt64
+
+    static let wanted: Homework? = {
+        let variables = ProcessInfo.processInfo.environment
+        return variables["HOMEWORK"].map {
+            Homework(
+                folder: $0, longestPause: variables["PAUSE"].flatMap(Double.init) ?? 20,
+                seed: variables["SEED"].flatMap(UInt64.init) ?? 1)
+        }
+    }()
+}
+
+/// Text that a session has shown.
 private final class Sayings: Sendable {
     private let text = Mutex("")
 
@@ -68,7 +87,10 @@ private final class Sayings: Sendable {
 /// A learner at the prompt of a lab, typed by a test.
 private final class Learner {
     private let labSession: LabSession
+    /// What Kubarium has said since the last command.
     private let said = Sayings()
+    private let screen = Sayings()
+    private var pauses = SeededGenerator(seed: 0, stream: "")
     /// What was expected and did not happen.
     private(set) var problems: [String] = []
 
@@ -87,9 +109,16 @@ private final class Learner {
 
     func follow(_ route: LearnerRoute, through lab: Lab) {
         if route.lines.first?.hasPrefix("lab") != true { _ = labSession.open(lab) }
-        labSession.show { [said] shown in
-            if case .own(let text) = shown { said.add(text) }
+        labSession.show { [said, screen] shown in
+            switch shown {
+            case .own(let text):
+                said.add(text)
+                screen.add(text)
+            case .echo(let text, _): screen.add(text)
+            case .output(let bytes): screen.add(String(decoding: bytes, as: UTF8.self))
+            }
         }
+        pauses = SeededGenerator(seed: Homework.wanted?.seed ?? 0, stream: route.lab + route.name)
         for line in route.lines {
             if line.hasPrefix("?? ") {
                 let text = String(line.dropFirst(3))
@@ -106,11 +135,36 @@ private final class Learner {
         }
     }
 
+    /// Saves the screen and the proof, if the lab was done without `solution` and `skip`.
+    func handIn(as name: String, to homework: Homework) throws {
+        guard let lab = labSession.progress.lab, labSession.progress.spent.isEmpty,
+            labSession.progress.step == nil
+        else { return }
+        let path = "\(homework.folder)/\(lab.name.prefix(2))-\(name)"
+        try screen.all.write(toFile: path + ".txt", atomically: false, encoding: .utf8)
+        try labSession.proof.rendered.write(
+            toFile: path + ".proof", atomically: false, encoding: .utf8)
+    }
+
+    /// Lets time pass as the prompt does, which announces a step as soon as it is done.
+    private func think(_ homework: Homework) {
+        var left = Double.random(in: 0.1...1, using: &pauses) * homework.longestPause
+        while left > 0 {
+            labSession.session.advance(until: { false }, limit: .seconds(min(left, 1)))
+            if labSession.isStepReached { labSession.glance() }
+            left -= 1
+        }
+    }
+
     private func type(_ line: String) {
         let session = labSession.session
         let name = session.control.terminal
         let terminal = session.terminal(name)
-        session.advance(until: { false }, limit: Session.Defaults.typingPause)
+        if let homework = Homework.wanted, terminal.prompt != "> " {
+            think(homework)
+        } else {
+            session.advance(until: { false }, limit: Session.Defaults.typingPause)
+        }
         labSession.type(.line(line), at: name)
         session.advance(
             until: { terminal.isWaiting || terminal.hasEnded }, limit: Session.Defaults.commandLimit
@@ -122,8 +176,9 @@ private final class Learner {
     private func solve(_ lab: Lab, until end: String) {
         while let step = labSession.progress.step, step.name != end {
             let index = labSession.progress.stepIndex
-            labSession.whilePlaying {
-                for command in Solution(lab).commands(of: step) { labSession.play(command) }
+            for command in Solution(lab).commands(of: step) {
+                Homework.wanted.map(think)
+                labSession.whilePlaying { labSession.play(command) }
             }
             wait(for: step, index)
             guard labSession.progress.stepIndex > index else { return }
@@ -167,8 +222,17 @@ struct LearnerRouteTests {
                 routes.filter { $0.lab == name }.map { (route: $0, lab: lab) }
             }
             pool.run(jobs.count) { job in
-                learner.follow(jobs[job].route, through: jobs[job].lab)
-                return Array((["ended"] + learner.problems).joined(separator: "\n").utf8)
+                let (route, lab) = jobs[job]
+                learner.follow(route, through: lab)
+                var problems = learner.problems
+                // With other pauses a route may meet other states, and other things are said.
+                if let homework = Homework.wanted {
+                    problems = []
+                    do { try learner.handIn(as: "\(job)", to: homework) } catch {
+                        problems = ["\(error)"]
+                    }
+                }
+                return Array((["ended"] + problems).joined(separator: "\n").utf8)
             } finished: { job, answer in
                 followed += 1
                 let report =

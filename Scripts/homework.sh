@@ -1,0 +1,32 @@
+#!/bin/bash
+# Plays the routes of Tests/LabsTests/routes with a person's pauses, and verifies the screen and the
+# proof of each. Prints the verdicts of those that fail; all of them are correct homework.
+#
+#   Scripts/homework.sh KUBARIUM [FOLDER]     FOLDER keeps the files
+#   PAUSE=20   the longest pause before a command, in seconds; the shortest is a tenth of it
+#   SEED=1     chooses the pauses
+#   LABS=03,21 only these labs
+set -euo pipefail
+kubarium=$(realpath "$1")
+folder=$(realpath -m "${2:-$(mktemp -d)}")
+[ $# -gt 1 ] || trap 'rm -rf "$folder"' EXIT
+cd "$(dirname "$0")/.."
+mkdir -p "$folder"
+
+HOMEWORK=$folder .build/debug/kubariumPackageTests.xctest \
+    --testing-library swift-testing --filter LearnerRouteTests | tail -n 1
+
+verify() {
+    local name=${1##*/} verdict
+    verdict=$("$kubarium" verify "${name:0:2}" "$1" 2>&1) || echo "FAILED $name: $verdict"
+}
+export kubarium
+export -f verify
+status=0
+for kind in txt proof; do
+    files=("$folder"/*."$kind")
+    report=$(printf '%s\0' "${files[@]}" | xargs -0 -n 1 -P "$(nproc)" bash -c 'verify "$0"')
+    [ -z "$report" ] || { echo "$report"; status=1; }
+    echo "*.$kind: $(grep -c '^FAILED' <<<"$report") of ${#files[@]} failed"
+done
+exit $status
