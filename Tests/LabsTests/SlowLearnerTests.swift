@@ -139,6 +139,16 @@ struct SlowLearnerTests {
         }
     }
 
+    @Test("a session with a job that floods the terminal is not typed again at other paces")
+    func runaway() throws {
+        let console = try LabWorkbench(library: nil, texts: Self.texts)
+            .judgingConsole(for: RealLab.lab("03-downward-env"))
+        for (line, output) in [("echo a", ["a"]), ("seq 30000 &", nil), ("echo b", nil)] {
+            let start = console.run(ConsoleCommand(input: [line])).start
+            #expect(console.result(ofCommandAt: start, withPausesOf: .seconds(9))?.output == output)
+        }
+    }
+
     @Test("a file shows ages that were true when it was written")
     func agesInFile() throws {
         let lab = try RealLab.lab("03-downward-env")

@@ -20,18 +20,20 @@ final class PacedConsole: Console {
 
     /// The session at one other pace.
     private final class Replay {
-        private let console: any Console
+        private let console: SessionConsole
         private let pause: Duration
         private var done = 0
         private var results: [SimulatedInstant: ConsoleResult] = [:]
+        /// Whether something has computed or printed without end.
+        private(set) var hasRunAway = false
 
-        init(on console: any Console, pause: Duration) {
+        init(on console: SessionConsole, pause: Duration) {
             (self.console, self.pause) = (console, pause)
             _ = console.idle(for: pause, at: "")
         }
 
         func result(at start: SimulatedInstant, of actions: [Action]) -> ConsoleResult? {
-            while results[start] == nil, done < actions.count {
+            while results[start] == nil, !hasRunAway, done < actions.count {
                 repeatAction(actions[done])
                 done += 1
             }
@@ -57,22 +59,27 @@ final class PacedConsole: Console {
             var command = command
             command.pause = .zero
             var result = console.run(command)
+            let end = console.session.simulation.now.advanced(by: pause)
             result.output += console.idle(for: pause, at: command.terminal)
-            results[start] = result
+            hasRunAway =
+                console.session.simulation.now < end || result.output.count > PacedConsole.mostLines
+            if !hasRunAway { results[start] = result }
         }
     }
 
     /// Longer sessions are not typed again: each pace costs as much as the session itself.
     private static let mostActions = 1000
     private static let mostTime: Duration = .hours(24)
+    /// Of one command's output.
+    private static let mostLines = 20_000
 
     private let console: any Console
-    private let makeConsole: () -> (any Console)?
+    private let makeConsole: () -> SessionConsole?
     private var actions: [Action] = []
     private var replays: [Duration: Replay] = [:]
 
     /// `makeConsole` makes one that is as `console` is now.
-    init(_ console: any Console, makeConsole: @escaping () -> (any Console)?) {
+    init(_ console: any Console, makeConsole: @escaping () -> SessionConsole?) {
         (self.console, self.makeConsole) = (console, makeConsole)
     }
 
@@ -99,7 +106,8 @@ final class PacedConsole: Console {
         while case .runAgain(_, _, let later)? = actions.last, later > start {
             actions.removeLast()
         }
-        guard actions.count <= Self.mostActions, start <= origin.instant.advanced(by: Self.mostTime)
+        guard !replays.values.contains(where: \.hasRunAway), actions.count <= Self.mostActions,
+            start <= origin.instant.advanced(by: Self.mostTime)
         else { return nil }
         if replays[pause] == nil {
             replays[pause] = makeConsole().map { Replay(on: $0, pause: pause) }
