@@ -25,7 +25,7 @@ let optimizedInQuick = SwiftSetting.unsafeFlags(
 /// which read the files of `testdata` where they lie.
 func component(
     _ name: String, in tier: String, imports: [Target.Dependency] = [], tests: [String]? = [],
-    testdata: [String] = [], resources: [Resource]? = nil
+    testLibraries: [Target.Dependency] = [], testdata: [String] = [], resources: [Resource]? = nil
 ) -> [Target] {
     var targets: [Target] = [
         .target(
@@ -39,7 +39,7 @@ func component(
         targets.append(
             .testTarget(
                 name: "\(name)Tests",
-                dependencies: [.init(stringLiteral: name)] + imports + siblings,
+                dependencies: [.init(stringLiteral: name)] + imports + siblings + testLibraries,
                 path: "Tests/\(name)Tests", exclude: testdata, swiftSettings: settings))
     }
     return targets
@@ -205,7 +205,8 @@ let workbench: [Target] =
         ], tests: ["ManifestFuzz"])
     + component(
         "Gateway", in: "Workbench",
-        imports: ["API", "APIServer", "Cluster", "Encoding", "PKI", "Simulation", websocket] + nio)
+        imports: ["API", "APIServer", "Cluster", "Encoding", "PKI", "Simulation", websocket] + nio,
+        testLibraries: [.product(name: "NIOEmbedded", package: "swift-nio")])
     + component(
         "EtcdGRPC", in: "Workbench",
         imports: ["Encoding", "Etcd", "PKI", "Simulation", niotls] + grpc + nio,

@@ -6,9 +6,10 @@ import NIOSSL
 /// Builds the handlers of one accepted connection.
 ///
 /// ```
-///   socket ─ PlainHTTPDetector ─ TLS ─┬─ http/1.1: codec, pipelining ─ RequestHandler
-///                                     │     after an upgrade: frames ─ WebSocketHandler
-///                                     └─ h2: frames ─ a channel per stream: codec ─ RequestHandler
+///   socket ─ PlainHTTPDetector ─ TLS ─ WriteJoiner
+///     ├─ http/1.1: codec, pipelining ─ RequestHandler
+///     │     after an upgrade: frames ─ WebSocketHandler
+///     └─ h2: frames ─ a channel per stream: codec ─ RequestHandler
 /// ```
 struct ConnectionPipeline: Sendable {
     let tls: NIOSSLContext
@@ -25,6 +26,7 @@ struct ConnectionPipeline: Sendable {
             let operations = channel.pipeline.syncOperations
             try operations.addHandler(PlainHTTPDetector())
             try operations.addHandler(TLSSettings.makeHandler(tls, state))
+            try operations.addHandler(WriteJoiner())
         } catch { return channel.eventLoop.makeFailedFuture(error) }
         return channel.configureHTTP2SecureUpgrade(
             h2ChannelConfigurator: { channel in
