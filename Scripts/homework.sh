@@ -14,7 +14,7 @@ cd "$(dirname "$0")/.."
 mkdir -p "$folder"
 
 HOMEWORK=$folder .build/debug/kubariumPackageTests.xctest \
-    --testing-library swift-testing --filter LearnerRouteTests | tail -n 1
+    --testing-library swift-testing --filter LearnerRouteTests 2>&1 | grep -a '✘\|Test run with'
 
 verify() {
     local name=${1##*/} verdict
