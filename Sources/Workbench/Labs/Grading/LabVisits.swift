@@ -85,7 +85,7 @@ struct LabVisits {
     /// The visit that a lab's title at `index` begins; nil if there is none, or if `task` has only
     /// shown it again.
     private static func visit(beginningAt index: Int, in lines: [String]) -> Visit? {
-        guard lines[index].hasPrefix("## "),
+        guard lines[index].hasPrefix("## "), lines[index].dropFirst(3).first?.isNumber == true,
             let name = lines[index].prefixMatch(of: /## (\d+-[\w-]+)[:：]/)?.1
         else { return nil }
         let text = lines[index...].prefix(longestText).prefix { Prompt.split($0) == nil }
@@ -95,7 +95,7 @@ struct LabVisits {
         let count = Int(above.filter(\.isNumber)) ?? 0
         let goesOn = languages.contains { "## " + $0.wentOn(count) == above }
         let title = text.prefix { $0.withoutBlankEnd != "##" }.joined().withoutBlankEnd
-        let namesStep = title.contains(/[(（]\D*\d+\D+\d+[^)）]*[)）]$/)
+        let namesStep = title.suffix(40).contains(/[(（]\D*\d+\D+\d+[^)）]*[)）]$/)
         guard goesOn || !namesStep else { return nil }
         return Visit(lab: String(name), lines: index..<lines.count, goesOn: goesOn)
     }
