@@ -11,8 +11,8 @@ package final class LabProgress: Sendable {
         /// Steps whose solution was shown: `03-downward-env/create`.
         var spent: Set<String>
         var requests: [PromptRequest] = []
-        /// The place of the last hint in the open step's ladder.
-        var lastHint: Int?
+        /// The places of the hints that were given in the open step.
+        var givenHints: Set<Int> = []
         /// How many goals of the open step had been reached when that was last said; nil if it has
         /// just been opened.
         var reached: Int? = 0
@@ -40,7 +40,7 @@ package final class LabProgress: Sendable {
 
     package func open(_ lab: Lab) {
         state.value.matcher = StepFollower(lab)
-        state.value.lastHint = nil
+        state.value.givenHints = []
         state.value.reached = 0
     }
 
@@ -109,7 +109,7 @@ package final class LabProgress: Sendable {
             let isSpent = state.value.spent.contains("\(matcher.lab.name)/\(step.name)")
             state.value.book.note(isSpent ? .shown : .done, step.name, of: matcher.lab.name)
             state.value.matcher?.finishStep(in: view)
-            state.value.lastHint = nil
+            state.value.givenHints = []
             state.value.reached = nil
             let number = matcher.stepIndex + 1
             text += texts.stepDone(step.name, number, of: matcher.lab.steps.count) + "\n"
@@ -215,16 +215,23 @@ package final class LabProgress: Sendable {
     }
 
     /// The open step's next hint that fits the current state; repeats the last hint at the end.
+    ///
+    /// Hints follow the order of the goals. If half of the goals are reached, the first half of the
+    /// hints comes last, unless a hint's own condition says that it fits.
     package func nextHint(_ texts: Texts, in view: any ClusterView) -> String {
-        guard lab != nil else { return "## \(texts.noLab)\n" }
-        guard let hints = step?.hints, !hints.isEmpty else { return "## \(texts.noHint)\n" }
-        let last = state.value.lastHint ?? -1
-        func fits(_ index: Int) -> Bool { hints[index].condition?.fits(view.holds) ?? true }
+        guard let lab else { return "## \(texts.noLab)\n" }
+        guard let step else { return "## \(texts.noHint)\n" }
+        let hints = step.hints
+        let goalCount = max(1, lab.facts(of: step).count + step.states.count)
+        let share = (hints.count * (state.value.reached ?? 0) + goalCount - 1) / goalCount
+        let firstOpen = min(share, hints.count - 1)
+        let fitting = hints.indices.filter { hints[$0].condition?.fits(view.holds) ?? true }
+        let fresh = fitting.filter { !state.value.givenHints.contains($0) }
         let next =
-            hints.indices.first { $0 > last && fits($0) }
-            ?? hints.indices.last { $0 <= last && fits($0) }
+            fresh.first { $0 >= firstOpen || hints[$0].condition != nil } ?? fresh.first
+            ?? fitting.last
         guard let next else { return "## \(texts.noHint)\n" }
-        state.value.lastHint = next
+        state.value.givenHints.insert(next)
         return "## " + texts.hint(hints[next].text) + "\n"
     }
 
