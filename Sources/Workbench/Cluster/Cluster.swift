@@ -193,8 +193,8 @@ package final class Cluster: Sendable {
 
     // MARK: - Life
 
-    /// Hears how many nodes have registered and are Ready and how many pods of kube-system are
-    /// ready, as one sum.
+    /// Called while a cluster starts. `done` is the sum of registered nodes, Ready nodes and ready
+    /// pods of kube-system.
     package typealias BootProgress = @Sendable (_ done: Int, _ total: Int) -> Void
 
     /// Starts all nodes and drives the simulation until the cluster is up: every node Ready and

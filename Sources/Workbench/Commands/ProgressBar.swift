@@ -26,8 +26,8 @@ package final class ProgressBar: Sendable {
             && variables["KUBARIUM_SCREEN_READER"] == nil
     }
 
-    /// Shows that `done` of `total` are done. The first call starts the second without a bar, and
-    /// the call that has all done takes the bar away.
+    /// Shows that `done` of `total` are done. The bar appears one second after the first call, and
+    /// disappears when `done` reaches `total`.
     package func show(_ done: Int, of total: Int) {
         guard done < total else { return clear() }
         state.withLock { state in

@@ -30,13 +30,13 @@ struct PartialJudge {
 
     init(
         _ lab: Lab, commands: [Transcript.Command], on console: any Console, texts: Texts,
-        window: Int?
+        programs: Set<String>, window: Int?
     ) {
         (self.lab, self.commands, self.console, self.texts) = (lab, commands, console, texts)
         (steps, shown) = (StepsInAnyOrder(lab), ShownProgress(lab))
         shown.survey(commands)
         outputs = OutputJudge(
-            lab, on: console, texts: texts, programs: Judge.programs(of: lab), window: window,
+            lab, on: console, texts: texts, programs: programs, window: window,
             isFromPrompt: shown.hasEndings)
         isDone = Array(repeating: false, count: lab.steps.count)
         isSettled = isDone

@@ -96,7 +96,7 @@ package struct SubmissionJudge {
         else { return lostAll(.failed, first.oneLine(texts), line: first.line) }
         var judge = PartialJudge(
             lab, commands: TakenBack.removed(from: transcript.commands), on: console, texts: texts,
-            window: screen.window)
+            programs: programs, window: screen.window)
         let steps = judge.judge(first: first, lost: step)
         return Verdict(
             .failed, steps: steps, reason: first.oneLine(texts),

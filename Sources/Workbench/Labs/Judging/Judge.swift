@@ -143,7 +143,7 @@ package struct Judge {
         }
         let event = matcher.take(command, output: output, exitCode: exitCode, in: console)
         if case .stepTyped = event, lab.format == 1, let finding = settleStep() { return finding }
-        if matcher.onlyStatesAreLeft { _ = settleIfTyped() }
+        _ = settleIfTyped()
         return nil
     }
 

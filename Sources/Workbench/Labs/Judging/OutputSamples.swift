@@ -1,9 +1,9 @@
 /// What one command shows at several paces; decides whether a learner's output lies among them.
 ///
 /// ```
-/// pauses of 2 s    kube-proxy  pid=20024  ESTAB
-/// pauses of 9 s    kube-proxy  pid=20031  ESTAB     the number moves, so it may be any
-///                  kube-proxy  pid=20031  LISTEN    not in all, so it may be missing
+/// pauses of 2 s    requests 14
+/// pauses of 9 s    requests 31      the samples disagree, so any number passes
+///                  alert firing     only one sample has this line, so it may be missing
 /// ```
 /// **Invariants**
 /// 1. Each claimed line is a line of a sample, but for numbers in which the samples disagree.

@@ -51,7 +51,7 @@ enum TimingNoise {
             guard unordered(claimed[block]) == unordered(replayed[block]) else { continue }
             for index in block { (claimed[index], replayed[index]) = ("", "") }
         }
-        // In protobuf they have no lines of their own.
+        // In protobuf the managers are not on separate lines, so all bytes may be in any order.
         if isBinary, claimed.flatMap(\.utf8).sorted() == replayed.flatMap(\.utf8).sorted() {
             claimed = replayed
         }
