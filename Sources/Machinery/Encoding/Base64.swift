@@ -27,8 +27,13 @@ package enum Base64 {
 
     /// The URL-safe alphabet without padding, as tokens use it.
     package static func encodeURL(_ bytes: [UInt8]) -> String {
-        let standard = Array(encode(bytes).utf8).prefix { $0 != UInt8(ascii: "=") }
-        return String(decoding: standard.map(urlSafe), as: UTF8.self)
+        encode(bytes).withBytes { standard in
+            String(unsafeUninitializedCapacity: standard.count) { text in
+                let count = (bytes.count * 4 + 2) / 3
+                for index in 0..<count { text[index] = urlSafe(standard[index]) }
+                return count
+            }
+        }
     }
 
     /// Nil if `text` is not of the URL-safe alphabet, or is padded.

@@ -1,12 +1,18 @@
 extension UnsafeBufferPointer<UInt8> {
     /// The offset at which the bytes of `part` first occur.
     fileprivate func firstOffset(of part: String) -> Int? {
-        var part = part
-        return part.withUTF8 { wanted in
+        part.withBytes { wanted in
             guard let first = wanted.first else { return 0 }
-            return stride(from: 0, through: count - wanted.count, by: 1).first { start in
-                self[start] == first && wanted.indices.allSatisfy { self[start + $0] == wanted[$0] }
+            var start = 0
+            while start <= count - wanted.count {
+                if self[start] == first,
+                    wanted.indices.allSatisfy({ self[start + $0] == wanted[$0] })
+                {
+                    return start
+                }
+                start += 1
             }
+            return nil
         }
     }
 }

@@ -45,7 +45,10 @@ package enum GoText {
 
     /// Go's `%q`: double quotes, and escapes for whatever does not print.
     package static func quoted(_ text: String) -> String {
-        "\"" + text.unicodeScalars.map(escaped).joined() + "\""
+        let isPlain = text.utf8.allSatisfy { 0x20..<0x7f ~= $0 && $0 != 0x22 && $0 != 0x5c }
+        return String(joining: [
+            "\"", isPlain ? text : text.unicodeScalars.map(escaped).joined(), "\"",
+        ])
     }
 
     /// Go's `%q` of bytes that may not be UTF-8.

@@ -15,13 +15,19 @@ package struct HTTPHeaders: Sendable {
             return nil
         }
         set {
-            let place = fields.firstIndex { Self.areSame($0.name, name) } ?? fields.count
+            guard let place = fields.firstIndex(where: { Self.areSame($0.name, name) }) else {
+                if let newValue { append(name, newValue) }
+                return
+            }
             fields.removeAll { Self.areSame($0.name, name) }
             if let newValue { fields.insert((name, newValue), at: place) }
         }
     }
 
-    package mutating func append(_ name: String, _ value: String) { fields.append((name, value)) }
+    package mutating func append(_ name: String, _ value: String) {
+        if fields.isEmpty { fields.reserveCapacity(4) }
+        fields.append((name, value))
+    }
 
     package func all(_ name: String) -> [String] {
         fields.filter { Self.areSame($0.name, name) }.map(\.value)
@@ -30,7 +36,7 @@ package struct HTTPHeaders: Sendable {
     /// Names are ASCII (RFC 9110), so their bytes are compared, without making strings.
     private static func areSame(_ left: String, _ right: String) -> Bool {
         guard left.utf8.count == right.utf8.count else { return false }
-        if left == right { return true }
+        if left.hasSameBytes(as: right) { return true }
         for (first, second) in zip(left.utf8, right.utf8) where first != second {
             let isLetter = 0x61...0x7a ~= first | 0x20
             guard isLetter, first | 0x20 == second | 0x20 else { return false }

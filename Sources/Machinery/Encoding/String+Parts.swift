@@ -12,14 +12,14 @@ extension String {
 
     /// The usual case, many times faster than `split`.
     private func parts(at separator: UInt8, omittingEmpty: Bool) -> [String] {
-        var text = self
-        return text.withUTF8 { bytes in
+        withBytes { bytes in
             var (parts, start) = ([String](), 0)
             parts.reserveCapacity(8)
-            for end in 0...bytes.count where end == bytes.count || bytes[end] == separator {
+            while start <= bytes.count {
+                var end = start
+                while end < bytes.count, bytes[end] != separator { end &+= 1 }
                 if end > start || !omittingEmpty {
-                    let part = UnsafeBufferPointer(rebasing: bytes[start..<end])
-                    parts.append(String(decoding: part, as: UTF8.self))
+                    parts.append(String(utf8: UnsafeBufferPointer(rebasing: bytes[start..<end])))
                 }
                 start = end + 1
             }

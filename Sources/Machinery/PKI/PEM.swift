@@ -5,10 +5,8 @@ package enum PEM {
     /// Lines of 64 characters between `-----BEGIN type-----` and `-----END type-----`.
     package static func encode(_ der: [UInt8], as type: String) -> String {
         var text = "-----BEGIN \(type)-----\n"
-        var rest = Substring(Base64.encode(der))
-        while !rest.isEmpty {
-            text += rest.prefix(64) + "\n"
-            rest = rest.dropFirst(64)
+        for start in stride(from: 0, to: der.count, by: 48) {
+            text += Base64.encode(Array(der[start...].prefix(48))) + "\n"
         }
         return text + "-----END \(type)-----\n"
     }

@@ -114,7 +114,12 @@ package struct CivilTime: Hashable, Sendable {
             text.append(UInt8(ascii: mark))
             append(number, width)
         }
-        append(year, 4)
+        if 0...9999 ~= year {
+            append(year / 100, 2)
+            append(year % 100, 2)
+        } else {
+            append(year, 4)
+        }
         append("-", month, 2)
         append("-", day, 2)
         append("T", hour, 2)

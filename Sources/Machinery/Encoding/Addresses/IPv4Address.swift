@@ -34,7 +34,22 @@ package struct IPv4Address: Hashable, Comparable, Sendable, CustomStringConverti
     package var isLoopback: Bool { bits >> 24 == 127 }
 
     package var description: String {
-        "\(bits >> 24).\(bits >> 16 & 255).\(bits >> 8 & 255).\(bits & 255)"
+        // Every request names its sender, and interpolation takes ten times as long.
+        String(unsafeUninitializedCapacity: 15) { text in
+            var end = 0
+            func append(_ byte: UInt8) {
+                text[end] = byte
+                end += 1
+            }
+            for shift in stride(from: 24, through: 0, by: -8) {
+                let number = UInt8(truncatingIfNeeded: bits >> shift)
+                if number >= 100 { append(UInt8(ascii: "0") + number / 100) }
+                if number >= 10 { append(UInt8(ascii: "0") + number / 10 % 10) }
+                append(UInt8(ascii: "0") + number % 10)
+                if shift > 0 { append(UInt8(ascii: ".")) }
+            }
+            return end
+        }
     }
 
     package static func < (left: IPv4Address, right: IPv4Address) -> Bool { left.bits < right.bits }

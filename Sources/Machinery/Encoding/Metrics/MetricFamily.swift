@@ -23,14 +23,18 @@ package struct MetricFamily: Sendable {
         /// `values` are those of the family's `labels`, in that order.
         package init(_ values: [String]) {
             var hash = FNV1a64()
-            for var value in values {
-                value.withUTF8 { for byte in $0 { hash.combine(number: UInt64(byte)) } }
-                hash.combine(number: .max)
-            }
+            for value in values { hash.combine(number: value.byteHash) }
             (digest, self.values) = (hash.value, values)
         }
 
         package func hash(into hasher: inout Hasher) { hasher.combine(digest) }
+
+        package static func == (left: Series, right: Series) -> Bool {
+            left.values.count == right.values.count
+                && left.values.indices.allSatisfy {
+                    left.values[$0].hasSameBytes(as: right.values[$0])
+                }
+        }
     }
 
     package let name: String

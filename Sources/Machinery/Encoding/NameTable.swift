@@ -1,0 +1,99 @@
+/// A dictionary whose keys are names, compared by their bytes.
+///
+/// A lookup costs about a sixth of one in `Dictionary`, which hashes with SipHash. Use it where
+/// every request looks up many names: the fields of a type, the entries of a directory.
+///
+/// **Invariants**
+/// 1. The number of slots is zero or a power of two, and at most three quarters are taken.
+/// 2. No slot is empty between the one that a name's hash selects and the one that holds the name.
+@usableFromInline
+package struct NameTable<Value: Sendable>: Sendable {
+    /// Not an optional itself, because reading the name of one would copy its value.
+    @usableFromInline struct Slot: Sendable {
+        /// Of the name, and never 0; 0 in an empty slot.
+        @usableFromInline var hash = 0
+        @usableFromInline var name = ""
+        @usableFromInline var value: Value?
+
+        @inlinable init() {}
+    }
+
+    @usableFromInline var slots: [Slot] = []
+    @usableFromInline var taken = 0
+
+    /// An empty table.
+    @inlinable package init() {}
+
+    @inlinable package var count: Int { taken }
+    @inlinable package var isEmpty: Bool { taken == 0 }
+    /// **Order**: unspecified, but the same as that of `values`.
+    @inlinable package var names: [String] { slots.compactMap { $0.hash == 0 ? nil : $0.name } }
+    @inlinable package var values: [Value] { slots.compactMap { $0.value } }
+
+    /// The value called `name`; assigning nil removes it.
+    @inlinable package subscript(name: String) -> Value? {
+        get {
+            guard let place = place(of: name) else { return nil }
+            return slots[place].value
+        }
+        _modify {
+            let place = place(of: name)
+            var value = place.flatMap { slots[$0].value.take() }
+            defer { put(value, name, at: place) }
+            yield &value
+        }
+    }
+
+    @inlinable static func hash(_ name: String) -> Int {
+        Int(truncatingIfNeeded: name.byteHash) | .min
+    }
+
+    /// `number` modulo the number of slots.
+    @inlinable func wrapped(_ number: Int) -> Int { number & (slots.count &- 1) }
+
+    @inlinable func place(of name: String) -> Int? {
+        if isEmpty { return nil }
+        let hash = Self.hash(name)
+        var place = wrapped(hash)
+        while slots[place].hash != 0 {
+            if slots[place].hash == hash, slots[place].name.hasSameBytes(as: name) { return place }
+            place = wrapped(place &+ 1)
+        }
+        return nil
+    }
+
+    /// `place` is the slot of the name, whose value was taken out; nil for a new name.
+    @inlinable mutating func put(_ value: Value?, _ name: String, at place: Int?) {
+        if let place {
+            if let value { slots[place].value = value } else { empty(place) }
+        } else if let value {
+            taken += 1
+            if 4 * taken > 3 * slots.count {
+                let old = slots
+                slots = Array(repeating: Slot(), count: max(4, 2 * old.count))
+                for slot in old where slot.hash != 0 { insert(slot) }
+            }
+            var slot = Slot()
+            (slot.hash, slot.name, slot.value) = (Self.hash(name), name, value)
+            insert(slot)
+        }
+    }
+
+    @inlinable mutating func insert(_ slot: Slot) {
+        var place = wrapped(slot.hash)
+        while slots[place].hash != 0 { place = wrapped(place &+ 1) }
+        slots[place] = slot
+    }
+
+    /// Keeps invariant 2 by inserting the names that follow the emptied slot again.
+    @inlinable mutating func empty(_ gap: Int) {
+        taken -= 1
+        slots[gap] = Slot()
+        var place = wrapped(gap + 1)
+        while slots[place].hash != 0 {
+            let slot = exchange(&slots[place], with: Slot())
+            insert(slot)
+            place = wrapped(place + 1)
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import Encoding
+import Testing
+
+@Suite("Strings by their bytes")
+struct StringBytesTests {
+    /// Every length around the 15 bytes that lie inline, with and without bytes beyond ASCII.
+    private static let texts = ["", "é", "e\u{301}", "\0"].flatMap { start in
+        (0...33).map { start + String("abcdefghijklmnopqrstuvwxyz0123456789".prefix($0)) }
+    }
+
+    /// The same bytes on the heap, even if they would fit inline.
+    private static func stored(_ text: String) -> String {
+        var copy = ""
+        copy.reserveCapacity(100)
+        for scalar in text.unicodeScalars { copy.unicodeScalars.append(scalar) }
+        return copy
+    }
+
+    @Test("two strings have the same bytes, and then the same hash, wherever the bytes lie")
+    func comparing() {
+        for left in Self.texts {
+            let same = Self.texts.filter { $0.utf8.elementsEqual(left.utf8) }
+            #expect(Self.texts.filter(left.hasSameBytes(as:)) == same)
+            #expect(Self.texts.filter(Self.stored(left).hasSameBytes(as:)) == same)
+            for names in [Self.texts, Self.texts.map(Self.stored)] {
+                let expected = names.firstIndex { $0.utf8.elementsEqual(left.utf8) }
+                for name in [left, Self.stored(left)] {
+                    #expect(name.firstPosition(in: names.indices) { names[$0] } == expected)
+                }
+            }
+            #expect(left.byteHash == Self.stored(left).byteHash)
+        }
+    }
+
+    @Test("a string that is built from bytes behaves like one that the standard library decodes")
+    func building() {
+        for bytes in Self.texts.map({ Array($0.utf8) }) + [[0x61, 0xff], [0xc3]] {
+            let built = bytes.withUnsafeBufferPointer { String(utf8: $0) }
+            let decoded = String(decoding: bytes, as: UTF8.self)
+            #expect(built == decoded && built.hashValue == decoded.hashValue)
+            #expect(Array((built + "!").utf8) == Array(decoded.utf8) + [0x21])
+        }
+    }
+
+    @Test("parts are joined with and without a byte before each")
+    func joining() {
+        #expect(String(joining: Self.texts) == Self.texts.joined())
+        #expect(String(joining: ["etc", "", "é"], each: UInt8(ascii: "/")) == "/etc//é")
+        #expect(String(joining: []) == "")
+    }
+
+    @Test("a NameTable holds what a Dictionary holds after any sequence of changes")
+    func table() {
+        var (table, model) = (NameTable<Int>(), [String: Int]())
+        var hash = FNV1a64()
+        for step in 0..<20_000 {
+            hash.combine([UInt8(truncatingIfNeeded: step)])
+            let number = Int(hash.value >> 32) % (1 + step / 100)
+            let name = String(repeating: "long-", count: number % 5) + String(number)
+            #expect(table[name] == model[name])
+            let value = hash.value >> 20 & 3 == 0 ? nil : step
+            (table[name], model[name]) = (value, value)
+        }
+        #expect(table.count == model.count)
+        #expect(Dictionary(uniqueKeysWithValues: zip(table.names, table.values)) == model)
+    }
+}
