@@ -82,6 +82,34 @@ struct JSONTests {
         #expect(error(text) == message)
     }
 
+    @Test(
+        "a character is escaped at any position of a string of any length",
+        arguments: [
+            ("\"", #"\""#), ("\\", #"\\"#), ("\n", #"\n"#), ("\0", #"\u0000"#),
+            ("\u{1f}", #"\u001f"#),
+            ("<", #"\u003c"#), (">", #"\u003e"#), ("&", #"\u0026"#), ("\u{2028}", #"\u2028"#),
+            ("\u{2029}", #"\u2029"#), ("€", "€"), (" ", " "), ("\u{7f}", "\u{7f}"),
+        ])
+    func escapePositions(character: String, escape: String) {
+        for before in (0...17).map({ String(repeating: "a", count: $0) }) {
+            for after in (0...9).map({ String(repeating: "z", count: $0) }) {
+                let text = JSONWriter.text(.string(before + character + after))
+                #expect(text == "\"" + before + escape + after + "\"")
+            }
+        }
+    }
+
+    @Test("a long list whose items share parts is written like its items one by one")
+    func sharedParts() {
+        let parts: [Value] = (0..<700).map { ["b": .int($0), "a": ["<": []]] }
+        let items: [Value] = (0..<2000).map { ["z": parts[$0 % 700], "same": parts[0]] }
+        for sortsKeys in [false, true] {
+            let each = items.map { JSONWriter.text($0, sortedKeys: sortsKeys) }
+            let whole = JSONWriter.text(.array(items), sortedKeys: sortsKeys)
+            #expect(whole == "[" + each.joined(separator: ",") + "]")
+        }
+    }
+
     @Test("pretty forms are the server's and kubectl's")
     func pretty() throws {
         let value: Value = ["kind": "Pod", "apiVersion": "v1", "spec": [:], "items": [1, [:]]]

@@ -9,14 +9,11 @@ package struct JSONWriter: ~Copyable {
     private let indent: Int
     private let sortsKeys: Bool
     private let escapesHTML: Bool
-    /// A bit for each character below `@` that stands in a string only as an escape.
-    private let escapes: UInt64
+    private var written = WrittenObjects()
 
     private init(indent: Int, sortsKeys: Bool, escapesHTML: Bool) {
         (self.indent, self.sortsKeys, self.escapesHTML) = (indent, sortsKeys, escapesHTML)
-        output = OutputBytes(capacity: 4096)
-        let control: UInt64 = 0xFFFF_FFFF
-        escapes = (escapesHTML ? "\"<>&" : "\"").utf8.reduce(control) { $0 | 1 << UInt64($1) }
+        output = OutputBytes(capacity: 1000)
     }
 
     /// One line without spaces. `escapesHTML` writes `<`, `>` and `&` as `\u003c` and so on.
@@ -62,16 +59,26 @@ package struct JSONWriter: ~Copyable {
         case .array(let items): items.withUnsafeBufferPointer { write($0, depth: depth) }
         case .object(let object):
             // Through buffers, which retain no member: a list has millions.
-            (sortsKeys ? object.sorted : object).members.withUnsafeBufferPointer {
-                write($0, depth: depth)
+            (sortsKeys ? object.sorted : object).members.withUnsafeBufferPointer { members in
+                if let earlier = written[members] { return output.appendAgain(earlier) }
+                let start = output.count
+                write(members, depth: depth)
+                written[members] = start..<output.count
             }
         }
     }
 
     private mutating func write(_ items: UnsafeBufferPointer<Value>, depth: Int) {
+        // Indented text depends on its depth, and a sorted copy is freed while the writer runs.
+        if items.count >= WrittenObjects.itemsMin, indent == 0, !sortsKeys { written.start() }
         output.append(UInt8(ascii: "["))
+        let start = output.count
         for index in items.indices {
             if index > 0 { output.append(UInt8(ascii: ",")) }
+            // The first items tell about how long the list is; doubling would copy it many times.
+            if index == WrittenObjects.itemsMin {
+                output.reserve(min((output.count - start) / index * items.count, 1 << 26))
+            }
             newLine(depth + 1)
             write(items[index], depth: depth + 1)
         }
@@ -99,44 +106,62 @@ package struct JSONWriter: ~Copyable {
         output.append(UInt8(ascii: " "), times: depth * indent)
     }
 
-    /// Most strings have nothing to escape: they are copied whole, and looked at afterwards.
+    /// Most strings have nothing to escape, and are copied whole.
     private mutating func write(_ text: String) {
         output.append(UInt8(ascii: "\""))
-        let start = output.count
-        let wasPlain = text.utf8.withContiguousStorageIfAvailable { bytes in
-            output.append(bytes)
-            return isPlain(bytes)
-        }
-        if wasPlain != true {
-            output.cut(to: start)
-            writeEscaped(text)
+        if let (low, high, count) = text.inlineASCII, Self.isPlain(low, count: count),
+            Self.isPlain(high, count: count - 8)
+        {
+            output.append(low, high, count: count)
+        } else {
+            text.withBytes { bytes in
+                let isPlain = stride(from: 0, to: bytes.count, by: 8).allSatisfy {
+                    Self.isPlain(bytes.word(at: $0), count: bytes.count - $0)
+                }
+                if isPlain { output.append(bytes) } else { writeEscaped(bytes) }
+            }
         }
         output.append(UInt8(ascii: "\""))
     }
 
-    /// 0xE2 begins U+2028 and U+2029, which JavaScript takes for line ends.
-    private func isPlain(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
-        var found: UInt64 = 0
-        for byte in bytes {
-            found |= byte < 64 ? escapes &>> UInt64(byte) : byte == 0x5C || byte == 0xE2 ? 1 : 0
+    /// Whether the first `count` bytes of `word` are ASCII that never needs an escape.
+    ///
+    /// It tests all bytes at once: subtracting from a smaller byte sets that byte's highest bit.
+    private static func isPlain(_ word: UInt64, count: Int) -> Bool {
+        if count <= 0 { return true }
+        let ones: UInt64 = 0x0101_0101_0101_0101
+        func equal(_ word: UInt64, _ scalar: Unicode.Scalar) -> UInt64 {
+            (word ^ ones &* UInt64(scalar.value)) &- ones
         }
-        return found & 1 == 0
+        // With one more bit set, `"` is `&` and `<` is `>`.
+        let found =
+            word | (word &- ones &* 0x20) | equal(word | ones &* 4, "&")
+            | equal(word | ones &* 2, ">")
+            | equal(word, "\\")
+        return found & (ones &* 0x80) &>> UInt64(64 - 8 * min(8, count)) == 0
     }
 
-    private mutating func writeEscaped(_ text: String) {
-        for scalar in text.unicodeScalars {
-            switch scalar {
-            case "\"": output.append(#"\""#)
-            case "\\": output.append(#"\\"#)
-            case "\n": output.append(#"\n"#)
-            case "\r": output.append(#"\r"#)
-            case "\t": output.append(#"\t"#)
-            case "\u{08}": output.append(#"\b"#)
-            case "\u{0C}": output.append(#"\f"#)
-            case "\u{00}"..<"\u{20}", "\u{2028}", "\u{2029}": writeCode(scalar.value)
+    private mutating func writeEscaped(_ bytes: UnsafeBufferPointer<UInt8>) {
+        var index = 0
+        while index < bytes.count {
+            let byte = bytes[index]
+            index += 1
+            switch Unicode.Scalar(byte) {
+            case "\"": output.append(#"\""# as StaticString)
+            case "\\": output.append(#"\\"# as StaticString)
+            case "\n": output.append(#"\n"# as StaticString)
+            case "\r": output.append(#"\r"# as StaticString)
+            case "\t": output.append(#"\t"# as StaticString)
+            case "\u{08}": output.append(#"\b"# as StaticString)
+            case "\u{0C}": output.append(#"\f"# as StaticString)
+            case "\u{00}"..<"\u{20}": writeCode(UInt32(byte))
             case "<", ">", "&":
-                if escapesHTML { writeCode(scalar.value) } else { output.append(String(scalar)) }
-            default: output.append(String(scalar))
+                if escapesHTML { writeCode(UInt32(byte)) } else { output.append(byte) }
+            // The UTF-8 of U+2028 and U+2029, which JavaScript takes for line ends.
+            case "\u{E2}" where bytes[index] == 0x80 && bytes[index + 1] | 1 == 0xA9:
+                writeCode(0x2028 + UInt32(bytes[index + 1] & 1))
+                index += 2
+            default: output.append(byte)
             }
         }
     }

@@ -44,10 +44,23 @@ struct OutputBytes: ~Copyable {
         count += times
     }
 
-    /// Takes back what was written behind the first `length` bytes.
-    mutating func cut(to length: Int) { count = min(count, length) }
+    /// Appends the first `length` bytes of two words.
+    mutating func append(_ low: UInt64, _ high: UInt64, count length: Int) {
+        reserve(16)
+        UnsafeMutableRawPointer(start + count).storeBytes(
+            of: (low, high), as: (UInt64, UInt64).self)
+        count += length
+    }
 
-    private mutating func reserve(_ more: Int) {
+    /// Appends bytes that were written before.
+    mutating func appendAgain(_ earlier: Range<Int>) {
+        reserve(earlier.count)
+        (start + count).update(from: start + earlier.lowerBound, count: earlier.count)
+        count += earlier.count
+    }
+
+    /// Makes room for `more` bytes.
+    mutating func reserve(_ more: Int) {
         if count + more > capacity { grow(to: max(2 * capacity, count + more)) }
     }
 
