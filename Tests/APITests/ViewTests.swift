@@ -15,7 +15,7 @@ struct ViewTests {
         pod.status[condition: "Ready"] = PodCondition(type: "Ready", isTrue: false)
         let text = JSONWriter.text(pod.value)
         let expected =
-            #"{"apiVersion":"v1","kind":"Pod","metadata":{"name":"web","namespace":"default"},"spec":{"#
+            #"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"web","namespace":"default"},"spec":{"#
             + #""containers":[{"name":"c","image":"nginx","unknown":1,"resources":{"requests":{"cpu":"100m"}}}],"#
             + #""nodeName":"n1"},"status":{"conditions":[{"type":"Ready","status":"False"}]}}"#
         #expect(text == expected)

@@ -17,7 +17,10 @@ package struct Field {
     }
 
     /// A member of the object, whether it is there or not.
-    package subscript(name: String) -> Field { Field(value[name], path.child(name)) }
+    package subscript(name: String) -> Field {
+        let member = value[name]
+        return Field(member, member.object == nil ? path.leaf(name) : path.child(name))
+    }
 
     /// The same, under the name that messages know it by.
     func named(_ name: String, _ shown: String) -> Field { Field(value[name], path.child(shown)) }

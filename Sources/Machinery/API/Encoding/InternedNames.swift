@@ -1,3 +1,5 @@
+import Encoding
+
 /// One shared string for each long field name of the API.
 ///
 /// Swift keeps strings of up to 15 bytes inline, longer ones on the heap. Without this table each
@@ -37,6 +39,6 @@ enum InternedNames {
                 slot = (slot + 1) & 4095
             }
         }
-        return String(decoding: bytes, as: UTF8.self)
+        return String(utf8: bytes)
     }
 }

@@ -1,3 +1,5 @@
+import Encoding
+
 /// Reads JSON bytes into a value tree, with the tolerance and the error texts of Go's decoder.
 ///
 /// Members keep their order. If a name appears twice, the later member wins and the name is
@@ -273,8 +275,7 @@ extension JSONParser {
             if byte == UInt8(ascii: "\"") {
                 let text = UnsafeBufferPointer(rebasing: bytes[start..<position])
                 position += 1
-                return interned
-                    ? InternedNames.name(text) : String(decoding: text, as: UTF8.self)
+                return interned ? InternedNames.name(text) : String(utf8: text)
             }
             if byte == UInt8(ascii: "\\") { return try escapedString(from: start) }
             if byte < 0x20 { throw .invalid(byte, "in string literal", at: position) }

@@ -1,3 +1,5 @@
+import Encoding
+
 /// Gathers the members of an object while its text is read; a name given twice keeps its place.
 struct MemberCollector {
     private(set) var members: [Object.Member] = []
@@ -22,7 +24,9 @@ struct MemberCollector {
 
     private func position(of name: String) -> Int? {
         if members.count >= EncodingLimits.memberWalkMax { return positions[name] }
-        for index in members.indices where members[index].name == name { return index }
+        for index in members.indices where members[index].name.hasSameBytes(as: name) {
+            return index
+        }
         return nil
     }
 }

@@ -22,22 +22,29 @@ package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
             }
         }
     }
-    private let last: Step
+    private let steps: Step
+    /// A last member that is not among `steps` yet, which saves the allocation of a step.
+    private var member: String?
 
-    package init(_ description: String = "") { last = .root(description) }
-    package init(stringLiteral text: String) { last = .root(text) }
-    private init(last: Step) { self.last = last }
+    package init(_ description: String = "") { steps = .root(description) }
+    package init(stringLiteral text: String) { steps = .root(text) }
+    private init(steps: Step, member: String? = nil) { (self.steps, self.member) = (steps, member) }
+
+    private var last: Step { member.map { .child(steps, $0) } ?? steps }
 
     package var description: String { last.text }
 
     /// A member of the object at this path.
-    package func child(_ name: String) -> FieldPath { FieldPath(last: .child(last, name)) }
+    package func child(_ name: String) -> FieldPath { FieldPath(steps: .child(last, name)) }
+
+    /// The same as `child`; cheaper, unless further paths are derived from the result.
+    package func leaf(_ name: String) -> FieldPath { FieldPath(steps: last, member: name) }
 
     /// An item of the list at this path.
-    package func index(_ index: Int) -> FieldPath { FieldPath(last: .index(last, index)) }
+    package func index(_ index: Int) -> FieldPath { FieldPath(steps: .index(last, index)) }
 
     /// A member of the map at this path.
-    package func key(_ key: String) -> FieldPath { FieldPath(last: .key(last, key)) }
+    package func key(_ key: String) -> FieldPath { FieldPath(steps: .key(last, key)) }
 
     package static func == (left: FieldPath, right: FieldPath) -> Bool {
         left.description == right.description

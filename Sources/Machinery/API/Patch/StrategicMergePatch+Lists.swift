@@ -60,15 +60,15 @@ extension StrategicMergePatch {
         _ original: [Value], _ patch: [Value], _ key: String, _ type: TypeSchema?, _ mode: Mode
     ) throws(Status) -> [Value] {
         var result = original
-        var places = Self.places(original, key)
+        var places = ItemPlaces(original, key: key)
         for item in patch {
             guard let name = item[key], let change = item.object else {
                 throw missingKey(item, key)
             }
-            if let index = places[name], let old = result[index].object {
+            if let index = places.place(of: name), let old = result[index].object {
                 result[index] = .object(try merge(old, change, type, mode))
             } else {
-                places[name] = result.count
+                places.add(name, at: result.count)
                 result.append(mode == .obeying ? try Directive.dropped(from: item) : item)
             }
         }
@@ -159,12 +159,13 @@ extension StrategicMergePatch {
         _ items: [Value], by order: [Value], then server: [Value], key: String?
     ) -> [Value] {
         if items.pairsUp(with: order, by: key) { return items }
-        let orderPlaces = places(order, key)
-        let serverPlaces = places(server, key)
-        func place(_ item: Value, _ places: [Value: Int]) -> Int? {
-            identity(item, key).flatMap { places[$0] }
+        let (orderPlaces, serverPlaces) = (
+            ItemPlaces(order, key: key), ItemPlaces(server, key: key)
+        )
+        func place(_ item: Value, _ places: ItemPlaces) -> Int? {
+            ItemPlaces.name(of: item, key: key).flatMap(places.place)
         }
-        func sorted(_ items: [Value], _ places: [Value: Int]) -> [Value] {
+        func sorted(_ items: [Value], _ places: ItemPlaces) -> [Value] {
             let ranked = items.enumerated().map { entry in
                 (entry.element, place(entry.element, places) ?? Int.max, entry.offset)
             }
@@ -183,21 +184,5 @@ extension StrategicMergePatch {
             }
         }
         return result + named + others
-    }
-
-    private static func identity(_ item: Value, _ key: String?) -> Value? {
-        guard let key else { return item }
-        return item[key]
-    }
-
-    /// Where each key (or scalar) stands first.
-    static func places(_ items: [Value], _ key: String?) -> [Value: Int] {
-        var places: [Value: Int] = [:]
-        for (index, item) in items.enumerated() {
-            if let identity = identity(item, key), places[identity] == nil {
-                places[identity] = index
-            }
-        }
-        return places
     }
 }

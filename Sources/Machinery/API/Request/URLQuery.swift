@@ -27,12 +27,11 @@ package enum URLQuery {
 
     /// Path and pairs of `/api/v1/pods?watch=1`; a fragment is dropped.
     package static func split(_ target: String) -> (path: String, query: [Pair]) {
-        let withoutFragment = target.prefix { $0 != "#" }
-        guard let mark = withoutFragment.firstIndex(of: "?") else {
-            return (String(withoutFragment), [])
+        let withoutFragment = target.splitOnce("#")?.0 ?? target
+        guard let (path, query) = withoutFragment.splitOnce("?") else {
+            return (withoutFragment, [])
         }
-        let query = withoutFragment[withoutFragment.index(after: mark)...]
-        return (String(withoutFragment[..<mark]), parse(String(query)))
+        return (path, parse(query))
     }
 
     /// All but letters, digits and `-._~` as `%XX`.

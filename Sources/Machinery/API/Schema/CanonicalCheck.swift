@@ -18,9 +18,7 @@ struct CanonicalCheck {
             else { return false }
             let before = known?.member(form.fields[position].name, near: index)
             guard isCanonical(object.members[index].value, form.fields[position], like: before)
-            else {
-                return false
-            }
+            else { return false }
             if form.fields[position].zero.isWritten { written += 1 }
             cursor = position + 1
         }

@@ -118,6 +118,7 @@ struct ObjectDecoder {
         for (index, member) in object.enumerated() {
             cursor = type.position(of: member.name, from: cursor) ?? cursor
             let before = known?.member(member.name, near: index)
+            if before?.isIdentical(to: member.value) == true { continue }
             guard
                 let value = try canonicalMember(member, type.fields[cursor], type, like: before)
             else { continue }
@@ -130,9 +131,9 @@ struct ObjectDecoder {
     /// Whether the members are known, stand in the type's order and hold nothing to drop or add.
     private func isInOrder(_ object: Object, _ type: TypeSchema) -> Bool {
         var (cursor, written) = (0, 0)
-        for (name, value) in object {
-            guard let position = type.position(of: name, from: cursor),
-                !isDropped(value, type.fields[position])
+        for index in object.indices {
+            guard let position = type.position(of: object.members[index].name, from: cursor),
+                !isDropped(object.members[index].value, type.fields[position])
             else { return false }
             if type.fields[position].zero.isWritten { written += 1 }
             cursor = position + 1
@@ -147,9 +148,15 @@ struct ObjectDecoder {
         positions.reserveCapacity(object.count + 2)
         members.reserveCapacity(object.count + 2)
         func insert(_ value: Value, at position: Int) {
-            let index = positions.lastIndex { $0 < position }.map { $0 + 1 } ?? 0
-            positions.insert(position, at: index)
-            members.insert((type.fields[position].name, value), at: index)
+            positions.append(position)
+            members.append((type.fields[position].name, value))
+            // Most members come in order, and need no swap.
+            var index = positions.count - 1
+            while index > 0, positions[index - 1] >= position {
+                positions.swapAt(index - 1, index)
+                members.swapAt(index - 1, index)
+                index -= 1
+            }
         }
         for member in object {
             guard let position = type.position(of: member.name) else {
@@ -214,10 +221,10 @@ struct ObjectDecoder {
     /// A zero value of the wrong type is kept, so that it is reported as an error.
     private static func isZero(_ value: Value, _ type: FieldType) -> Bool {
         switch type {
-        case .string, .bytes: value == ""
-        case .bool: value == false
+        case .string, .bytes: value.string?.isEmpty == true
+        case .bool: value.bool == false
         case .int32, .int64, .double: value == 0
-        case .array: value == []
+        case .array: value.array?.isEmpty == true
         case .object, .map: value.object?.isEmpty == true
         default:
             [.string(""), .int(0), .bool(false), .array([]), .object(Object())].contains(value)

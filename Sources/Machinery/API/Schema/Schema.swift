@@ -14,7 +14,7 @@ package struct Schema: SchemaLookup {
             SchemaText.entries(group: $0, text: SchemaData.text(of: $0) ?? "")
         })
 
-    private var byName: [String: SchemaEntry] = [:]
+    private var byName = NameTable<SchemaEntry>()
     /// The group is the label that the name starts with: `core`, `rbac`.
     private var byKind: [GroupVersionKind: SchemaEntry] = [:]
 
@@ -71,5 +71,5 @@ package struct Schema: SchemaLookup {
     }
 
     /// The unique names of all types, sorted.
-    package var names: [String] { byName.keys.sorted() }
+    package var names: [String] { byName.names.sorted() }
 }

@@ -1,14 +1,11 @@
-import Synchronization
-
 /// One type of a `Schema`, parsed on first use.
 ///
-/// A cluster needs only some of the types, and a command such as `kubectl version` almost none. There
-/// is no lock: if two threads arrive at once, both parse and one result is kept.
+/// A cluster needs only some of the types, and a command such as `kubectl version` almost none.
 final class SchemaEntry: Sendable {
     /// `core/v1.Pod`.
     let name: String
     private let read: @Sendable () -> TypeSchema
-    private let form = AtomicLazyReference<CanonicalForm>()
+    private let form = LazyReference<CanonicalForm>()
 
     init(_ name: String, _ read: @escaping @Sendable () -> TypeSchema) {
         (self.name, self.read) = (name, read)
@@ -17,5 +14,5 @@ final class SchemaEntry: Sendable {
     var schema: TypeSchema { canonicalForm.schema }
 
     /// What `CanonicalCheck` knows of the type.
-    var canonicalForm: CanonicalForm { form.load() ?? form.storeIfNil(CanonicalForm(of: read())) }
+    var canonicalForm: CanonicalForm { form.value ?? form.keep(CanonicalForm(of: read())) }
 }

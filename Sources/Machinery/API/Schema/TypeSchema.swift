@@ -1,3 +1,5 @@
+import Encoding
+
 /// One type of the API: its fields in the order in which the API server writes them.
 ///
 /// Read by `SchemaText` from `SchemaData`, which `make generate` writes from facts read off a running
@@ -17,14 +19,13 @@ package final class TypeSchema: Sendable {
     let alwaysWritten: [Int]
 
     private let names: [String]
-    private let positions: [String: Int]
+    private let positions: NameTable<Int>
 
     package init(name: String, fields: [FieldSchema], isAtomic: Bool = false) {
         self.name = name
         self.fields = fields
         self.isAtomic = isAtomic
-        positions = Dictionary(
-            fields.enumerated().map { ($1.name, $0) }, uniquingKeysWith: { first, _ in first })
+        positions = fields.indices.reversed().reduce(into: NameTable()) { $0[fields[$1].name] = $1 }
         names = fields.map(\.name)
         alwaysWritten = fields.indices.filter { fields[$0].zero.isWritten }
         wireOrder = fields.indices
@@ -39,8 +40,9 @@ package final class TypeSchema: Sendable {
 
     /// The same among the fields from `start` on; faster where it is one of the next.
     func position(of name: String, from start: Int) -> Int? {
-        let length = name.utf8.count
-        return (start..<names.count).first { names[$0].utf8.count == length && names[$0] == name }
+        names.withUnsafeBufferPointer { names in
+            name.firstPosition(in: start..<names.count) { names[$0] }
+        }
     }
 }
 

@@ -19,7 +19,13 @@ package struct Object: Sendable {
         self.members = []
         self.members.reserveCapacity(members.count)
         guard members.count > Self.few else {
-            for (name, value) in members { put(value, name, at: position(of: name)) }
+            for (name, value) in members {
+                if let index = position(of: name) {
+                    self.members[index].value = value
+                } else {
+                    self.members.append((name, value))
+                }
+            }
             return
         }
         var places: [String: Int] = [:]
@@ -77,26 +83,42 @@ package struct Object: Sendable {
             return
         }
         isSorted = isSorted && members.last?.name ?? "" < name
+        // Growing from one member to four would take three allocations.
+        if members.isEmpty { members.reserveCapacity(4) }
         members.append((name, value))
         if members.count == Self.few + 1 { noteOrder() }
     }
 
     private func position(of name: String) -> Int? {
-        if isSorted {
-            let index = members.indices.partitioningIndex { members[$0].name >= name }
-            return index < members.count && members[index].name == name ? index : nil
+        if isSorted { return bisected(name) }
+        // By position, which retains no member.
+        return members.withUnsafeBufferPointer { members in
+            name.firstPosition(in: members.indices) { members[$0].name }
         }
-        // By position, which retains no member; lengths are compared first, which needs no call.
-        let length = name.utf8.count
-        for index in members.indices
-        where members[index].name.utf8.count == length && members[index].name == name {
-            return index
-        }
-        return nil
+    }
+
+    @inline(never)
+    private func bisected(_ name: String) -> Int? {
+        let index = members.indices.partitioningIndex { members[$0].name >= name }
+        return index < members.count && members[index].name == name ? index : nil
     }
 
     /// Up to this many members are simply walked through.
     private static let few = 32
+
+    /// The members whose names pass `isKept`; no copy if all do.
+    package func keeping(_ isKept: (String) -> Bool) -> Object {
+        guard let first = members.indices.first(where: { !isKept(members[$0].name) }) else {
+            return self
+        }
+        var kept: [Member] = []
+        kept.reserveCapacity(members.count - 1)
+        for index in members.indices
+        where index < first || index > first && isKept(members[index].name) {
+            kept.append(members[index])
+        }
+        return Object(uniqueMembers: kept)
+    }
 
     /// The same members in the order of their names.
     package var sorted: Object {
@@ -118,7 +140,7 @@ extension Object: Hashable {
         guard left.count == right.count else { return false }
         if left.sharesMembers(with: right) { return true }
         for index in left.members.indices {
-            if right.members[index].name == left.members[index].name {
+            if right.members[index].name.hasSameBytes(as: left.members[index].name) {
                 guard right.members[index].value == left.members[index].value else { return false }
             } else if left.count > few {
                 return left.sorted.elementsEqual(right.sorted, by: ==)
@@ -136,7 +158,7 @@ extension Object: Hashable {
 
     /// As `self[name]`, looked for at `position` first, where a like object has it.
     func member(_ name: String, near position: Int) -> Value? {
-        if position < members.count, members[position].name == name {
+        if position < members.count, members[position].name.hasSameBytes(as: name) {
             return members[position].value
         }
         return self[name]

@@ -1,3 +1,5 @@
+import Encoding
+
 extension Value {
     /// The same value, using the memory of `model` for each part that `model` has at the same place.
     ///
@@ -8,21 +10,31 @@ extension Value {
     /// ```
     /// Below `depth` levels only whole parts are shared, which bounds the cost for deep trees.
     package func sharing(_ model: Value, depth: Int = 6) -> Value {
-        if isWritten(like: model) { return model }
+        differing(from: model, depth: depth) ?? model
+    }
+
+    /// As `sharing`, but nil if the whole value is written like `model`.
+    private func differing(from model: Value, depth: Int) -> Value? {
+        if isIdentical(to: model) { return nil }
         switch (self, model) {
-        case (.array(var items), .array(let others)) where depth > 0:
+        case (.array(let items), .array(let others)) where depth > 0:
+            var shared = items.count == others.count ? nil : items
             for index in 0..<min(items.count, others.count) {
-                items[index] = items[index].sharing(others[index], depth: depth - 1)
+                let item = items[index].differing(from: others[index], depth: depth - 1)
+                if item != nil, shared == nil { shared = others }
+                shared?[index] = item ?? others[index]
             }
-            return .array(items)
+            return shared.map(Value.array)
         case (.object(let object), .object(let other)) where depth > 0:
-            var members = object.members
-            for index in 0..<min(members.count, other.count) {
-                members[index].value = members[index].value.sharing(
-                    other.members[index].value, depth: depth - 1)
+            var shared = object.hasNames(of: other) ? nil : object.members
+            for index in 0..<min(object.count, other.count) {
+                let model = other.members[index].value
+                let value = object.members[index].value.differing(from: model, depth: depth - 1)
+                if value != nil, shared == nil { shared = other.members }
+                shared?[index].value = value ?? model
             }
-            return .object(Object(uniqueMembers: members))
-        default: return self
+            return shared.map { .object(Object(uniqueMembers: $0)) }
+        default: return isWritten(like: model) ? nil : self
         }
     }
 
@@ -34,13 +46,19 @@ extension Value {
             return left.count == right.count
                 && left.indices.allSatisfy { left[$0].isWritten(like: right[$0]) }
         case (.object(let left), .object(let right)):
-            return left.count == right.count
-                && left.indices.allSatisfy { index in
-                    let (own, its) = (left.members[index], right.members[index])
-                    return Value.string(own.name).isIdentical(to: .string(its.name))
-                        && own.value.isWritten(like: its.value)
+            return left.hasNames(of: right)
+                && left.indices.allSatisfy {
+                    left.members[$0].value.isWritten(like: right.members[$0].value)
                 }
         default: return false
         }
+    }
+}
+
+extension Object {
+    /// Whether both have the same names in the same order.
+    fileprivate func hasNames(of other: Object) -> Bool {
+        count == other.count
+            && indices.allSatisfy { members[$0].name.hasSameBytes(as: other.members[$0].name) }
     }
 }

@@ -1,3 +1,5 @@
+import Encoding
+
 /// One JSON value, immutable and shared: the form in which every API object lives.
 ///
 /// The store, the watch cache, informers and controllers all hold the same tree. Copying a value
@@ -44,9 +46,7 @@ extension Value {
         case (.null, .null): true
         case (.bool(let left), .bool(let right)): left == right
         case (.int(let left), .int(let right)): left == right
-        case (.string(let left), .string(let right)):
-            left.utf8.count == right.utf8.count && left == right
-                && left.utf8.elementsEqual(right.utf8)
+        case (.string(let left), .string(let right)): left.hasSameBytes(as: right)
         case (.array(let left), .array(let right)): left.sharesStorage(with: right)
         case (.object(let left), .object(let right)): left.sharesMembers(with: right)
         default: false
@@ -61,6 +61,11 @@ extension Value {
         case .double(let number): Int(exactly: number)
         default: nil
         }
+    }
+
+    /// The first item of a list whose member `key` is `text`, as a condition is found by its type.
+    package func item(where key: String, is text: String) -> Value? {
+        array?.first { $0[key].string?.hasSameBytes(as: text) == true }
     }
 
     /// The members of an object whose values are strings, as labels and annotations are.

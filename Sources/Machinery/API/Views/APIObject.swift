@@ -32,12 +32,14 @@ extension APIObject {
 
     /// A new object of this kind with only a name.
     package init(namespace: String = "", name: String) {
-        self.init([
-            "apiVersion": .string(Self.resource.groupVersion.description),
-            "kind": .string(Self.kind),
-        ])
+        var metadata = ObjectMeta(.object(Object()))
         metadata.name = name
         if !namespace.isEmpty { metadata.namespace = namespace }
+        self.init([
+            "kind": .string(Self.kind),
+            "apiVersion": .string(Self.resource.groupVersion.description),
+            "metadata": metadata.value,
+        ])
     }
 
     package var metadata: ObjectMeta {

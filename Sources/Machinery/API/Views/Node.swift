@@ -27,7 +27,7 @@ package struct NodeStatus: ValueView {
 
     /// The condition called `type`; assigning replaces it in place or appends it.
     package subscript(condition type: String) -> NodeCondition? {
-        get { conditions.first { $0.type == type } }
+        get { value["conditions"]?.item(where: "type", is: type).map { NodeCondition($0) } }
         set { conditions.replace(newValue, where: { $0.type == type }) }
     }
 

@@ -4,7 +4,11 @@ package struct ObjectMeta: ValueView {
     package init(_ value: Value) { self.value = value }
 
     /// The owner that manages this object, if it has one.
-    package var controller: OwnerReference? { ownerReferences.first { $0.controller == true } }
+    package var controller: OwnerReference? {
+        value["ownerReferences"].array?.first { $0["controller"].bool == true }.map {
+            OwnerReference($0)
+        }
+    }
     package var isBeingDeleted: Bool { deletionTimestamp != nil }
 
     /// One of `labels`, without making a dictionary of all.

@@ -5,7 +5,7 @@ package struct PodStatus: ValueView {
 
     /// The condition called `type`; assigning replaces it in place or appends it.
     package subscript(condition type: String) -> PodCondition? {
-        get { conditions.first { $0.type == type } }
+        get { value["conditions"]?.item(where: "type", is: type).map { PodCondition($0) } }
         set { conditions.replace(newValue, where: { $0.type == type }) }
     }
 

@@ -1,0 +1,34 @@
+/// Finds the items of a list by name: the value of their merge key, or the item if there is no key.
+///
+/// The first few names are searched one by one, which is faster than hashing for a pod's conditions.
+struct ItemPlaces {
+    private static let walkedMax = 16
+
+    private var walked: [(name: Value, place: Int)] = []
+    private var hashed: [Value: Int] = [:]
+
+    init(_ items: [Value], key: String?) {
+        walked.reserveCapacity(min(items.count, Self.walkedMax))
+        for (index, item) in items.enumerated() {
+            if let name = Self.name(of: item, key: key) { add(name, at: index) }
+        }
+    }
+
+    /// Nil for an item that lacks the key.
+    static func name(of item: Value, key: String?) -> Value? {
+        guard let key else { return item }
+        return item[key]
+    }
+
+    /// The position of the first item with this name.
+    func place(of name: Value) -> Int? { walked.first { $0.name == name }?.place ?? hashed[name] }
+
+    /// Notes a further item. An earlier one with the same name keeps its place.
+    mutating func add(_ name: Value, at place: Int) {
+        if walked.count < Self.walkedMax {
+            walked.append((name, place))
+        } else if hashed[name] == nil {
+            hashed[name] = place
+        }
+    }
+}
