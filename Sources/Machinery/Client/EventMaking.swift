@@ -6,13 +6,12 @@ extension Event {
     /// The object that an Event is about, as it was then.
     package static func reference<Kind: APIObject>(to object: Kind) -> Value {
         let metadata = object.metadata
-        var reference: Value = [
-            "kind": .string(Kind.kind),
-            "apiVersion": .string(Kind.resource.groupVersion.description),
-        ]
+        // In the order of the schema, so that the API server need not rebuild it.
+        var reference: Value = ["kind": .string(Kind.kind)]
         if !metadata.namespace.isEmpty { reference["namespace"] = .string(metadata.namespace) }
         reference["name"] = .string(metadata.name)
         if !metadata.uid.isEmpty { reference["uid"] = .string(metadata.uid) }
+        reference["apiVersion"] = .string(Kind.resource.groupVersion.description)
         if !metadata.resourceVersion.isEmpty {
             reference["resourceVersion"] = .string(metadata.resourceVersion)
         }

@@ -17,8 +17,10 @@ package final class Informer<Kind: APIObject>: Sendable {
 
         /// The object as it is now, or was last.
         package var object: Kind {
-            switch self {
-            case .added(let object), .updated(_, let object), .deleted(let object): object
+            @specialized(where Kind == Pod) get {
+                switch self {
+                case .added(let object), .updated(_, let object), .deleted(let object): object
+                }
             }
         }
     }
@@ -79,10 +81,12 @@ package final class Informer<Kind: APIObject>: Sendable {
     package func get(_ name: NamespacedName) -> Kind? { state.value.objects[name] }
 
     /// All objects in the order of namespace and name.
+    @specialized(where Kind == Service) @specialized(where Kind == EndpointSlice)
     package func list() -> [Kind] {
         ReconcileCost.counting(state.value.objects.objects, in: reflector.client.simulation)
     }
 
+    @specialized(where Kind == Service)
     package func list(namespace: String) -> [Kind] {
         ReconcileCost.counting(
             state.value.objects.objects(in: namespace), in: reflector.client.simulation)
@@ -93,13 +97,16 @@ package final class Informer<Kind: APIObject>: Sendable {
     // MARK: - Applying
 
     private func replace(_ objects: [Kind]) {
-        let names = Set(objects.map(\.namespacedName))
+        let names = Set(objects.map { $0.namespacedName })
         for object in list() where !names.contains(object.namespacedName) { remove(object) }
         for object in objects { put(object) }
         state.value.hasSynced = true
         synced.wakeAll()
     }
 
+    /// Compiled separately for the kinds that change most: generic code takes several times as long.
+    @specialized(where Kind == Pod) @specialized(where Kind == Node)
+    @specialized(where Kind == EndpointSlice)
     private func put(_ object: Kind) {
         let name = object.namespacedName
         let old = state.value.objects.put(object, name)

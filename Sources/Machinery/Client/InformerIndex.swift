@@ -7,6 +7,8 @@ package import Simulation
 package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Sendable {
     private let simulation: Simulation
     private let groups: Confined<[Key: OrderedObjects<Kind>]>
+    /// The key under which each object is.
+    private let keys: Confined<[NamespacedName: Key]>
 
     /// Objects for which `key` is nil are left out. **Order**: before handlers that read the index.
     package init(
@@ -15,18 +17,22 @@ package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Se
     ) {
         self.simulation = simulation
         groups = Confined(simulation, [:])
-        let keys = Confined<[NamespacedName: Key]>(simulation, [:])
-        informer.onChange { [groups] change in
-            let name = change.object.namespacedName
-            let new: Key? = if case .deleted = change { nil } else { key(change.object) }
-            let old = keys.value[name]
-            if old != new { keys.value[name] = new }
-            if let old, old != new {
-                _ = groups.value[old]?.remove(name)
-                if groups.value[old]?.count == 0 { groups.value[old] = nil }
-            }
-            if let new { _ = groups.value[new, default: OrderedObjects()].put(change.object, name) }
+        keys = Confined(simulation, [:])
+        informer.onChange { [self] change in apply(change, key) }
+    }
+
+    @specialized(where Key == String, Kind == Pod)
+    private func apply(_ change: Informer<Kind>.Change, _ key: (Kind) -> Key?) {
+        let object = change.object
+        let name = object.namespacedName
+        let new: Key? = if case .deleted = change { nil } else { key(object) }
+        let old = keys.value[name]
+        if old != new { keys.value[name] = new }
+        if let old, old != new {
+            _ = groups.value[old]?.remove(name)
+            if groups.value[old]?.count == 0 { groups.value[old] = nil }
         }
+        if let new { _ = groups.value[new, default: OrderedObjects()].put(object, name) }
     }
 
     /// The objects with `key`, in the order of their names.

@@ -163,11 +163,15 @@ package struct KubeClient: Sendable {
         of _: Kind.Type, namespace: String = "", name: String = ""
     ) -> String {
         let resource = Kind.resource
-        var path = resource.group.isEmpty ? "/api/" : "/apis/\(resource.group)/"
-        path += resource.version
-        if Kind.isNamespaced, !namespace.isEmpty { path += "/namespaces/\(namespace)" }
-        path += "/\(resource.resource)"
-        return name.isEmpty ? path : "\(path)/\(name)"
+        var segments: [String] = []
+        segments.reserveCapacity(7)
+        segments.append(resource.group.isEmpty ? "api" : "apis")
+        if !resource.group.isEmpty { segments.append(resource.group) }
+        segments.append(resource.version)
+        if Kind.isNamespaced, !namespace.isEmpty { segments += ["namespaces", namespace] }
+        segments.append(resource.resource)
+        if !name.isEmpty { segments.append(name) }
+        return String(joining: segments, each: UInt8(ascii: "/"))
     }
 
     private func path<Kind: APIObject>(to object: Kind, subresource: String) -> String {

@@ -19,6 +19,7 @@ struct OrderedObjects<Kind: APIObject>: Sendable {
     }
 
     /// Adds an object; returns the one that it replaces.
+    @specialized(where Kind == Pod)
     mutating func put(_ object: Kind, _ name: NamespacedName) -> Kind? {
         let position = position(of: name)
         if has(name, at: position) { return exchange(&objects[position], with: object) }
@@ -49,6 +50,8 @@ struct OrderedObjects<Kind: APIObject>: Sendable {
 
     /// The first position whose name is not before `name`.
     private func position(of name: NamespacedName) -> Int {
-        names.indices.partitioningIndex { !(names[$0] < name) }
+        names.withUnsafeBufferPointer { names in
+            names.indices.partitioningIndex { !(names[$0] < name) }
+        }
     }
 }
