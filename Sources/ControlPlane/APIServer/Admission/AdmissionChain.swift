@@ -1,4 +1,5 @@
 package import API
+import Encoding
 import Kinds
 package import Simulation
 
@@ -8,12 +9,25 @@ package import Simulation
 /// chain.
 package final class AdmissionChain: Sendable {
     private let list: Confined<[any AdmissionPlugin]>
+    /// The plugins for each resource that has had a request.
+    private let byResource: Confined<NameTable<[any AdmissionPlugin]>>
 
-    package init(_ simulation: Simulation) { list = Confined(simulation, []) }
+    package init(_ simulation: Simulation) {
+        list = Confined(simulation, [])
+        byResource = Confined(simulation, NameTable())
+    }
 
     package var plugins: [any AdmissionPlugin] {
         get { list.value }
-        set { list.value = newValue }
+        set { (list.value, byResource.value) = (newValue, NameTable()) }
+    }
+
+    private func plugins(for request: AdmissionRequest) -> [any AdmissionPlugin] {
+        let resource = request.resource.resource
+        if let known = byResource.value[resource] { return known }
+        let found = plugins.filter { $0.resources?.contains(resource) ?? true }
+        byResource.value[resource] = found
+        return found
     }
 
     /// Admits a request whose body is not stored: an eviction, a binding, a token, a stream, a
@@ -31,48 +45,54 @@ package final class AdmissionChain: Sendable {
                 metadata["namespace"].string ?? "", is: request.namespace)
             request.object["metadata"]["namespace"] = .string(request.namespace)
         }
-        let plugins = plugins.filter(\.seesParts)
+        let plugins = plugins(for: request).filter(\.seesParts)
         for plugin in plugins { try await plugin.mutate(&request) }
         for plugin in plugins { try await plugin.validate(&request) }
         return request.object ?? .null
     }
 
     package func mutate(_ request: inout AdmissionRequest) async throws(Status) {
-        for plugin in plugins {
-            guard let trace = request.trace else {
-                try await plugin.mutate(&request)
-                continue
+        var observer = Observer(request)
+        for plugin in plugins(for: request) {
+            do { try await plugin.mutate(&request) } catch {
+                request.trace?.refused(by: plugin.name, error)
+                throw error
             }
-            try await observe(plugin, &request, in: trace) { request async throws(Status) in
-                try await plugin.mutate(&request)
-            }
+            observer?.note(request, after: plugin)
         }
     }
 
     package func validate(_ request: inout AdmissionRequest) async throws(Status) {
-        for plugin in plugins {
-            guard let trace = request.trace else {
-                try await plugin.validate(&request)
-                continue
+        var observer = Observer(request)
+        for plugin in plugins(for: request) {
+            do { try await plugin.validate(&request) } catch {
+                request.trace?.refused(by: plugin.name, error)
+                throw error
             }
-            try await observe(plugin, &request, in: trace) { request async throws(Status) in
-                try await plugin.validate(&request)
-            }
+            observer?.note(request, after: plugin)
         }
     }
 
-    /// Runs one step of a plugin, and notes in `trace` what it did.
-    private func observe(
-        _ plugin: any AdmissionPlugin, _ request: inout AdmissionRequest, in trace: RequestTrace,
-        _ step: (inout AdmissionRequest) async throws(Status) -> Void
-    ) async throws(Status) {
-        let (object, warned) = (request.object, request.warnings?.texts.count ?? 0)
-        do throws(Status) { try await step(&request) } catch {
-            trace.refused(by: plugin.name, error)
-            throw error
+    /// Notes in a request's trace what each plugin has changed or warned of.
+    private struct Observer {
+        private let trace: RequestTrace
+        private var object: Value?
+        private var warningCount: Int
+
+        /// Nil for a request without a trace.
+        init?(_ request: AdmissionRequest) {
+            guard let trace = request.trace else { return nil }
+            (self.trace, object) = (trace, request.object)
+            warningCount = request.warnings?.texts.count ?? 0
         }
-        trace.passed(
-            plugin.name, from: object, to: request.object,
-            warnings: request.warnings?.texts.dropFirst(warned) ?? [])
+
+        mutating func note(_ request: AdmissionRequest, after plugin: any AdmissionPlugin) {
+            let warnings = request.warnings?.texts ?? []
+            guard warnings.count > warningCount || request.object != object else { return }
+            trace.passed(
+                plugin.name, from: object, to: request.object,
+                warnings: warnings.dropFirst(warningCount))
+            (object, warningCount) = (request.object, warnings.count)
+        }
     }
 }

@@ -76,6 +76,8 @@ package protocol AdmissionPlugin: Sendable {
     /// Whether the plugin also sees bodies that are not stored: evictions, bindings, tokens,
     /// streams, reviews.
     var seesParts: Bool { get }
+    /// The names of the only resources that the plugin acts on; nil if it may act on any.
+    var resources: [String]? { get }
     /// Changes the object before it is validated. **Throws** to refuse it.
     func mutate(_ request: inout AdmissionRequest) async throws(Status)
     /// Looks at the object as it will be stored. **Throws** to refuse it.
@@ -84,6 +86,7 @@ package protocol AdmissionPlugin: Sendable {
 
 extension AdmissionPlugin {
     package var seesParts: Bool { false }
+    package var resources: [String]? { nil }
     package func mutate(_ request: inout AdmissionRequest) async throws(Status) {}
     package func validate(_ request: inout AdmissionRequest) async throws(Status) {}
 }

@@ -6,6 +6,7 @@ import API
 /// Upstream: kubernetes plugin/pkg/admission/alwayspullimages.
 struct AlwaysPullImages: AdmissionPlugin {
     let name = "AlwaysPullImages"
+    let resources: [String]? = ["pods"]
 
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.operation == .create, request.isFor("pods"), var pod = request.object else {

@@ -8,6 +8,7 @@ import PKI
 struct CertificateApproval: AdmissionPlugin {
     let signers: SignerAuthorization
     let name = "CertificateApproval"
+    let resources: [String]? = ["certificatesigningrequests"]
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.operation == .update, SignerAuthorization.isRequest(request, "approval"),
@@ -23,6 +24,7 @@ struct CertificateApproval: AdmissionPlugin {
 struct CertificateSigning: AdmissionPlugin {
     let signers: SignerAuthorization
     let name = "CertificateSigning"
+    let resources: [String]? = ["certificatesigningrequests"]
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.operation == .update, SignerAuthorization.isRequest(request, "status"),
@@ -38,6 +40,7 @@ struct CertificateSigning: AdmissionPlugin {
 /// Upstream: kubernetes plugin/pkg/admission/certificates/subjectrestriction.
 struct CertificateSubjectRestriction: AdmissionPlugin {
     let name = "CertificateSubjectRestriction"
+    let resources: [String]? = ["certificatesigningrequests"]
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.operation == .create, SignerAuthorization.isRequest(request, ""),

@@ -7,6 +7,7 @@ import Simulation
 struct DefaultStorageClass: AdmissionPlugin {
     let registry: Registry
     let name = "DefaultStorageClass"
+    let resources: [String]? = ["persistentvolumeclaims"]
 
     private static let classes = GroupVersionResource(
         group: "storage.k8s.io", version: "v1", resource: "storageclasses")
@@ -30,6 +31,7 @@ struct DefaultStorageClass: AdmissionPlugin {
 struct DefaultIngressClass: AdmissionPlugin {
     let registry: Registry
     let name = "DefaultIngressClass"
+    let resources: [String]? = ["ingresses"]
 
     private static let classes = GroupVersionResource(
         group: "networking.k8s.io", version: "v1", resource: "ingressclasses")

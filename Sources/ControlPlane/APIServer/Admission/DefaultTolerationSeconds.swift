@@ -5,6 +5,7 @@ import API
 /// Upstream: kubernetes plugin/pkg/admission/defaulttolerationseconds.
 struct DefaultTolerationSeconds: AdmissionPlugin {
     let name = "DefaultTolerationSeconds"
+    let resources: [String]? = ["pods"]
 
     private static let taints = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]
     /// **Unit**: seconds. Source: `--default-not-ready-toleration-seconds`.

@@ -8,6 +8,7 @@ import Kinds
 struct DeviceAdminAccess: AdmissionPlugin {
     let registry: Registry
     let name = "DeviceAdminAccess"
+    let resources: [String]? = ["resourceclaims", "resourceclaimtemplates"]
 
     private static let label = "resource.kubernetes.io/admin-access"
 

@@ -12,6 +12,7 @@ import Simulation
 /// from a file and also has limits per user and per source.
 final class EventRateLimit: AdmissionPlugin {
     let name = "EventRateLimit"
+    let resources: [String]? = ["events"]
     /// **Shape**: namespace, or "" for the server, to its bucket.
     private let buckets: Confined<[String: TokenBucket]>
 

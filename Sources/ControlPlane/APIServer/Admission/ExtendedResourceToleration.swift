@@ -6,6 +6,7 @@ import API
 /// Upstream: kubernetes plugin/pkg/admission/extendedresourcetoleration.
 struct ExtendedResourceToleration: AdmissionPlugin {
     let name = "ExtendedResourceToleration"
+    let resources: [String]? = ["pods"]
 
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         guard [.create, .update].contains(request.operation), request.isFor("pods"),

@@ -8,6 +8,7 @@ import Simulation
 struct LimitRanger: AdmissionPlugin {
     let registry: Registry
     let name = "LimitRanger"
+    let resources: [String]? = ["pods", "persistentvolumeclaims"]
 
     private static let limitRanges = GroupVersionResource(
         group: "", version: "v1", resource: "limitranges")

@@ -6,6 +6,7 @@ import API
 struct PersistentVolumeClaimResize: AdmissionPlugin {
     let registry: Registry
     let name = "PersistentVolumeClaimResize"
+    let resources: [String]? = ["persistentvolumeclaims"]
 
     private static let classes = GroupVersionResource(
         group: "storage.k8s.io", version: "v1", resource: "storageclasses")

@@ -8,6 +8,7 @@ import Simulation
 struct Priority: AdmissionPlugin {
     let registry: Registry
     let name = "Priority"
+    let resources: [String]? = ["pods", "priorityclasses"]
 
     private static let classes = GroupVersionResource(
         group: "scheduling.k8s.io", version: "v1", resource: "priorityclasses")

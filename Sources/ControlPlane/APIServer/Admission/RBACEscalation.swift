@@ -11,6 +11,7 @@ struct RBACEscalation: AdmissionPlugin {
     let authorizer: any Authorizer
     let index: RBACIndex
     let name = "RBACEscalation"
+    let resources: [String]? = ["roles", "clusterroles", "rolebindings", "clusterrolebindings"]
 
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.resource.group == RBACIndex.group, request.subresource.isEmpty,

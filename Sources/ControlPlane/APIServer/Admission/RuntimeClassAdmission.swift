@@ -7,6 +7,7 @@ import Encoding
 struct RuntimeClassAdmission: AdmissionPlugin {
     let registry: Registry
     let name = "RuntimeClass"
+    let resources: [String]? = ["pods"]
 
     private static let classes = GroupVersionResource(
         group: "node.k8s.io", version: "v1", resource: "runtimeclasses")

@@ -14,6 +14,7 @@ import Simulation
 struct ServiceAccountAdmission: AdmissionPlugin {
     let registry: Registry
     let name = "ServiceAccount"
+    let resources: [String]? = ["pods"]
 
     private static let mountPath = "/var/run/secrets/kubernetes.io/serviceaccount"
     private static let accounts = GroupVersionResource(

@@ -12,6 +12,7 @@ struct ServiceAllocation: AdmissionPlugin {
     let registry: Registry
     let addresses: ServiceAddresses
     let name = "ServiceAllocation"
+    let resources: [String]? = ["services"]
 
     private static let services = GroupVersionResource(
         group: "", version: "v1", resource: "services")

@@ -23,6 +23,7 @@ struct AlwaysDeny: AdmissionPlugin {
 /// Upstream: kubernetes plugin/pkg/admission/denyserviceexternalips.
 struct DenyServiceExternalIPs: AdmissionPlugin {
     let name = "DenyServiceExternalIPs"
+    let resources: [String]? = ["services"]
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.isFor("services"), let service = request.object else { return }
@@ -39,6 +40,7 @@ struct DenyServiceExternalIPs: AdmissionPlugin {
 /// Upstream: kubernetes plugin/pkg/admission/antiaffinity.
 struct LimitPodHardAntiAffinityTopology: AdmissionPlugin {
     let name = "LimitPodHardAntiAffinityTopology"
+    let resources: [String]? = ["pods"]
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.operation == .create, request.isFor("pods"), let pod = request.object else {

@@ -5,6 +5,7 @@ import API
 /// Upstream: kubernetes plugin/pkg/admission/nodetaint.
 struct TaintNodesByCondition: AdmissionPlugin {
     let name = "TaintNodesByCondition"
+    let resources: [String]? = ["nodes"]
 
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.operation == .create, request.isFor("nodes"), var node = request.object else {
@@ -24,6 +25,9 @@ struct TaintNodesByCondition: AdmissionPlugin {
 /// Upstream: kubernetes plugin/pkg/admission/storage/storageobjectinuseprotection.
 struct StorageObjectInUseProtection: AdmissionPlugin {
     let name = "StorageObjectInUseProtection"
+    let resources: [String]? = [
+        "persistentvolumeclaims", "persistentvolumes", "volumeattributesclasses",
+    ]
 
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.operation == .create, var object = request.object else { return }
