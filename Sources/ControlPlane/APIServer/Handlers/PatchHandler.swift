@@ -17,9 +17,7 @@ struct PatchHandler: Sendable {
             return try await apply(context, target, subresource, options)
         }
         if target.resource.custom != nil { try Self.refuseForeign(context.request) }
-        let patch = try Self.patch(context.request)
-        let duplicates =
-            options.validation == .ignore ? [] : Self.duplicates(in: context.request)
+        let (patch, duplicates) = try Self.patch(context.request)
         let kind = target.resource.groupVersionKind
         let decoder = BodyDecoder(
             kind: kind, validation: options.validation, warnings: context.warnings,
@@ -67,10 +65,10 @@ struct PatchHandler: Sendable {
             negotiation: target.negotiation)
     }
 
-    /// The patch in a request's body.
+    /// The patch in a request's body, and the paths of the members that a merge patch has twice.
     ///
     /// **Throws** 415 for an unsupported patch type, 400 for what cannot be read.
-    static func patch(_ request: APIRequest) throws(Status) -> Patch {
+    static func patch(_ request: APIRequest) throws(Status) -> (Patch, duplicates: [String]) {
         let media = request.bodyType
         let known = [MediaType.jsonPatch, MediaType.mergePatch, MediaType.strategicMergePatch]
         guard known.contains(media) else {
@@ -79,27 +77,22 @@ struct PatchHandler: Sendable {
                 details: Status.Details())
         }
         switch request.body {
-        case .value(let value): return try Patch(mediaType: media, body: value)
+        case .value(let value): return (try Patch(mediaType: media, body: value), [])
         case .none: return try Self.patch([], media)
         case .bytes(let bytes): return try Self.patch(bytes, media)
         }
     }
 
-    private static func patch(_ bytes: [UInt8], _ media: String) throws(Status) -> Patch {
-        let body: Value
-        do { body = try JSONParser.parse(bytes) } catch {
+    private static func patch(_ bytes: [UInt8], _ media: String) throws(Status) -> (
+        Patch, duplicates: [String]
+    ) {
+        let body: JSONParser.Document
+        do { body = try JSONParser.document(bytes) } catch {
             let prefix = media == MediaType.strategicMergePatch ? "" : "error decoding patch: "
             throw .badRequest("\(prefix)\(error)")
         }
-        return try Patch(mediaType: media, body: body)
-    }
-
-    /// The paths of members that a patch has twice; only JSON as bytes can have such.
-    private static func duplicates(in request: APIRequest) -> [String] {
-        guard case .bytes(let bytes) = request.body, request.bodyType != MediaType.jsonPatch,
-            let document = try? JSONParser.document(bytes)
-        else { return [] }
-        return document.duplicateFields
+        let duplicates = media == MediaType.jsonPatch ? [] : body.duplicateFields
+        return (try Patch(mediaType: media, body: body.value), duplicates)
     }
 
     /// **Throws** 415 for what custom resources do not take. A strategic merge needs to know the Go

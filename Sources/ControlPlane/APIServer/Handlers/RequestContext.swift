@@ -6,7 +6,8 @@ package import Simulation
 extension RequestInfo {
     /// Whether the response is a long-running stream, such as `log` or `exec`.
     var isStream: Bool {
-        ["attach", "exec", "log", "portforward", "proxy"].contains(subresource)
+        !subresource.isEmpty
+            && ["attach", "exec", "log", "portforward", "proxy"].contains(subresource)
     }
 }
 
@@ -42,13 +43,14 @@ package struct RequestContext: Sendable {
     package var userAgent: String { request.headers["User-Agent"] ?? "" }
 
     /// The user agent up to its first blank: `kubectl/v1.36.4`.
-    package var agentName: String { String(userAgent.prefix { $0 != " " }) }
+    package var agentName: String { String(Substring(userAgent.utf8.prefix { $0 != 0x20 })) }
 
     /// What `managedFields` call the client: the query says, else the user agent up to its slash.
     package var fieldManager: String {
         if let manager = request.parameter("fieldManager"), !manager.isEmpty { return manager }
         let agent = Substring(userAgent.utf8.prefix { $0 != UInt8(ascii: "/") })
-        return agent.isEmpty ? "unknown" : String(agent.prefix(128))
+        return agent.isEmpty
+            ? "unknown" : String(agent.utf8.count > 128 ? agent.prefix(128) : agent)
     }
 
     /// Validates `timeout`, which long-running requests such as watches ignore.

@@ -107,7 +107,6 @@ struct ResponseWriter: Sendable {
 
     private static func withoutKind(_ item: Value) -> Value {
         guard let object = item.object, object["kind"] != nil else { return item }
-        return .object(
-            Object(uniqueMembers: object.filter { $0.name != "kind" && $0.name != "apiVersion" }))
+        return .object(object.keeping { $0 != "kind" && $0 != "apiVersion" })
     }
 }

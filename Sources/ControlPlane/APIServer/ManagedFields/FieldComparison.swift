@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// What differs between two versions of an object, as sets of fields.
 ///
@@ -19,7 +20,7 @@ struct FieldComparison {
     private static let unmanaged = [
         "name", "namespace", "creationTimestamp", "selfLink", "uid", "generation",
         "managedFields", "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds",
-    ]
+    ].reduce(into: NameTable<Bool>()) { $0[$1] = true }
 
     init(from old: Value?, to new: Value, shape: MergeShape) {
         let (before, after) = (Self.managed(old), Self.managed(new))
@@ -28,11 +29,9 @@ struct FieldComparison {
 
     /// The part of an object that can have managers.
     static func managed(_ object: Value?) -> Value {
-        var object = object?.object ?? Object()
-        for name in ["kind", "apiVersion"] { object[name] = nil }
+        var object = (object?.object ?? Object()).keeping { $0 != "kind" && $0 != "apiVersion" }
         let metadata = object["metadata"].object ?? Object()
-        object["metadata"] = .object(
-            Object(uniqueMembers: metadata.filter { !unmanaged.contains($0.name) }))
+        object["metadata"] = .object(metadata.keeping { unmanaged[$0] == nil })
         return .object(object)
     }
 

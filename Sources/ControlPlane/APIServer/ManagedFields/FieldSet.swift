@@ -32,14 +32,17 @@ struct FieldSet: Sendable, Equatable {
     subscript(name: String) -> FieldSet? {
         get {
             let place = place(of: name)
-            return place < children.count && children[place].name == name
+            return place < children.count && children[place].name.hasSameBytes(as: name)
                 ? children[place].set : nil
         }
         set {
             let place = place(of: name)
-            let isThere = place < children.count && children[place].name == name
+            let isThere = place < children.count && children[place].name.hasSameBytes(as: name)
             switch (newValue, isThere) {
             case (let set?, true): children[place].set = set
+            case (let set?, false) where place == children.count:
+                if children.capacity == 0 { children.reserveCapacity(4) }
+                children.append(Child(name: name, set: set))
             case (let set?, false): children.insert(Child(name: name, set: set), at: place)
             case (nil, true): children.remove(at: place)
             case (nil, false): break
@@ -118,7 +121,7 @@ struct FieldSet: Sendable, Equatable {
         isMember = members.isEmpty
         if !isMember { children.reserveCapacity(members.count) }
         for (name, child) in members {
-            if name == "." { isMember = true } else { self[name] = FieldSet(child) }
+            if name.hasSameBytes(as: ".") { isMember = true } else { self[name] = FieldSet(child) }
         }
     }
 
@@ -158,7 +161,9 @@ struct FieldSet: Sendable, Equatable {
         }
         if let old,
             old.object?.elementsEqual(
-                members, by: { $0.name == $1.name && $0.value.isIdentical(to: $1.value) }) == true
+                members,
+                by: { $0.name.hasSameBytes(as: $1.name) && $0.value.isIdentical(to: $1.value) })
+                == true
         {
             return old
         }

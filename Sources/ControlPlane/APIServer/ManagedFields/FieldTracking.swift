@@ -64,15 +64,15 @@ enum FieldTracking {
         of object: Value, _ resource: ServedResource, _ subresource: String
     ) -> Value {
         guard resource.hasStatus, let members = object.object else { return object }
-        let kept = members.filter { member in
-            switch member.name {
+        let kept = members.keeping { name in
+            switch name {
             case "apiVersion", "kind", "metadata": true
             default:
-                (member.name == "status") == (subresource == "status")
-                    && !resource.unmanagedMembers.contains(member.name)
+                (name == "status") == (subresource == "status")
+                    && !resource.unmanagedMembers.contains(name)
             }
         }
-        return .object(Object(uniqueMembers: kept))
+        return .object(kept)
     }
 
     private static func updated(

@@ -73,8 +73,9 @@ struct ManagedFields: Equatable {
 
     /// As it is written; nil if nobody owns anything.
     var value: Value? {
+        if entries.count <= 1 { return entries.first.map { [$0.value] } }
         let order = entries.indices.sorted { entries[$0].precedes(entries[$1]) }
-        return entries.isEmpty ? nil : .array(order.map { entries[$0].value })
+        return .array(order.map { entries[$0].value })
     }
 
     /// One manager's part.
@@ -167,7 +168,9 @@ struct ManagedFields: Equatable {
 
         /// Applied before updated, then by time, then by name.
         func precedes(_ other: Entry) -> Bool {
-            (operation, time, manager, apiVersion, subresource)
+            // Comparing tuples is slow, and the time nearly always decides.
+            if operation == other.operation, time != other.time { return time < other.time }
+            return (operation, time, manager, apiVersion, subresource)
                 < (other.operation, other.time, other.manager, other.apiVersion, other.subresource)
         }
 
@@ -180,15 +183,16 @@ struct ManagedFields: Equatable {
 
         var value: Value {
             if let source { return source }
-            var entry: Value = [
-                "manager": .string(manager), "operation": .string(operation),
-                "apiVersion": .string(apiVersion),
-            ]
-            if !time.isEmpty { entry["time"] = .string(time) }
-            entry["fieldsType"] = "FieldsV1"
-            entry["fieldsV1"] = writtenFields
-            if !subresource.isEmpty { entry["subresource"] = .string(subresource) }
-            return entry
+            var members: [Object.Member] = []
+            members.reserveCapacity(7)
+            members.append(("manager", .string(manager)))
+            members.append(("operation", .string(operation)))
+            members.append(("apiVersion", .string(apiVersion)))
+            if !time.isEmpty { members.append(("time", .string(time))) }
+            members.append(("fieldsType", "FieldsV1"))
+            members.append(("fieldsV1", writtenFields))
+            if !subresource.isEmpty { members.append(("subresource", .string(subresource))) }
+            return .object(Object(uniqueMembers: members))
         }
 
         static func == (left: Entry, right: Entry) -> Bool {

@@ -62,30 +62,36 @@ final class ServerMetrics: Sendable {
         instant.duration(to: simulation.now) / .seconds(1)
     }
 
-    private static func kind(_ info: RequestInfo) -> String {
-        ["get", "list", "watch"].contains(info.verb) ? "readOnly" : "mutating"
+    private static let kinds = (
+        readOnly: MetricFamily.Series(["readOnly"]), mutating: MetricFamily.Series(["mutating"])
+    )
+
+    private static func kind(_ info: RequestInfo) -> MetricFamily.Series {
+        switch info.verb {
+        case "get", "list", "watch": kinds.readOnly
+        default: kinds.mutating
+        }
     }
 
-    func begin(_ info: RequestInfo) { state.value.inFlight.add(1, [Self.kind(info)]) }
+    func begin(_ info: RequestInfo) { state.value.inFlight.add(1, to: Self.kind(info)) }
 
     /// `status` is what the request was answered with.
     func end(_ context: RequestContext, status: Int) {
         let info = context.info
-        state.value.inFlight.add(-1, [Self.kind(info)])
+        state.value.inFlight.add(-1, to: Self.kind(info))
         let verb = MetricVerb.name(context)
         let isDryRun = context.request.parameter("dryRun") == "All"
         let scope =
             !info.isResourceRequest
             ? ""
             : !info.name.isEmpty ? "resource" : info.namespace.isEmpty ? "cluster" : "namespace"
-        let asked = [
-            isDryRun ? "All" : "", info.group, info.resource, scope, info.subresource, verb,
-            info.version,
+        let labels = [
+            String(status), "apiserver", isDryRun ? "All" : "", info.group, info.resource, scope,
+            info.subresource, verb, info.version,
         ]
-        let seconds = ["WATCH", "CONNECT"].contains(verb) ? nil : seconds(since: context.received)
-        let labels = ["apiserver"] + asked
-        let series = MetricFamily.Series(labels)
-        let seriesWithCode = MetricFamily.Series([String(status)] + labels)
+        let seconds = verb == "WATCH" || verb == "CONNECT" ? nil : seconds(since: context.received)
+        let seriesWithCode = MetricFamily.Series(labels)
+        let series = MetricFamily.Series(Array(labels.dropFirst()))
         count { state, times in
             state.requests.add(Double(times), to: seriesWithCode)
             if let seconds { state.durations.observe(seconds, in: series, times: times) }
@@ -178,6 +184,7 @@ private enum MetricVerb {
         guard info.isResourceRequest else { return context.request.method }
         if info.isStream { return "CONNECT" }
         switch info.verb {
+        case "get": return "GET"
         case "create": return "POST"
         case "update": return "PUT"
         case "patch":

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Puts the members of `metadata` in the order in which upstream declares them.
 ///
@@ -17,7 +18,7 @@ enum MetadataOrder {
         guard let members = object["metadata"].object else { return object }
         var cursor = 0
         let isInOrder = members.allSatisfy { member in
-            while cursor < names.count, names[cursor] != member.name { cursor += 1 }
+            while cursor < names.count, !names[cursor].hasSameBytes(as: member.name) { cursor += 1 }
             return cursor < names.count
         }
         if isInOrder { return object }

@@ -37,12 +37,12 @@ enum MetadataRules {
     }
 
     private static func generation(_ meta: ObjectMeta) -> FieldErrorList {
-        Field(meta.value["generation"], metadata.child("generation")).mustNotBeNegative()
+        Field(meta.value["generation"], metadata.leaf("generation")).mustNotBeNegative()
     }
 
     private static func finalizers(_ meta: ObjectMeta, _ strategy: any Strategy) -> FieldErrorList {
         if strategy.allowsPlainFinalizers { return [] }
-        return Field(meta.value["finalizers"], metadata.child("finalizers")).items
+        return Field(meta.value["finalizers"], metadata.leaf("finalizers")).items
             .flatMap { $0.mustBeFinalizer() }
     }
 
@@ -67,7 +67,7 @@ enum MetadataRules {
                 let shown = added.map { "\"\($0)\"" }.joined(separator: ", ")
                 errors.append(
                     .forbidden(
-                        metadata.child("finalizers"),
+                        metadata.leaf("finalizers"),
                         "no new finalizers can be added if the object is being deleted, "
                             + "found new finalizers []string{\(shown)}"))
             }
@@ -77,16 +77,17 @@ enum MetadataRules {
 
     private static func common(_ meta: ObjectMeta) -> FieldErrorList {
         var errors = generation(meta)
-        errors += labelProblems(meta.value["labels"], metadata.child("labels"))
-        errors += annotationProblems(meta.value["annotations"], metadata.child("annotations"))
-        errors += ownerProblems(meta.ownerReferences, metadata.child("ownerReferences"))
-        for entry in Field(meta.value, metadata)["managedFields"].items
-        where entry["manager"].text.utf8.count > managerBytesMax {
-            errors.append(.tooLong(entry["manager"].path, limit: managerBytesMax))
+        errors += labelProblems(meta.value["labels"], metadata.leaf("labels"))
+        errors += annotationProblems(meta.value["annotations"], metadata.leaf("annotations"))
+        errors += ownerProblems(meta.ownerReferences, metadata.leaf("ownerReferences"))
+        for (index, entry) in (meta.value["managedFields"].array ?? []).enumerated()
+        where entry["manager"].string?.utf8.count ?? 0 > managerBytesMax {
+            let path = metadata.child("managedFields").index(index).child("manager")
+            errors.append(.tooLong(path, limit: managerBytesMax))
         }
         for finalizer in meta.finalizers {
             errors += Names.qualifiedName(finalizer).map {
-                .invalid(metadata.child("finalizers"), .string(finalizer), $0)
+                .invalid(metadata.leaf("finalizers"), .string(finalizer), $0)
             }
         }
         return errors

@@ -1,4 +1,5 @@
 package import API
+import Encoding
 package import Etcd
 package import Kinds
 package import Simulation
@@ -14,7 +15,8 @@ package final class Registry: Sendable {
     private let keyValues: any KeyValueStore
     private let eventLease: EventLease
     private struct State {
-        var stores: [GroupVersionResource: ResourceStore] = [:]
+        /// By the name of the resource, which few groups and versions have in common.
+        var stores = NameTable<[ResourceStore]>()
         var served: [GroupVersionResource: ServedResource] = [:]
         var groupVersions: Set<GroupVersion> = []
         var groups: Set<String> = []
@@ -58,20 +60,30 @@ package final class Registry: Sendable {
         state.value.served[resource.resource] = resource
         state.value.groupVersions.insert(resource.resource.groupVersion)
         state.value.groups.insert(resource.resource.group)
-        guard resource.verbs.contains("get"), resource.verbs.contains("create") else { return }
+        guard resource.verbs.contains("get"), resource.verbs.contains("create") else {
+            return setStore(nil, of: resource.resource)
+        }
         if state.value.kinds[resource.groupVersionKind] == nil {
             state.value.kinds[resource.groupVersionKind] = resource.resource
         }
-        state.value.stores[resource.resource] = ResourceStore(
+        let store = ResourceStore(
             resource: resource, strategy: strategy, feed: feed, store: keyValues,
             eventLease: eventLease, admission: admission, simulation: simulation, metrics: metrics)
+        setStore(store, of: resource.resource)
+    }
+
+    private func setStore(_ store: ResourceStore?, of resource: GroupVersionResource) {
+        var stores = state.value.stores[resource.resource] ?? []
+        stores.removeAll { $0.resource.resource == resource }
+        if let store { stores.append(store) }
+        state.value.stores[resource.resource] = stores.isEmpty ? nil : stores
     }
 
     /// Serves `resource` no longer; its objects stay in etcd. `keepsObjects` if it will be served
     /// again at once, so that watches go on.
     func remove(_ resource: GroupVersionResource, keepsObjects: Bool) {
         guard let served = state.value.served.removeValue(forKey: resource) else { return }
-        state.value.stores[resource] = nil
+        setStore(nil, of: resource)
         state.value.groupVersions = Set(state.value.served.keys.map(\.groupVersion))
         state.value.groups = Set(state.value.served.keys.map(\.group))
         if state.value.kinds[served.groupVersionKind] == resource {
@@ -138,10 +150,15 @@ package final class Registry: Sendable {
     }
 
     package func resource(_ resource: GroupVersionResource) -> ServedResource? {
-        state.value.served[resource]
+        store(resource)?.resource ?? state.value.served[resource]
     }
 
-    func store(_ resource: GroupVersionResource) -> ResourceStore? { state.value.stores[resource] }
+    func store(_ resource: GroupVersionResource) -> ResourceStore? {
+        state.value.stores[resource.resource]?.first {
+            $0.resource.resource.group.hasSameBytes(as: resource.group)
+                && $0.resource.resource.version.hasSameBytes(as: resource.version)
+        }
+    }
 
     package func serves(_ groupVersion: GroupVersion) -> Bool {
         state.value.groupVersions.contains(groupVersion)

@@ -33,7 +33,7 @@ extension ResourceStore {
                 note(nil, old: object, key: key, by: options.user, options.trace, revision: removed)
                 return object
             }
-            if StoredObject.stripped(object) == StoredObject.stripped(current.object) {
+            if StoredObject.areSame(object, current.object) {
                 return current.object
             }
             if let written = try await replace(object, key: key, revision: current.revision) {

@@ -120,7 +120,7 @@ extension ResourceStore {
             note(nil, old: old, key: key, by: options.user, options.trace, revision: removed)
             return WriteResult(object: object)
         }
-        if !current.isOutdated, StoredObject.stripped(object) == StoredObject.stripped(old) {
+        if !current.isOutdated, StoredObject.areSame(object, old) {
             // The update is a no-op, but only if the cached object is still the newest.
             if current.mayBeStale {
                 guard let newest = try await read(key), newest.revision == current.revision else {

@@ -1,4 +1,5 @@
 package import API
+import Encoding
 import Kinds
 
 /// One resource as it is served: what discovery says of it, and where its objects are kept.
@@ -62,7 +63,7 @@ package final class ServedResource: Sendable {
 
     /// The key of one object: `/registry/pods/default/web`.
     package func key(namespace: String, name: String) -> String {
-        isNamespaced ? "\(keyPrefix)\(namespace)/\(name)" : keyPrefix + name
+        String(joining: isNamespaced ? [keyPrefix, namespace, "/", name] : [keyPrefix, name])
     }
 
     /// What the keys of a namespace's objects, or of all objects, begin with.

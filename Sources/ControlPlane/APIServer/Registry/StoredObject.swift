@@ -1,4 +1,5 @@
 package import API
+import Encoding
 package import Etcd
 
 /// An object as etcd keeps it: the tree, without resourceVersion, encoded only when somebody asks
@@ -53,8 +54,16 @@ struct StoredObject: StoredPayload {
     static func stripped(_ value: Value) -> Value {
         guard value["metadata"]["resourceVersion"] != nil else { return value }
         var value = value
-        value["metadata"]["resourceVersion"] = nil
+        value["metadata"] = value["metadata"].object.map {
+            .object($0.keeping { !$0.hasSameBytes(as: "resourceVersion") })
+        }
         return value
+    }
+
+    /// Whether both would be stored as the same.
+    static func areSame(_ left: Value, _ right: Value) -> Bool {
+        left["metadata"]["resourceVersion"] == right["metadata"]["resourceVersion"]
+            ? left == right : stripped(left) == stripped(right)
     }
 }
 
@@ -81,7 +90,7 @@ extension Value? {
         members.reserveCapacity(metadata.count + 1)
         var isPlaced = false
         for member in metadata {
-            if !isPlaced, !namesBeforeVersion.contains(member.name) {
+            if !isPlaced, !namesBeforeVersion.contains(where: member.name.hasSameBytes(as:)) {
                 members.append((name: "resourceVersion", value: .string(version)))
                 isPlaced = true
             }

@@ -1,4 +1,5 @@
 import API
+import Encoding
 package import Simulation
 
 /// What happened to one request, stage by stage: the request path made visible.
@@ -45,6 +46,7 @@ package final class RequestTrace: Sendable {
     func record(_ stage: String, _ text: String, details: [String] = []) {
         // An update that is tried again and again must not grow without bounds.
         guard state.value.steps.count < TraceDefaults.stepsMax else { return }
+        if state.value.steps.isEmpty { state.value.steps.reserveCapacity(8) }
         state.value.steps.append(
             Step(stage: stage, text: text, details: Array(details.prefix(TraceDefaults.linesMax))))
     }
@@ -126,10 +128,18 @@ package final class TraceRecorder: Sendable {
         return trace
     }
 
+    private static let people = ["kubectl", "curl", "wget", "python", "kubarium-"].map {
+        Array($0.utf8)
+    }
+
     /// kubectl, curl and their like; components name themselves.
     private static func isOfPerson(_ context: RequestContext) -> Bool {
         guard context.info.isResourceRequest else { return false }
-        let agent = context.userAgent.lowercased()
-        return ["kubectl", "curl", "wget", "python", "kubarium-"].contains(where: agent.hasPrefix)
+        return context.userAgent.withBytes { agent in
+            // Setting the bit 0x20 turns an ASCII capital into its small letter.
+            people.contains { name in
+                agent.starts(with: name) { $0 == $1 || 0x41...0x5a ~= $0 && $0 | 0x20 == $1 }
+            }
+        }
     }
 }

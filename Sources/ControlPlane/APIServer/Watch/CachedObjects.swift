@@ -6,11 +6,16 @@ import Encoding
 /// A sorted array: a lookup is a binary search, an insertion moves what follows (some microseconds
 /// at ten thousand objects), and a list is a walk over neighbours.
 struct CachedObjects: Sendable {
-    struct Entry: Sendable {
-        var key: String
+    /// A class, so that an insertion moves one word for each entry.
+    final class Entry: Sendable {
+        let key: String
         /// With its resourceVersion.
-        var object: Value
-        var revision: Int64
+        let object: Value
+        let revision: Int64
+
+        init(key: String, object: Value, revision: Int64) {
+            (self.key, self.object, self.revision) = (key, object, revision)
+        }
     }
     private(set) var entries: [Entry] = []
 

@@ -26,7 +26,7 @@ struct ScaleHandler: Sendable {
             kind: Self.kind, validation: options.validation, warnings: context.warnings)
         let change: @Sendable (Value) throws(Status) -> Value
         if context.info.verb == "patch" {
-            let patch = try PatchHandler.patch(context.request)
+            let (patch, _) = try PatchHandler.patch(context.request)
             change = { (scale: Value) throws(Status) -> Value in
                 let patched = try patch.apply(
                     to: scale, type: Schema.shared.type(of: Self.kind), in: Schema.shared)
