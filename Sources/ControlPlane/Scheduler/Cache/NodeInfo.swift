@@ -1,7 +1,29 @@
 package import API
+import Encoding
 
-/// A node as the scheduler sees it: its allocatable resources, its pods and their requests.
+/// A node as the scheduler sees it; its members are those of `NodeState`.
+///
+/// A cycle copies hundreds of these for each pod. The array of one element makes a copy one
+/// reference, and is copied only on a change.
+@dynamicMemberLookup
 package struct NodeInfo: Sendable {
+    private var state: [NodeState]
+
+    package init(_ node: Node) { state = [NodeState(node)] }
+
+    package subscript<Member>(dynamicMember path: KeyPath<NodeState, Member>) -> Member {
+        state[0][keyPath: path]
+    }
+
+    package mutating func update(_ node: Node) { state[0].update(node) }
+    package mutating func add(_ pod: PodInfo) { state[0].add(pod) }
+    /// Takes a later state of one of its pods; false if that has to be counted again.
+    mutating func update(_ pod: Pod) -> Bool { state[0].update(pod) }
+    package mutating func remove(_ name: NamespacedName) { state[0].remove(name) }
+}
+
+/// A node's allocatable resources, its pods and their requests.
+package struct NodeState: Sendable {
     package private(set) var node: Node
     /// The node's name.
     package let name: String
@@ -23,9 +45,9 @@ package struct NodeInfo: Sendable {
     /// Ports that its pods have taken on the host: how many pods want each.
     package private(set) var usedPorts: [HostPort: Int] = [:]
     /// **Unit**: bytes of each image that the node has, by each of its names.
-    package private(set) var imageBytes: [String: Int]
+    private(set) var imageBytes: NameTable<Int>
 
-    package init(_ node: Node) {
+    fileprivate init(_ node: Node) {
         (self.node, name, taints) = (node, node.metadata.name, node.spec.taints)
         (labels, isUnschedulable) = (node.metadata.labels, node.spec.unschedulable)
         allocatable = Resources(node.status.allocatable)
@@ -33,7 +55,7 @@ package struct NodeInfo: Sendable {
         imageBytes = Self.imageBytes(of: node)
     }
 
-    package mutating func update(_ node: Node) {
+    fileprivate mutating func update(_ node: Node) {
         // A heartbeat leaves most of a node as it was.
         let old = exchange(&self.node, with: node).value
         func isChanged(_ part: String, _ name: String) -> Bool {
@@ -48,15 +70,15 @@ package struct NodeInfo: Sendable {
         podsMax = node.status.allocatable["pods"]?.value ?? 110
     }
 
-    private static func imageBytes(of node: Node) -> [String: Int] {
-        var bytes: [String: Int] = [:]
+    private static func imageBytes(of node: Node) -> NameTable<Int> {
+        var bytes = NameTable<Int>()
         for image in node.status.images {
             for name in image.names { bytes[PodInfo.withTag(name)] = image.sizeBytes }
         }
         return bytes
     }
 
-    package mutating func add(_ pod: PodInfo) {
+    fileprivate mutating func add(_ pod: PodInfo) {
         remove(pod.pod.namespacedName)
         pods[pod.pod.namespacedName] = pod
         if pod.affinity != nil { podsWithAffinity[pod.pod.namespacedName] = pod }
@@ -65,8 +87,7 @@ package struct NodeInfo: Sendable {
         for port in pod.pod.spec.hostPorts { usedPorts[port, default: 0] += 1 }
     }
 
-    /// Takes a later state of one of its pods; false if that has to be counted anew.
-    mutating func update(_ pod: Pod) -> Bool {
+    fileprivate mutating func update(_ pod: Pod) -> Bool {
         let name = pod.namespacedName
         guard pod.spec.nodeName != nil, let info = pods[name]?.updated(to: pod) else {
             return false
@@ -76,7 +97,7 @@ package struct NodeInfo: Sendable {
         return true
     }
 
-    package mutating func remove(_ name: NamespacedName) {
+    fileprivate mutating func remove(_ name: NamespacedName) {
         guard let pod = pods.removeValue(forKey: name) else { return }
         if pod.affinity != nil { podsWithAffinity[name] = nil }
         requested -= pod.requests

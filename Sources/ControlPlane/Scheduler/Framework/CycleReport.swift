@@ -12,7 +12,7 @@ struct CycleReport: Sendable {
     private let total: Int
 
     init(_ examined: [NodeInfo], rejections: [Rejection?], decision: SchedulingCycle.Decision) {
-        nodes = examined.prefix(Self.limit).map(\.name)
+        nodes = examined.prefix(Self.limit).map { $0.name }
         (self.rejections, self.decision, total) = (
             rejections.prefix(Self.limit) + [nil], decision, examined.count
         )

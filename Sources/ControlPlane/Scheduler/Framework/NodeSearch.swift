@@ -23,6 +23,7 @@ struct NodeSearch: Sendable {
             if tested.last?.rejection == nil { missing -= 1 }
         }
         start = (start + tested.count) % max(1, count)
-        return tested.sorted { $0.index < $1.index }
+        let wrap = tested.firstIndex { $0.index == 0 } ?? 0
+        return Array(tested[wrap...] + tested[..<wrap])
     }
 }

@@ -1,8 +1,14 @@
 /// Decides whether a pod can run on a node.
 package protocol FilterPlugin: Sendable {
     var name: String { get }
+    /// False, upstream's `Skip`, if the plugin would accept every node for this pod.
+    func applies(to pod: PodInfo) -> Bool
     /// Nil if the node is feasible.
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection?
+}
+
+extension FilterPlugin {
+    package func applies(to pod: PodInfo) -> Bool { true }
 }
 
 /// Says how well a node suits a pod.

@@ -11,12 +11,14 @@ package struct PodInfo: Sendable {
     /// still spread.
     package let nonZeroRequests: Resources
     /// Its containers' images, each once, with their tags.
-    package let images: Set<String>
+    package let images: [String]
     package let claims: PodClaims
     package let devices: PodDevices
     package let labels: [String: String]
     /// Nil for a pod without pod affinity or anti-affinity.
     package let affinity: PodAffinityTerms?
+    /// The terms of its preferred node affinity.
+    let preferredNodes: [PreferredSchedulingTerm]
 
     package init(
         _ pod: Pod, claims: PodClaims = PodClaims(), devices: PodDevices = PodDevices()
@@ -25,11 +27,12 @@ package struct PodInfo: Sendable {
         (self.claims, self.devices) = (claims, devices)
         labels = pod.metadata.labels
         affinity = PodAffinityTerms(pod)
+        preferredNodes = pod.spec.affinity?.nodeAffinity?.preferred ?? []
         let spec = pod.value["spec"]
         requests = Resources(PodResources.requests(spec).amounts)
         nonZeroRequests = Resources(
             PodResources.requests(spec, assuming: Defaults.unrequested).amounts)
-        images = Set(pod.spec.containers.map { Self.withTag($0.image) })
+        images = Set(pod.spec.containers.map { Self.withTag($0.image) }).sorted()
     }
 
     /// The same for a later state of the pod; nil if the precomputed values may have changed.

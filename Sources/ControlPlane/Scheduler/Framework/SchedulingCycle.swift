@@ -32,9 +32,13 @@ package struct SchedulingCycle: Sendable {
     /// The weighted scores that the plugins gave to one feasible node.
     package struct NodeScore: Sendable {
         let node: String
-        var plugins: [(name: String, score: Int)] = []
+        /// The sum over all plugins.
+        let score: Int
+        /// The scores of all nodes by plugin, shared by all of them, and this node's position there.
+        fileprivate let table: [(plugin: String, scores: [Int])]
+        fileprivate let position: Int
 
-        var score: Int { plugins.reduce(0) { $0 + $1.score } }
+        var plugins: [(name: String, score: Int)] { table.map { ($0.plugin, $0.scores[position]) } }
     }
 
     /// The result of a cycle, with its reasons, for Events, `describe` and labs.
@@ -95,7 +99,7 @@ package struct SchedulingCycle: Sendable {
 
     private func testAsIs(_ pod: PodInfo, in cluster: Snapshot) -> (Int) -> Rejection? {
         let filters = (filters + preFilters.compactMap { $0.preFilter(pod, cluster) })
-            .filter { profile.runs($0.name, at: .filter) }
+            .filter { $0.applies(to: pod) && profile.runs($0.name, at: .filter) }
         return { index in
             let node = cluster.nodes[index]
             for filter in filters {
@@ -108,20 +112,20 @@ package struct SchedulingCycle: Sendable {
     private func score(
         _ pod: PodInfo, _ nodes: [NodeInfo], in cluster: Snapshot
     ) -> [NodeScore] {
-        var totals = nodes.map { NodeScore(node: $0.name) }
-        if nodes.count == 1 { return totals }
-        for index in totals.indices {
-            totals[index].plugins.reserveCapacity(scorers.count + preScorers.count)
-        }
-        let all = scorers + preScorers.compactMap { $0.preScore(pod, nodes, cluster) }
+        let all =
+            nodes.count == 1
+            ? [] : scorers + preScorers.compactMap { $0.preScore(pod, nodes, cluster) }
+        var totals = [Int](repeating: 0, count: nodes.count)
+        var table: [(plugin: String, scores: [Int])] = []
         for scorer in all where profile.runs(scorer.name, at: .score) {
             let weight = profile.weights[scorer.name] ?? scorer.weight
-            let scores = scorer.normalize(nodes.map { scorer.score(pod, $0) })
-            for index in totals.indices {
-                totals[index].plugins.append((scorer.name, scores[index] * weight))
-            }
+            let scores = scorer.normalize(nodes.map { scorer.score(pod, $0) }).map { $0 * weight }
+            for index in totals.indices { totals[index] += scores[index] }
+            table.append((scorer.name, scores))
         }
-        return totals
+        return nodes.indices.map {
+            NodeScore(node: nodes[$0].name, score: totals[$0], table: table, position: $0)
+        }
     }
 
     private func makeRoom(

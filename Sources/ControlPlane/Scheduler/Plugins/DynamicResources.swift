@@ -9,6 +9,8 @@ import Simulation
 struct DynamicResources: FilterPlugin {
     let name = "DynamicResources"
 
+    func applies(to pod: PodInfo) -> Bool { !pod.devices.isEmpty }
+
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         if pod.devices.isEmpty { return nil }
         for claim in pod.devices.allocated {

@@ -7,6 +7,10 @@ struct NodeAffinityPlugin: FilterPlugin, ScorePlugin {
     let name = "NodeAffinity"
     let weight = 2
 
+    func applies(to pod: PodInfo) -> Bool {
+        pod.pod.spec.affinity != nil || !pod.pod.spec.nodeSelector.isEmpty
+    }
+
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         pod.pod.spec.wants(node.node)
             ? nil
@@ -18,8 +22,7 @@ struct NodeAffinityPlugin: FilterPlugin, ScorePlugin {
 
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
         var sum = 0
-        for term in pod.pod.spec.affinity?.nodeAffinity?.preferred ?? []
-        where term.preference.matches(node.node) {
+        for term in pod.preferredNodes where term.preference.matches(node.node) {
             sum += term.weight
         }
         return sum
@@ -37,6 +40,8 @@ struct NodeAffinityPlugin: FilterPlugin, ScorePlugin {
 /// Upstream: NodeAffinity's `PreFilter`, which comes before all filters.
 struct NamedNodesFilter: FilterPlugin {
     let name = "NodeAffinity"
+
+    func applies(to pod: PodInfo) -> Bool { pod.namedNodes != nil }
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         pod.namedNodes?.contains(node.name) != false

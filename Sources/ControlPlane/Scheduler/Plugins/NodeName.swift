@@ -4,6 +4,8 @@ import API
 struct NodeNameFilter: FilterPlugin {
     let name = "NodeName"
 
+    func applies(to pod: PodInfo) -> Bool { pod.pod.spec.nodeName != nil }
+
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         guard let wanted = pod.pod.spec.nodeName, wanted != node.name else {
             return nil

@@ -4,6 +4,8 @@ import API
 struct NodePortsFilter: FilterPlugin {
     let name = "NodePorts"
 
+    func applies(to pod: PodInfo) -> Bool { !pod.pod.spec.hostPorts.isEmpty }
+
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         let wanted = pod.pod.spec.hostPorts
         guard !wanted.isEmpty else { return nil }

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Rejects nodes without enough free resources for the pod's requests, and prefers emptier nodes.
 ///

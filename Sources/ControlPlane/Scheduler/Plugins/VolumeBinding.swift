@@ -9,6 +9,10 @@ import Simulation
 struct VolumeBindingFilter: FilterPlugin {
     let name = "VolumeBinding"
 
+    func applies(to pod: PodInfo) -> Bool {
+        !pod.claims.bound.isEmpty || !pod.claims.waiting.isEmpty
+    }
+
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
         guard pod.claims.bound.allSatisfy({ $0.isReachable(from: node.node) }) else {
             return Rejection(
