@@ -225,6 +225,11 @@ struct VolumeAndEnvironmentTests {
                     "drwxrwsrwt 2000 40 memory", "drwxrwsrwx 2000 4096 settings",
                     "drwxr-sr-x 2000 60 in", "-r--r----- 2000 1 a",
                 ])
+            // The modes that `fsGroup` gives are no reason to write the volume again.
+            let version = try await fixture.exec("reader", ["ls", "-a", "/v/settings"])
+            try await fixture.wait(200)
+            #expect(version.contains("..20"))
+            #expect(try await fixture.exec("reader", ["ls", "-a", "/v/settings"]) == version)
         }
     }
 

@@ -1,3 +1,4 @@
+import Encoding
 import Machine
 import Simulation
 
@@ -25,17 +26,15 @@ struct AtomicWriter {
     let directory: String
     let simulation: Simulation
 
-    /// Makes the volume show `payload`; returns false if it did already.
-    @discardableResult
-    func write(_ payload: Payload) throws(FileError) -> Bool {
+    /// Makes the volume show `payload`.
+    func write(_ payload: Payload) throws(FileError) {
         let dataLink = directory + "/..data"
         let old = try? files.readLink(dataLink)
-        if let old, try isCurrent(payload, in: directory + "/" + old) { return false }
         let version = newVersionName()
         let target = directory + "/" + version
         try files.makeDirectory(target)
         for (path, file) in payload.sorted(by: { $0.key < $1.key }) {
-            if path.contains("/") {
+            if path.utf8.contains(UInt8(ascii: "/")) {
                 try files.makeDirectory(target + "/" + parent(of: path), withParents: true)
             }
             try files.write(target + "/" + path, file.bytes, mode: file.mode)
@@ -47,36 +46,11 @@ struct AtomicWriter {
         try files.rename(directory + "/..data_tmp", to: dataLink)
         try showUserVisible(payload)
         if let old { try files.removeAll(directory + "/" + old) }
-        return true
-    }
-
-    private func isCurrent(_ payload: Payload, in version: String) throws(FileError) -> Bool {
-        var left = payload
-        for path in try allFiles(in: version, prefix: "") {
-            let full = version + "/" + path
-            guard let wanted = left.removeValue(forKey: path), try files.read(full) == wanted.bytes,
-                try files.stat(full).mode == wanted.mode
-            else { return false }
-        }
-        return left.isEmpty
-    }
-
-    private func allFiles(in directory: String, prefix: String) throws(FileError) -> [String] {
-        var found: [String] = []
-        for name in try files.list(directory) {
-            let path = directory + "/" + name
-            if try files.linkStat(path).kind == .directory {
-                found += try allFiles(in: path, prefix: prefix + name + "/")
-            } else {
-                found.append(prefix + name)
-            }
-        }
-        return found
     }
 
     /// Links the first component of each path, and removes stale links.
     private func showUserVisible(_ payload: Payload) throws(FileError) {
-        let wanted = Set(payload.keys.map { String($0.prefix { $0 != "/" }) })
+        let wanted = Set(payload.keys.map { $0.splitOnce("/")?.0 ?? $0 })
         for name in try files.list(directory) where !name.hasPrefix("..") {
             if !wanted.contains(name) { try files.removeAll(directory + "/" + name) }
         }

@@ -13,11 +13,14 @@ final class PodVolumes: Sendable {
     private let host: FileSystem
     /// What was found behind the pod's claims, by the volume's name.
     private let claimed: Confined<[String: HostPathVolumeSource]>
+    /// What was last written to each volume with contents from the API. Containers cannot change it.
+    private let written: Confined<[String: AtomicWriter.Payload]>
 
     init(_ simulation: Simulation, host: FileSystem) {
         (self.simulation, self.host) = (simulation, host)
         files = FileSystem(simulation)
         claimed = Confined(simulation, [:])
+        written = Confined(simulation, [:])
     }
 
     /// Makes every volume, or brings it up to date. Safe to call again and again.
@@ -47,14 +50,15 @@ final class PodVolumes: Sendable {
         let directory = "/volumes/" + volume.name
         let group = pod.spec.securityContext.fsGroup
         if let payload {
+            if written.value[volume.name] == payload { return }
             if !files.exists(directory) {
                 try files.makeDirectory(directory, withParents: true)
                 try files.setMode(directory, isInMemory(volume) ? 0o1777 : 0o777)
             }
             let writer = AtomicWriter(files: files, directory: directory, simulation: simulation)
-            if try writer.write(payload), let group {
-                try files.setGroupOfAll(directory, group: group)
-            }
+            try writer.write(payload)
+            if let group { try files.setGroupOfAll(directory, group: group) }
+            written.value[volume.name] = payload
         } else if volume.emptyDir != nil, !files.exists(directory) {
             try files.makeDirectory(directory, withParents: true)
             try files.setMode(directory, isInMemory(volume) ? 0o1777 : 0o777)
