@@ -31,9 +31,8 @@ struct Invocation: Sendable {
 
     /// A value of `CNI_ARGS`, such as `K8S_POD_NAME`.
     func argument(_ name: String) -> String {
-        let pairs = (environment["CNI_ARGS"] ?? "").split(separator: ";")
-        return pairs.first { $0.hasPrefix(name + "=") }.map { String($0.dropFirst(name.count + 1)) }
-            ?? ""
+        let pairs = (environment["CNI_ARGS"] ?? "").parts(between: ";")
+        return pairs.first { $0.hasPrefix(name + "=") }?.splitOnce("=")?.1 ?? ""
     }
 
     /// The namespace that `CNI_NETNS` names.

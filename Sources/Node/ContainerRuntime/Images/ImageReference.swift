@@ -1,3 +1,5 @@
+import Encoding
+
 /// A fully qualified image name: `busybox` becomes `docker.io/library/busybox:latest`.
 ///
 /// Source: distribution reference grammar (`name[:tag][@digest]`).
@@ -10,19 +12,16 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
 
     /// Nil if `text` is not a valid image name; the kubelet then reports `InvalidImageName`.
     package init?(_ text: String) {
-        var rest = Substring(text)
-        if let at = rest.firstIndex(of: "@") {
-            digest = String(rest[rest.index(after: at)...])
-            rest = rest[..<at]
-        }
-        let lastSlash = rest.lastIndex(of: "/") ?? rest.startIndex
+        let pinned = text.splitOnce("@")
+        digest = pinned?.1
         tag = digest == nil ? "latest" : ""
-        if let colon = rest[lastSlash...].lastIndex(of: ":") {
-            tag = String(rest[rest.index(after: colon)...])
-            rest = rest[..<colon]
+        var parts = (pinned?.0 ?? text).parts(between: "/")
+        var last = parts[parts.count - 1].parts(between: ":")
+        if last.count > 1 {
+            tag = last.removeLast()
+            parts[parts.count - 1] = last.joined(separator: ":")
             guard Self.isTag(tag) else { return nil }
         }
-        var parts = rest.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard parts.first?.isEmpty == false else { return nil }
         let namesRegistry = Self.namesRegistry(parts)
         guard parts.dropFirst(namesRegistry ? 1 : 0).allSatisfy(Self.isPathPart) else { return nil }
@@ -36,7 +35,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
 
     private static func namesRegistry(_ parts: [String]) -> Bool {
         guard parts.count > 1, let first = parts.first else { return false }
-        return first.contains(".") || first.contains(":") || first == "localhost"
+        return first.hasPart(".") || first.hasPart(":") || first == "localhost"
     }
 
     /// The error message that distribution's parser gives for an invalid image name.

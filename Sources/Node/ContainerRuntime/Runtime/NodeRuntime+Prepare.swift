@@ -127,7 +127,7 @@ extension NodeRuntime {
     }
 
     private func depth(_ mount: CRI.Mount) -> Int {
-        mount.containerPath.split(separator: "/").count
+        mount.containerPath.parts(between: "/", omittingEmpty: true).count
     }
 }
 
@@ -154,9 +154,8 @@ struct DeviceFiles: Sendable {
     static func set(
         _ name: String, _ value: String, in proc: FileSystem
     ) throws(FileError) {
-        let path = "/sys/" + name.split(separator: ".").joined(separator: "/")
-        let directory = path.split(separator: "/").dropLast().joined(separator: "/")
-        try proc.makeDirectory(directory, withParents: true)
+        let path = "/sys/" + name.parts(between: ".", omittingEmpty: true).joined(separator: "/")
+        try proc.makeDirectory(Path.parent(path), withParents: true)
         try proc.write(path, Array("\(value)\n".utf8))
     }
 

@@ -1,17 +1,16 @@
+import Encoding
 package import Machine
 
 /// The users that a container's `/etc/passwd` and `/etc/group` name.
 package struct UserDatabase {
-    private let users: [[Substring]]
-    private let groups: [[Substring]]
+    private let users: [[String]]
+    private let groups: [[String]]
 
     /// Reads both files of `files`.
     package init(_ files: FileSystem) {
-        func table(_ path: String) -> [[Substring]] {
+        func table(_ path: String) -> [[String]] {
             let text = String(decoding: (try? files.read(path)) ?? [], as: UTF8.self)
-            return text.split(separator: "\n").map {
-                $0.split(separator: ":", omittingEmptySubsequences: false)
-            }
+            return text.parts(between: "\n").map { $0.parts(between: ":") }
         }
         users = table("/etc/passwd").filter { $0.count >= 6 }
         groups = table("/etc/group").filter { $0.count >= 3 }
@@ -43,8 +42,10 @@ package struct UserDatabase {
 
     /// The groups that name `user` as a member.
     func groups(of user: String) -> [Int] {
-        groups.filter { $0.count > 3 && $0[3].split(separator: ",").contains(Substring(user)) }
-            .compactMap { Int($0[2]) }
+        groups.filter {
+            $0.count > 3 && $0[3].parts(between: ",", omittingEmpty: true).contains(user)
+        }
+        .compactMap { Int($0[2]) }
     }
 
     private func group(_ text: Substring) -> Int? {

@@ -89,16 +89,19 @@ struct PodConditions {
         let status = outcome.isTrue ? "True" : "False"
         let before = old[condition: type]
         let since = before?.status == status ? before?.lastTransitionTime : nil
-        var members = Object()
-        members["type"] = .string(type)
+        var members: [Object.Member] = []
+        members.reserveCapacity(7)
+        members.append(("type", .string(type)))
         if let generation = pod.metadata.generation {
-            members["observedGeneration"] = .int(Int64(generation))
+            members.append(("observedGeneration", .int(Int64(generation))))
         }
-        members["status"] = .string(status)
-        members["lastProbeTime"] = .null
-        members["lastTransitionTime"] = .string(since ?? CivilTime(now).rfc3339)
-        if !outcome.reason.isEmpty { members["reason"] = .string(outcome.reason) }
-        if !outcome.message.isEmpty { members["message"] = .string(outcome.message) }
-        return PodCondition(.object(members))
+        members.append(("status", .string(status)))
+        members.append(("lastProbeTime", .null))
+        members.append(("lastTransitionTime", .string(since ?? CivilTime(now).rfc3339)))
+        if !outcome.reason.isEmpty { members.append(("reason", .string(outcome.reason))) }
+        if !outcome.message.isEmpty { members.append(("message", .string(outcome.message))) }
+        let made = PodCondition(.object(Object(uniqueMembers: members)))
+        // An unchanged condition keeps its memory, so that later comparisons end at once.
+        return before.flatMap { $0 == made ? $0 : nil } ?? made
     }
 }

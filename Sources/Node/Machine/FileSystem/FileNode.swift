@@ -1,3 +1,4 @@
+import Encoding
 import Simulation
 
 /// A file, directory or link. File systems share nodes and copy them on write.
@@ -11,7 +12,7 @@ struct FileNode: Sendable {
         case file([UInt8])
         /// Made at each read, as files under `/proc` are.
         case generated(@Sendable () -> [UInt8])
-        case directory([String: FileNode])
+        case directory(NameTable<FileNode>)
         case link(String)
         /// A file of this many zeros, which take disk space but no memory.
         case zeros(Int)
@@ -33,7 +34,7 @@ struct FileNode: Sendable {
         (self.kind, self.mode, self.number, self.modified) = (kind, mode, number, modified)
     }
 
-    var entries: [String: FileNode]? {
+    var entries: NameTable<FileNode>? {
         if case .directory(let entries) = kind { entries } else { nil }
     }
 
@@ -68,27 +69,22 @@ struct FileNode: Sendable {
     ) throws(FileError) {
         guard let name = path.first else { return try body(&self) }
         guard case .directory(var entries) = kind else { throw .notDirectory }
-        // Lets go of the dictionary, so that it is changed in place if nobody else has it.
+        // Lets go of the entries, so that they are changed in place if nobody else has them.
         kind = .null
         defer { kind = .directory(entries) }
-        guard let index = entries.index(forKey: name) else { throw .notFound }
-        try entries.values[index].change(at: path.dropFirst(), body)
+        guard try entries[name]?.change(at: path.dropFirst(), body) != nil else { throw .notFound }
     }
 
     /// Makes the whole tree owned and readable by `newGroup`; new files in it inherit that group.
     mutating func giveAll(to newGroup: Int32) {
         group = newGroup
-        guard case .directory(let entries) = kind else {
+        guard case .directory(var entries) = kind else {
             mode |= 0o440
             return
         }
         mode |= 0o2550
-        kind = .directory(
-            entries.mapValues { node in
-                var node = node
-                node.giveAll(to: newGroup)
-                return node
-            })
+        for name in entries.names { entries[name]?.giveAll(to: newGroup) }
+        kind = .directory(entries)
     }
 
     func status(isInMemory: Bool) -> FileStatus {

@@ -9,7 +9,7 @@ extension FileSystem {
 
     /// Writes `text`, and creates the directories above it.
     package func put(_ path: String, _ text: String, mode: UInt16 = 0o644) throws(FileError) {
-        let directory = Self.join(Self.components(path).dropLast())
+        let directory = Self.join(Array(Self.components(path).dropLast()))
         if !exists(directory) { try makeDirectory(directory, withParents: true) }
         try write(path, Array(text.utf8), mode: mode)
     }

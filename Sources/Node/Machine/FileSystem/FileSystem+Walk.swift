@@ -23,13 +23,8 @@ extension FileSystem {
         path.parts(between: "/", omittingEmpty: true)
     }
 
-    static func join(_ components: some Sequence<String>) -> String {
-        var path = ""
-        for name in components {
-            path += "/"
-            path += name
-        }
-        return path.isEmpty ? "/" : path
+    static func join(_ components: [String]) -> String {
+        components.isEmpty ? "/" : String(joining: components, each: UInt8(ascii: "/"))
     }
 
     /// One step of a walk: the node reached, and the file system that owns it.
@@ -43,8 +38,6 @@ extension FileSystem {
         var mountRoot: [String] = []
         /// How many names of the walk lie below it.
         var depth = 0
-        /// **Unit**: bytes of the walk's path up to here.
-        var keyLength = 0
     }
 
     /// The place of a path.
@@ -62,17 +55,16 @@ extension FileSystem {
         var pending = Self.components(path)
         pending.reverse()
         var step = rootStep
-        var (trail, names, key) = ([Step](), [String](), "")
+        var (trail, names) = ([Step](), [String]())
         names.reserveCapacity(pending.count)
         var linksLeft = Defaults.linkDepthMax
         while let name = pending.popLast() {
-            if name == "." { continue }
-            if name == ".." {
+            if name.hasSameBytes(as: ".") { continue }
+            if name.hasSameBytes(as: "..") {
                 if !keepsTrail { return try walk(path, followsLast: followsLast, keepsTrail: true) }
                 guard let parent = trail.popLast() else { continue }
                 step = parent
                 names.removeLast()
-                key = String(decoding: key.utf8.prefix(step.keyLength), as: UTF8.self)
                 continue
             }
             guard case .directory(let entries) = step.node.kind else { throw .notDirectory }
@@ -80,14 +72,13 @@ extension FileSystem {
             if case .link(let target) = node.kind, followsLast || !pending.isEmpty {
                 linksLeft -= 1
                 guard linksLeft > 0 else { throw .tooManyLinks }
-                if target.hasPrefix("/") { (step, trail, names, key) = (rootStep, [], [], "") }
+                if target.hasPrefix("/") { (step, trail, names) = (rootStep, [], []) }
                 pending += Self.components(target).reversed()
                 continue
             }
-            if hasMounts { key += "/" + name }
             names.append(name)
             if keepsTrail { trail.append(step) }
-            advance(&step, to: node, at: key, names)
+            advance(&step, to: node, named: name, names)
         }
         if path.utf8.last == UInt8(ascii: "/"), step.node.entries == nil { throw .notDirectory }
         let isAtRoot = step.mountRoot.isEmpty && step.depth == names.count
@@ -99,18 +90,20 @@ extension FileSystem {
 
     private var rootStep: Step { Step(owner: self, node: rootNode, isReadOnly: isRootReadOnly) }
 
-    /// `key` is the path so far, and empty in a file system without mounts.
-    private func advance(_ step: inout Step, to node: FileNode, at key: String, _ names: [String]) {
+    /// `names` are the path so far, up to and including `name`.
+    private func advance(
+        _ step: inout Step, to node: FileNode, named name: String, _ names: [String]
+    ) {
         step.node = node
         if case .view(let make) = node.kind { (step.node, step.isReadOnly) = (make(), true) }
         step.isMountPoint = false
         step.depth += 1
-        step.keyLength = key.utf8.count
-        if let mount = mount(at: key) { enter(mount, &step) }
+        if let mount = mount(named: name, at: names) { enter(mount, &step) }
         // A host directory that is mounted may itself have something mounted in it.
-        if step.owner !== self, step.owner.hasMounts,
-            let inner = step.owner.mount(at: Self.join(step.mountRoot + names.suffix(step.depth)))
-        {
+        guard step.owner !== self else { return }
+        let (root, depth) = (step.mountRoot, step.depth)
+        let last = depth > 0 ? name : root.last ?? ""
+        if let inner = step.owner.mount(named: last, at: root + names.suffix(depth)) {
             enter(inner, &step)
         }
     }
@@ -135,10 +128,10 @@ extension FileSystem {
     ) throws(FileError) -> (parent: Place, name: String) {
         var path = path
         for _ in 0..<Defaults.linkDepthMax {
-            let parts = Self.components(path)
-            guard let name = parts.last, name != ".", name != ".." else { throw .exists }
+            var parts = Self.components(path)
+            guard let name = parts.popLast(), name != ".", name != ".." else { throw .exists }
             guard name.utf8.count <= 255 else { throw .nameTooLong }
-            let parent = try walk(Self.join(parts.dropLast()))
+            let parent = try walk(Self.join(parts))
             guard parent.node.entries != nil else { throw .notDirectory }
             guard followsLast, case .link(let target)? = parent.node[name]?.kind else {
                 return (parent, name)

@@ -1,3 +1,4 @@
+import Encoding
 package import Simulation
 
 /// A tree of files as one container (or host) sees it: files, symbolic links, mounts.
@@ -17,15 +18,16 @@ package final class FileSystem: Sendable {
         var root: FileNode
         var nextNumber: UInt64
         var mounts: [MountPoint] = []
-        /// Index in `mounts` of what is on top at a path.
-        var mountIndex: [String: Int] = [:]
+        /// The indices in `mounts` by the last name of the path, so that a walk seldom needs the rest.
+        var mountsByName = NameTable<[Int]>()
         var isRootReadOnly = false
     }
     private let state: Confined<State>
 
     package init(_ simulation: Simulation) {
         self.simulation = simulation
-        let root = FileNode(.directory([:]), mode: 0o755, number: 2, modified: simulation.now)
+        let root = FileNode(
+            .directory(NameTable()), mode: 0o755, number: 2, modified: simulation.now)
         state = Confined(simulation, State(root: root, nextNumber: 3))
     }
 
@@ -62,7 +64,8 @@ package final class FileSystem: Sendable {
             if shown.node.entries != nil {
                 try makeDirectory(path, withParents: true)
             } else {
-                try makeDirectory(Self.join(Self.components(path).dropLast()), withParents: true)
+                try makeDirectory(
+                    Self.join(Array(Self.components(path).dropLast())), withParents: true)
                 try write(path, [])
             }
         }
@@ -71,15 +74,21 @@ package final class FileSystem: Sendable {
             path: place, source: shown.owner, sourcePath: Self.join(shown.path), device: device,
             type: type, isReadOnly: isReadOnly || shown.isReadOnly,
             sizeBytes: sizeBytes)
+        add(mount)
+    }
+
+    private func add(_ mount: MountPoint) {
+        let name = Self.components(mount.path).last ?? ""
+        let others = state.value.mountsByName[name] ?? []
+        state.value.mountsByName[name] = others + [state.value.mounts.count]
         state.value.mounts.append(mount)
-        state.value.mountIndex[place] = state.value.mounts.count - 1
     }
 
     /// Removes what is mounted at `path`.
     package func unmount(_ path: String) {
         let rest = state.value.mounts.filter { $0.path != path }
-        state.value.mounts = rest
-        state.value.mountIndex = Dictionary(zip(rest.map(\.path), rest.indices)) { $1 }
+        (state.value.mounts, state.value.mountsByName) = ([], NameTable())
+        for mount in rest { add(mount) }
     }
 
     /// The file system that has the entry `path`, and its path there. A container that mounts
@@ -98,11 +107,12 @@ package final class FileSystem: Sendable {
     /// In the order in which they were mounted.
     package var mounts: [MountPoint] { state.value.mounts }
 
-    var hasMounts: Bool { !state.value.mounts.isEmpty }
-
-    /// What is mounted at a path without links.
-    func mount(at path: String) -> MountPoint? {
-        state.value.mountIndex[path].map { state.value.mounts[$0] }
+    /// What is mounted on top at a path without links, whose last name is `name`.
+    func mount(named name: String, at components: @autoclosure () -> [String]) -> MountPoint? {
+        guard let indices = state.value.mountsByName[name] else { return nil }
+        let path = Self.join(components())
+        return indices.last { state.value.mounts[$0].path.hasSameBytes(as: path) }
+            .map { state.value.mounts[$0] }
     }
 
     /// The root of the tree, whatever is mounted in it.
@@ -126,7 +136,7 @@ package final class FileSystem: Sendable {
     /// The names in a directory, sorted by their bytes; without `.` and `..`.
     package func list(_ path: String) throws(FileError) -> [String] {
         guard let entries = try walk(path).node.entries else { throw .notDirectory }
-        return entries.keys.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
+        return entries.names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
     /// What a path is, following symbolic links at its end.
@@ -243,13 +253,13 @@ package final class FileSystem: Sendable {
     package func makeDirectory(
         _ path: String, withParents: Bool = false, mode: UInt16 = 0o755
     ) throws(FileError) {
-        guard withParents else { return try add(path, .directory([:]), mode: mode) }
+        guard withParents else { return try add(path, .directory(NameTable()), mode: mode) }
         guard path.utf8.count <= Defaults.pathLengthMax else { throw .nameTooLong }
         if (try? walk(path))?.node.entries != nil { return }
         var partial = ""
         for part in Self.components(path) {
-            partial += "/" + part
-            if !exists(partial) { try add(partial, .directory([:]), mode: mode) }
+            partial = String(joining: [partial, "/", part])
+            if !exists(partial) { try add(partial, .directory(NameTable()), mode: mode) }
         }
         guard try walk(path).node.entries != nil else { throw .notDirectory }
     }
@@ -286,7 +296,7 @@ package final class FileSystem: Sendable {
             if old.number == place.node.number, parent.owner === place.owner { return }
         }
         try detach(place)
-        try setEntry(name, of: parent, to: place.node)
+        try setEntry(name, of: Target(parent), to: place.node)
     }
 
     package func setMode(_ path: String, _ mode: UInt16) throws(FileError) {
@@ -348,6 +358,14 @@ package final class FileSystem: Sendable {
     private func add(
         _ path: String, _ kind: FileNode.Kind, mode: UInt16, followsLast: Bool = false
     ) throws(FileError) {
+        let (directory, name, node) = try newEntry(path, kind, mode: mode, followsLast: followsLast)
+        try setEntry(name, of: directory, to: node)
+    }
+
+    /// Apart from `add`, so that the directory's node is released before it is changed.
+    private func newEntry(
+        _ path: String, _ kind: FileNode.Kind, mode: UInt16, followsLast: Bool
+    ) throws(FileError) -> (directory: Target, name: String, node: FileNode) {
         let (parent, name) = try placeForNew(path, followsLast: followsLast)
         if parent.node[name] != nil { throw .exists }
         if parent.isReadOnly { throw .readOnly }
@@ -358,7 +376,7 @@ package final class FileSystem: Sendable {
             node.group = parent.node.group
             if node.entries != nil { node.mode |= 0o2000 }
         }
-        try setEntry(name, of: parent, to: node)
+        return (Target(parent), name, node)
     }
 
     private func takeNumber() -> UInt64 {
@@ -369,13 +387,13 @@ package final class FileSystem: Sendable {
     private func detach(_ place: Place) throws(FileError) {
         guard let name = place.path.last, !place.isMountPoint else { throw .busy }
         if place.isReadOnly { throw .readOnly }
-        var parent = place
+        var parent = Target(place)
         parent.path.removeLast()
         try setEntry(name, of: parent, to: nil)
     }
 
     private func setEntry(
-        _ name: String, of directory: Place, to node: FileNode?
+        _ name: String, of directory: Target, to node: FileNode?
     ) throws(FileError) {
         let now = simulation.now
         try directory.owner.changeOwn(directory.path) { parent throws(FileError) in

@@ -1,10 +1,10 @@
+import Encoding
+
 /// Helpers for the components of a path.
 package enum Path {
     /// What stands after the last slash; `/` for the root.
     package static func name(_ path: String) -> String {
-        let parts = path.split(separator: "/")
-        guard let last = parts.last else { return path.isEmpty ? "" : "/" }
-        return String(last)
+        FileSystem.components(path).last ?? (path.isEmpty ? "" : "/")
     }
 
     /// What stands before the last slash: `.` if there is none.
@@ -18,6 +18,6 @@ package enum Path {
     }
 
     package static func join(_ directory: String, _ name: String) -> String {
-        directory.hasSuffix("/") ? directory + name : directory + "/" + name
+        String(joining: [directory, directory.utf8.last == UInt8(ascii: "/") ? "" : "/", name])
     }
 }

@@ -1,3 +1,5 @@
+import Encoding
+
 /// The environment of a process: variables in the order in which they were set, as `env` shows.
 ///
 /// Setting a variable again keeps its place, as `setenv` does.
@@ -24,9 +26,9 @@ package struct Environment: Hashable, Sendable {
 
     /// The value of `name`; assigning nil removes the variable.
     package subscript(name: String) -> String? {
-        get { entries.first { $0.name == name }?.value }
+        get { position(of: name).map { entries[$0].value } }
         set {
-            if let index = entries.firstIndex(where: { $0.name == name }) {
+            if let index = position(of: name) {
                 if let newValue {
                     entries[index].value = newValue
                 } else {
@@ -36,6 +38,10 @@ package struct Environment: Hashable, Sendable {
                 entries.append(Entry(name: name, value: newValue))
             }
         }
+    }
+
+    private func position(of name: String) -> Int? {
+        name.firstPosition(in: entries.indices) { entries[$0].name }
     }
 
     /// The value of `name`, or `fallback` if it is not set.

@@ -1,3 +1,4 @@
+import Encoding
 import Simulation
 
 /// A resolved command line, ready to run: the program and its final arguments.
@@ -71,8 +72,8 @@ extension SimulatedMachine {
         }
         guard !command.isEmpty else { throw .notInPath(command) }
         var isForbidden = false
-        for directory in path.split(separator: ":", omittingEmptySubsequences: false) {
-            let base = directory.isEmpty ? workingDirectory : String(directory)
+        for directory in path.parts(between: ":") {
+            let base = directory.isEmpty ? workingDirectory : directory
             let candidate = Path.join(base, command)
             guard let status = try? files.stat(candidate), status.kind != .directory else {
                 continue

@@ -8,9 +8,8 @@ extension Process {
     package func flag(_ name: String) -> [String] {
         let forms = name.count == 1 ? ["-" + name, "--" + name] : ["--" + name]
         return zip(arguments, arguments.dropFirst() + [""]).flatMap { word, next -> [String] in
-            let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            guard forms.contains(String(parts[0])) else { return [] }
-            return (parts.count == 2 ? parts[1] : next[...]).split(separator: ",").map(String.init)
+            let (form, values) = word.splitOnce("=") ?? (word, next)
+            return forms.contains(form) ? values.parts(between: ",", omittingEmpty: true) : []
         }
     }
 
