@@ -81,6 +81,29 @@ struct GrowthTests {
         }
     }
 
+    @Test("the controllers of a large cluster create pods faster than 20 a second")
+    func requestLimit() throws {
+        let cluster = try Cluster(
+            simulation: Simulation(seed: 1), topology: Topology(nodeCount: 51))
+        try cluster.boot()
+        try cluster.simulation.run {
+            var set = ReplicaSet(namespace: "default", name: "many")
+            let labels: Value = ["app": "many"]
+            let spec: Value = [
+                "schedulerName": "none", "containers": [["name": "a", "image": "a"]],
+            ]
+            set.value["spec"] = [
+                "replicas": 400, "selector": ["matchLabels": labels],
+                "template": ["metadata": ["labels": labels], "spec": spec],
+            ]
+            try await cluster.admin.create(set)
+            try await cluster.simulation.sleep(for: .seconds(2))
+            // A burst of 100 requests and 100 a second, of which a few write Events.
+            let count = try await cluster.admin.list(Pod.self, namespace: "default").items.count
+            #expect(200...300 ~= count)
+        }
+    }
+
     @Test("a thousand machines have addresses and pod blocks of their own")
     func addresses() {
         let topology = Topology(nodeCount: 1000)

@@ -25,6 +25,7 @@ package final class ControllerManagerProcess: Sendable {
     private let clientFor: @Sendable (String) -> KubeClient
     private let podRanges: [String]
     private let terminatedPodThreshold: Int
+    private let requestLimit: (perSecond: Int, burst: Int)
     private let queues: ControllerQueues
 
     /// Makes a token of claims, JSON text, with the key for service accounts.
@@ -37,18 +38,24 @@ package final class ControllerManagerProcess: Sendable {
     ///
     /// `podRanges` are those that nodes get for their pods; nil for `--cluster-cidr=10.244.0.0/16`.
     ///
+    /// `requestsPerSecond` and `requestBurst` limit each controller that creates pods; nil for
+    /// upstream's defaults.
+    ///
     /// `clientFor` gives a controller the client of its own service account in `kube-system`,
     /// whose name it is called with (`replicaset-controller`, `root-ca-cert-publisher`), as
     /// `--use-service-account-credentials` does; without it all use `client`.
     package init(
         client: KubeClient, rootAuthority: String, signer: (any RequestSigner)? = nil,
         tokenSigner: TokenSigner? = nil, podRanges: [String]? = nil,
-        terminatedPodThreshold: Int? = nil,
+        terminatedPodThreshold: Int? = nil, requestsPerSecond: Int? = nil, requestBurst: Int? = nil,
         clientFor: (@Sendable (String) -> KubeClient)? = nil
     ) {
         (self.client, self.rootAuthority, self.signer) = (client, rootAuthority, signer)
         self.tokenSigner = tokenSigner
         self.terminatedPodThreshold = terminatedPodThreshold ?? Defaults.terminatedPodThreshold
+        requestLimit = (
+            requestsPerSecond ?? Defaults.requestsPerSecond, requestBurst ?? Defaults.requestBurst
+        )
         self.podRanges = podRanges ?? Defaults.podRanges
         self.clientFor = clientFor ?? { _ in client }
         queues = ControllerQueues(client.simulation)
@@ -124,7 +131,7 @@ package final class ControllerManagerProcess: Sendable {
     private func limitedClient(_ account: String) -> KubeClient {
         var client = clientFor(account)
         client.limiter = RateLimiter(
-            client.simulation, perSecond: Defaults.requestsPerSecond, burst: Defaults.requestBurst)
+            client.simulation, perSecond: requestLimit.perSecond, burst: requestLimit.burst)
         return client
     }
 

@@ -146,6 +146,10 @@ enum SystemPrograms {
             tokenSigner: { [key = cluster.pki.serviceAccountKey] in try? key.sign(claims: $0) },
             podRanges: cluster.topology.nodePodRanges,
             terminatedPodThreshold: try process.flag("terminated-pod-gc-threshold") { Int($0) },
+            requestsPerSecond: try process.flag("kube-api-qps") {
+                Double($0).flatMap(requestLimit)
+            },
+            requestBurst: try process.flag("kube-api-burst") { Int($0) },
             clientFor: { account in
                 KubeClient(
                     transport: counter.counting(
@@ -165,6 +169,15 @@ enum SystemPrograms {
         try await serve(server, port: Defaults.controllerManagerPort) {
             try await election.run { await component.run() }
         }
+    }
+
+    /// The value of `--kube-api-qps` in whole requests. In client-go 0 means 5, and a negative
+    /// number means no limit.
+    private static func requestLimit(_ perSecond: Double) -> Int? {
+        guard perSecond.isFinite else { return nil }
+        let unlimited = 1_000_000.0
+        return perSecond == 0
+            ? 5 : Int(perSecond < 0 ? unlimited : min(perSecond.rounded(.up), unlimited))
     }
 
     /// Lets `server` answer as long as `work` goes on.

@@ -5,7 +5,7 @@ import PodNetwork
 extension Topology {
     /// The addresses of the machines, which no range may have.
     private var machineNetwork: IPv4Block {
-        IPv4Block(nameServer, prefixLength: nodes.count > 50 ? 21 : 24)
+        IPv4Block(nameServer, prefixLength: isLarge ? 21 : 24)
     }
 
     /// Puts the services into `block`: the API server at its first address, DNS at its tenth.

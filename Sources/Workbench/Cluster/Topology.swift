@@ -80,7 +80,7 @@ package struct Topology: Sendable {
         self.init(nodes: nodes)
         self.etcdMembers = etcdMembers
         hasNodes = count > 0
-        if count > 50 { podNetwork = IPv4Block(podNetwork.base, prefixLength: 14) }
+        if isLarge { podNetwork = IPv4Block(podNetwork.base, prefixLength: 14) }
     }
 
     private static func worker(_ index: Int) -> Node {
@@ -107,6 +107,9 @@ package struct Topology: Sendable {
             && Self.refusal(nodeCount: nodes.count + 1, etcdMembers: etcdMembers) == nil
         return nodes + (hasRoom ? [Self.worker(nodes.count)] : [])
     }
+
+    /// Whether the cluster needs wider address ranges and higher limits than kubeadm's defaults.
+    var isLarge: Bool { nodes.count > 50 }
 
     /// How many nodes `kubectl get nodes` shows.
     package var nodeCount: Int { hasNodes ? nodes.count : 0 }

@@ -102,13 +102,13 @@ enum DaemonPlan {
     /// The pods of a set by the node that they are for; in the order of creation.
     static func byNode(_ pods: [Pod]) -> [String: [Pod]] {
         var result: [String: [Pod]] = [:]
-        for pod in pods.sorted(by: {
-            ($0.creation, $0.metadata.name) < ($1.creation, $1.metadata.name)
-        }) {
+        for pod in pods {
             guard let node = node(of: pod) else { continue }
             result[node, default: []].append(pod)
         }
-        return result
+        return result.mapValues { pods in
+            pods.sorted { ($0.creation, $0.metadata.name) < ($1.creation, $1.metadata.name) }
+        }
     }
 
     /// One living pod on each node that suits, or two while one of a newer template starts there;
@@ -132,7 +132,7 @@ enum DaemonPlan {
                 work.podsToDelete += here
             }
         }
-        let known = Set(nodes.map(\.metadata.name))
+        let known = Set(nodes.map { $0.metadata.name })
         for (node, lost) in byNode.sorted(by: { $0.key < $1.key }) where !known.contains(node) {
             work.podsToDelete += lost.filter {
                 $0.spec.nodeName == nil && !$0.metadata.isBeingDeleted

@@ -111,7 +111,7 @@ func servicesSelecting(_ pod: Pod, in services: Informer<Service>) -> [Namespace
     return services.list(namespace: pod.metadata.namespace).filter { service in
         let selector = service.value["spec"]["selector"].object ?? Object()
         return !selector.isEmpty && selector.allSatisfy { labels[$0.name] == $0.value }
-    }.map(\.namespacedName)
+    }.map { $0.namespacedName }
 }
 
 /// Puts services into `queue` when they, their pods or what was made for them change.

@@ -115,9 +115,7 @@ final class GarbageCollector: Sendable {
         case .replace(let objects):
             let nodes = objects.map { OwnerGraph.Node($0, kind: kind) }
             let living = Set(nodes.map(\.uid))
-            let gone = graph.value.nodes.values.filter {
-                $0.kind == kind && !living.contains($0.uid)
-            }
+            let gone = graph.value.nodes(of: kind).filter { !living.contains($0.uid) }
             for node in gone.sorted(by: { $0.name < $1.name }) { remove(node) }
             for node in nodes { put(node) }
             if nodes.isEmpty, gone.isEmpty { return }

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Which objects own which, by uid: the memory of the garbage collector.
 ///
@@ -32,6 +33,8 @@ struct OwnerGraph: Sendable {
     }
 
     private(set) var nodes: [String: Node] = [:]
+    /// The names of the kinds that were ever put.
+    private var kindNames = NameTable<Bool>()
     private var dependents: [String: Set<String>] = [:]
 
     func node(_ uid: String) -> Node? { nodes[uid] }
@@ -43,7 +46,13 @@ struct OwnerGraph: Sendable {
         }
     }
 
+    /// O(all nodes), unless no object of this kind was ever put.
+    func nodes(of kind: GroupVersionKind) -> [Node] {
+        kindNames[kind.kind] == nil ? [] : nodes.values.filter { $0.kind == kind }
+    }
+
     mutating func put(_ node: Node) {
+        kindNames[node.kind.kind] = true
         unlink(node.uid)
         nodes[node.uid] = node
         for owner in node.owners { dependents[owner.uid, default: []].insert(node.uid) }

@@ -16,6 +16,11 @@ enum StaticPods {
             + (topology.hasNodes ? [("kube-scheduler.yaml", scheduler(topology))] : [])
     }
 
+    /// How many manifests there are.
+    static func count(_ topology: Topology) -> Int {
+        2 + (topology.etcdHosts.isEmpty ? 1 : 0) + (topology.hasNodes ? 1 : 0)
+    }
+
     private static func etcd(_ address: String, _ topology: Topology) -> String {
         let quota = topology.etcdQuotaBytes.map { ["--quota-backend-bytes=\($0)"] } ?? []
         return pod(
@@ -73,13 +78,16 @@ enum StaticPods {
     }
 
     private static func controllerManager(_ topology: Topology) -> String {
-        pod(
+        // At the default of 20 requests a second, 5,000 pods would take over four minutes.
+        let limits = topology.isLarge ? ["--kube-api-burst=100", "--kube-api-qps=100"] : []
+        return pod(
             component: "kube-controller-manager",
             image: "registry.k8s.io/kube-controller-manager:\(topology.kubernetesVersion)",
             cpu: "200m",
             command: [
                 "kube-controller-manager", "--bind-address=127.0.0.1",
                 "--cluster-cidr=\(topology.podNetwork)",
+            ] + limits + [
                 "--kubeconfig=/etc/kubernetes/controller-manager.conf", "--leader-elect=true",
                 "--root-ca-file=/etc/kubernetes/pki/ca.crt",
                 "--service-account-private-key-file=/etc/kubernetes/pki/sa.key",
