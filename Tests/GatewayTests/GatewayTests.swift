@@ -107,6 +107,26 @@ struct GatewayTests {
         #expect(head.contains("content-length: 0") && !head.contains("chunked"))
     }
 
+    @Test("a busy watch delivers every event once and in order", arguments: versions)
+    func busyWatch(version: String) throws {
+        let server = try TestServer { simulation in
+            { _ in
+                let stream = WatchStream(simulation)
+                simulation.spawn("events") {
+                    for index in 1...300 {
+                        stream.send(WatchEvent(type: .added, object: ["n": .int(Int64(index))]))
+                        try? await simulation.sleep(for: .microseconds(500))
+                    }
+                    stream.end()
+                }
+                return APIResponse(status: 200, body: .watch(stream))
+            }
+        }
+        defer { server.stop() }
+        let lines = (1...300).map { #"{"type":"ADDED","object":{"n":\#($0)}}"# + "\n" }
+        #expect(try server.curl("/watch", [version]) == lines.joined())
+    }
+
     @Test(
         "a watcher that goes away is forgotten, one that does not read is waited for",
         arguments: versions)

@@ -49,6 +49,7 @@ enum Defaults {
     static let farewellMillis = 300
     /// How much of the cluster's time is caught up at once before requests have their turn.
     static let catchUpStep: Duration = .seconds(30)
-    /// How long the events of a busy stream are gathered for one write.
-    static let burstWindow = TimeAmount.milliseconds(10)
+    /// How long a watch gathers events after a write: this much for each busy watch, within limits.
+    static let watchPause = TimeAmount.milliseconds(10)...TimeAmount.milliseconds(50)
+    static let pausePerBusyWatch = TimeAmount.microseconds(500)
 }

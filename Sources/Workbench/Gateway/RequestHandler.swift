@@ -30,7 +30,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private var keepsAlive = true
     /// The answer has begun before the request was read to its end.
     private var isDiscarding = false
-    private var deadline: Scheduled<Void>?
+    private var deadline: CloseTimer?
 
     /// `codec` is empty for a stream of HTTP/2.
     init(
@@ -44,7 +44,8 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
-        setDeadline(context, pipeline.timeouts.head)
+        deadline = CloseTimer(context.channel)
+        deadline?.set(pipeline.timeouts.head)
     }
 
     // MARK: - From the client
@@ -64,7 +65,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         keepsAlive =
             head.isKeepAlive && head.version != .http1_0 && !head.headers.contains(name: "upgrade")
         state = .collecting(head, [])
-        setDeadline(context, pipeline.timeouts.body)
+        deadline?.set(pipeline.timeouts.body)
         if !isHTTP2, head.headers.first(name: "expect")?.lowercased() == "100-continue" {
             let go = HTTPResponseHead(version: .http1_1, status: .continue)
             context.writeAndFlush(wrapOutboundOut(.head(go)), promise: nil)
@@ -74,7 +75,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private func collect(_ buffer: ByteBuffer, _ context: ChannelHandlerContext) {
         guard case .collecting(let head, var body) = state else { return }
         state = .idle  // The body has one owner while it grows.
-        body += buffer.readableBytesView.prefix(Defaults.bodyBytesMax - body.count)
+        buffer.withUnsafeReadableBytes { body += $0.prefix(Defaults.bodyBytesMax - body.count) }
         if body.count >= Defaults.bodyBytesMax {
             isDiscarding = true
             keepsAlive = false
@@ -88,7 +89,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         _ head: HTTPRequestHead, _ body: [UInt8], _ context: ChannelHandlerContext
     ) {
         state = .answering
-        deadline?.cancel()
+        deadline?.suspend()
         let answer = ResponseChannel(context.channel, pipeline.driver, isHead: head.method == .HEAD)
         self.answer = answer
         pipeline.serve(RequestTranslation.request(head, body: body, peer: peer), answer)
@@ -116,16 +117,17 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         state = .idle
         let channel = context.channel
         let mustLinger = isDiscarding
-        let sent = promise ?? context.eventLoop.makePromise(of: Void.self)
+        var sent = promise
         if mustLinger || (!keepsAlive && !isHTTP2) {
-            sent.futureResult.whenComplete { _ in
+            sent = promise ?? context.eventLoop.makePromise(of: Void.self)
+            sent?.futureResult.whenComplete { _ in
                 guard mustLinger else { return channel.close(promise: nil) }
                 channel.eventLoop.scheduleTask(in: Defaults.refusalLinger) {
                     channel.close(promise: nil)
                 }
             }
         } else if !isHTTP2 {
-            setDeadline(context, pipeline.timeouts.idle)
+            deadline?.set(pipeline.timeouts.idle)
         }
         context.writeAndFlush(data, promise: sent)
     }
@@ -168,17 +170,9 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        deadline?.cancel()
+        deadline.take()?.cancel()
         answer?.clientIsGone()
         answer = nil
         context.fireChannelInactive()
-    }
-
-    private func setDeadline(_ context: ChannelHandlerContext, _ time: Duration) {
-        deadline?.cancel()
-        let channel = context.channel
-        deadline = context.eventLoop.scheduleTask(in: TimeAmount(time)) {
-            channel.close(promise: nil)
-        }
     }
 }

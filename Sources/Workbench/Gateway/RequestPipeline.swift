@@ -13,6 +13,7 @@ struct RequestPipeline: Sendable {
     let handler: @Sendable () -> ComponentTransport.APIHandler?
     private let frames: Confined<FrameMemory>
     private let carriers: Confined<Carriers>
+    private let lastDate: Confined<(second: Int64, text: String)?>
 
     /// The tasks that carry watches and logs to clients.
     private struct Carriers {
@@ -28,6 +29,7 @@ struct RequestPipeline: Sendable {
         self.handler = handler
         frames = Confined(simulation, FrameMemory())
         carriers = Confined(simulation, Carriers())
+        lastDate = Confined(simulation, nil)
     }
 
     /// Answers `request` on `channel`. From any thread.
@@ -39,7 +41,7 @@ struct RequestPipeline: Sendable {
         // A server that is down takes no connections.
         guard let handle = handler() else { return channel.abort() }
         let response = await handle(request)
-        var head = RequestTranslation.head(response, date: CivilTime(simulation.now).httpDate)
+        var head = RequestTranslation.head(response, date: date)
         switch response.body {
         case .bytes(let bytes):
             let packs =
@@ -59,6 +61,15 @@ struct RequestPipeline: Sendable {
             pump(head, channel) { await carry(source, to: channel) }
         case .upgrade(let upgrade): begin(upgrade, request, channel)
         }
+    }
+
+    /// The value of the `Date` header, formatted once a second.
+    private var date: String {
+        let second = simulation.now.nanosecondsSinceEpoch / 1_000_000_000
+        if let last = lastDate.value, last.second == second { return last.text }
+        let text = CivilTime(simulation.now).httpDate
+        lastDate.value = (second, text)
+        return text
     }
 
     func send(
@@ -107,13 +118,11 @@ struct RequestPipeline: Sendable {
         defer { stream.stop() }
         while !channel.isHead, await channel.waitUntilWritable() {
             guard let event = try? await stream.next() else { return }
-            var lines = [frames.value.frame(event, contentType: contentType)]
-            var size = lines[0].count
-            while size < Defaults.eventBatchBytesMax, let next = stream.nextNow() {
-                lines.append(frames.value.frame(next, contentType: contentType))
-                size += lines[lines.count - 1].count
+            var bytes = frames.value.frame(event, contentType: contentType)
+            while bytes.count < Defaults.eventBatchBytesMax, let next = stream.nextNow() {
+                bytes += frames.value.frame(next, contentType: contentType)
             }
-            channel.write(lines)
+            channel.write(bytes, thenPauses: stream.backlog == 0)
         }
     }
 
@@ -121,7 +130,7 @@ struct RequestPipeline: Sendable {
         defer { source.closeReading() }
         while !channel.isHead, await channel.waitUntilWritable() {
             guard let bytes = try? await source.read(upTo: Defaults.streamReadBytes) else { return }
-            channel.write([bytes])
+            channel.write(bytes)
         }
     }
 }

@@ -12,7 +12,7 @@ enum RequestTranslation {
         var request = APIRequest(
             method: head.method.rawValue, path: path, query: query, peer: peer)
         for (name, value) in head.headers {
-            let isAccept = name.lowercased() == "accept"
+            let isAccept = name.utf8.count == 6 && name.lowercased() == "accept"
             request.headers.append(name, isAccept ? withoutValueTree(value) : value)
         }
         if !body.isEmpty { request.body = .bytes(body) }
@@ -21,6 +21,7 @@ enum RequestTranslation {
 
     static func head(_ response: APIResponse, date: String) -> HTTPResponseHead {
         var fields = NIOHTTP1.HTTPHeaders()
+        fields.reserveCapacity(response.headers.fields.count + 2)
         for (name, value) in response.headers.fields { fields.add(name: name, value: value) }
         fields.replaceOrAdd(name: "Date", value: date)
         return HTTPResponseHead(

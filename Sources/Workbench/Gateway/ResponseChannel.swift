@@ -12,19 +12,20 @@ final class ResponseChannel: Sendable {
         var isGone = false
         /// **Unit**: bytes handed over that the connection's thread has not taken yet.
         var bytesInFlight = 0
-        var pending: [[UInt8]] = []
-        var lastFlush = NIODeadline.distantPast
+        var isPaused = false
         var waiter: CheckedContinuation<Bool, Never>?
         var whenGone: (@Sendable () -> Void)?
 
         /// Whether the connection's thread may be handed more bytes.
-        var hasRoom: Bool { bytesInFlight < Defaults.answerBytesInFlightMax }
+        var hasRoom: Bool { !isPaused && bytesInFlight < Defaults.answerBytesInFlightMax }
     }
     /// Whether the request was HEAD: the answer has no body.
     let isHead: Bool
     private let channel: any Channel
     private let driver: RealTimeDriver
     private let state = Mutex(State())
+    /// How many answers of this process are paused.
+    private static let pausedCount = Atomic<Int64>(0)
 
     init(_ channel: any Channel, _ driver: RealTimeDriver, isHead: Bool) {
         self.channel = channel
@@ -71,44 +72,26 @@ final class ResponseChannel: Sendable {
         }
     }
 
-    /// Sends `chunks`, each as a chunk of its own.
+    /// Sends one part of the body.
     ///
-    /// What comes within `Defaults.burstWindow` of the last flush waits for the end of that window, and goes
-    /// out with one flush: a write to a socket costs many times as much as the event in it.
-    func write(_ chunks: [[UInt8]]) {
-        let delay = state.withLock { state -> TimeAmount? in
-            guard !state.isGone else { return nil }
-            defer { state.pending += chunks }
-            state.bytesInFlight += chunks.reduce(0) { $0 + $1.count }
-            if state.bytesInFlight >= Defaults.eventBatchBytesMax { return .zero }
-            return state.pending.isEmpty ? state.lastFlush + Defaults.burstWindow - .now() : nil
+    /// With `thenPauses` the channel is not writable for a moment, so that further events gather for
+    /// one write: a write to a socket costs many times as much as the event in it.
+    func write(_ bytes: [UInt8], thenPauses: Bool = false) {
+        state.withLock { state in
+            state.bytesInFlight += bytes.count
+            state.isPaused = thenPauses
         }
-        guard let delay else { return }
-        if delay > .zero {
-            channel.eventLoop.scheduleTask(in: delay) { self.flush() }
-        } else {
-            channel.eventLoop.execute { self.flush() }
+        channel.eventLoop.execute { [self] in
+            state.withLock { $0.bytesInFlight -= bytes.count }
+            let buffer = channel.allocator.buffer(bytes: bytes)
+            channel.writeAndFlush(HTTPServerResponsePart.body(.byteBuffer(buffer)), promise: nil)
+            if thenPauses { scheduleEndOfPause() } else { resumeIfWritable() }
         }
-    }
-
-    private func flush() {
-        let chunks = state.withLock { state in
-            (state.bytesInFlight, state.lastFlush) = (0, .now())
-            return exchange(&state.pending, with: [])
-        }
-        for chunk in chunks {
-            channel.write(
-                HTTPServerResponsePart.body(.byteBuffer(channel.allocator.buffer(bytes: chunk))),
-                promise: nil)
-        }
-        channel.flush()
-        resumeIfWritable()
     }
 
     func end() {
         let channel = channel
         channel.eventLoop.execute {
-            self.flush()
             channel.writeAndFlush(HTTPServerResponsePart.end(nil), promise: nil)
         }
     }
@@ -132,9 +115,13 @@ final class ResponseChannel: Sendable {
     /// Suspends the calling task until more can be written; false if the client is gone.
     func waitUntilWritable() async -> Bool {
         if channel.isWritable, state.withLock({ !$0.isGone && $0.hasRoom }) { return true }
-        return await withCheckedContinuation { continuation in
-            state.withLock { $0.waiter = continuation }
-            resumeIfWritable()
+        return await withTaskCancellationHandler {
+            await withCheckedContinuation { continuation in
+                state.withLock { $0.waiter = continuation }
+                resumeIfWritable()
+            }
+        } onCancel: {
+            endPause()
         }
     }
 
@@ -148,6 +135,21 @@ final class ResponseChannel: Sendable {
     }
 
     // MARK: - On the connection's thread
+
+    /// The more streams are busy, the longer each pauses, which limits the writes of all together.
+    private func scheduleEndOfPause() {
+        let count = Self.pausedCount.add(1, ordering: .relaxed).newValue
+        let time = TimeAmount.nanoseconds(count * Defaults.pausePerBusyWatch.nanoseconds)
+        let limits = Defaults.watchPause
+        channel.eventLoop.scheduleTask(in: min(max(time, limits.lowerBound), limits.upperBound)) {
+            self.endPause()
+        }.futureResult.whenComplete { _ in Self.pausedCount.subtract(1, ordering: .relaxed) }
+    }
+
+    private func endPause() {
+        state.withLock { $0.isPaused = false }
+        resumeIfWritable()
+    }
 
     /// Lets the waiting task go on if there is room, or if nobody is there any more.
     func resumeIfWritable() {
