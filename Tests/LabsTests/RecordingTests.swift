@@ -127,6 +127,17 @@ struct LabDraftTests {
         #expect(LadderLint(lab, texts).countFindings.isEmpty)
     }
 
+    @Test("a command that failed by a slip is not among the hints")
+    func slip() throws {
+        var (draft, slip) = (LabDraft(), command("kubectl get nods", ["error: no such type"]))
+        slip.exitCode = 1
+        draft.add(slip)
+        draft.add(command("kubectl get no -o name", ["node/a"]))
+        _ = draft.chooseGoals(Texts(.english))
+        let text = draft.markdown(title: "t", seed: 1, etcdMembers: 1, texts: Texts(.english))
+        #expect(text.contains("hint: kubectl get no -o name") && !text.contains("nods"))
+    }
+
     @Test("a step without a goal joins the next; a lab without any is judged by its commands")
     func noGoal() throws {
         var draft = LabDraft()

@@ -58,8 +58,6 @@ extension LabDraft {
             typed.noteStores(of: line)
             defer { typed.add(line, written: command.isEditor ? command.output : []) }
             if command.isEditor { continue }
-            // A command that failed was a slip, unless the step ends with it.
-            let isMeant = command.exitCode == nil || index == step.commands.count - 1
             let created = outcomes(of: command.output.filter { $0.hasSuffix(" created") })
             let isTold = !created.isEmpty && created.allSatisfy(step.waits.contains)
             let fact = candidates(of: command).first { words in
@@ -67,7 +65,9 @@ extension LabDraft {
                     && !(known + shown).contains { Fact.shows($0, words) }
             }
             shown += command.output
-            if let fact, isMeant, !isTold, !Judge.isOwn(command), !typed.isMadeUp(line) {
+            if let fact, step.isMeant(at: index), !isTold, !Judge.isOwn(command),
+                !typed.isMadeUp(line)
+            {
                 step.facts.append(fact.joined(separator: " "))
                 early = []
             } else {
@@ -101,8 +101,18 @@ extension LabDraft.Step {
             words: words + next.words.filter { !words.contains($0) })
     }
 
-    /// The first line of each command.
-    private var lines: [String] { commands.compactMap { $0.input.first?.trimmed } }
+    /// A command that failed was a slip, unless the step ends with it.
+    fileprivate func isMeant(at index: Int) -> Bool {
+        commands[index].exitCode == nil || index == commands.count - 1
+    }
+
+    /// The commands without the slips.
+    private var meant: [Transcript.Command] {
+        commands.indices.filter(isMeant).map { commands[$0] }
+    }
+
+    /// The first line of each command that is no slip.
+    private var lines: [String] { meant.compactMap { $0.input.first?.trimmed } }
 
     /// The text before the step, and its task: the last comment, or else the commands themselves.
     ///
@@ -111,7 +121,7 @@ extension LabDraft.Step {
         var told = prose
         while told.last?.trimmed.isEmpty == true { told.removeLast() }
         let task = told.popLast() ?? texts.runCommands(lines)
-        let chosen = commands.flatMap(\.input).flatMap(NameLint.chosen) + waits.map(\.name)
+        let chosen = meant.flatMap(\.input).flatMap(NameLint.chosen) + waits.map(\.name)
         var names: [String] = []
         for name in chosen
         where !(told + [task] + names).contains(where: { Fact.shows($0, [name]) }) {
@@ -128,7 +138,7 @@ extension LabDraft.Step {
             let program = words.prefix(words.first == "kubectl" ? 2 : 1).joined(separator: " ")
             if !program.isEmpty, !programs.contains(program) { programs.append(program) }
         }
-        let hasText = commands.contains { $0.isEditor || $0.input.count > 1 }
+        let hasText = meant.contains { $0.isEditor || $0.input.count > 1 }
         return [texts.askCheck, texts.usePrograms(programs)] + lines.filter { !$0.isEmpty }
             + (hasText ? [texts.askSolution] : [])
     }
