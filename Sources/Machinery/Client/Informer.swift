@@ -17,7 +17,7 @@ package final class Informer<Kind: APIObject>: Sendable {
 
         /// The object as it is now, or was last.
         package var object: Kind {
-            @specialized(where Kind == Pod) get {
+            @_specialize(where Kind == Pod) get {
                 switch self {
                 case .added(let object), .updated(_, let object), .deleted(let object): object
                 }
@@ -81,12 +81,12 @@ package final class Informer<Kind: APIObject>: Sendable {
     package func get(_ name: NamespacedName) -> Kind? { state.value.objects[name] }
 
     /// All objects in the order of namespace and name.
-    @specialized(where Kind == Service) @specialized(where Kind == EndpointSlice)
+    @_specialize(where Kind == Service) @_specialize(where Kind == EndpointSlice)
     package func list() -> [Kind] {
         ReconcileCost.counting(state.value.objects.objects, in: reflector.client.simulation)
     }
 
-    @specialized(where Kind == Service)
+    @_specialize(where Kind == Service)
     package func list(namespace: String) -> [Kind] {
         ReconcileCost.counting(
             state.value.objects.objects(in: namespace), in: reflector.client.simulation)
@@ -105,8 +105,8 @@ package final class Informer<Kind: APIObject>: Sendable {
     }
 
     /// Compiled separately for the kinds that change most: generic code takes several times as long.
-    @specialized(where Kind == Pod) @specialized(where Kind == Node)
-    @specialized(where Kind == EndpointSlice)
+    @_specialize(where Kind == Pod) @_specialize(where Kind == Node)
+    @_specialize(where Kind == EndpointSlice)
     private func put(_ object: Kind) {
         let name = object.namespacedName
         let old = state.value.objects.put(object, name)

@@ -21,7 +21,7 @@ package final class InformerIndex<Key: Hashable & Sendable, Kind: APIObject>: Se
         informer.onChange { [self] change in apply(change, key) }
     }
 
-    @specialized(where Key == String, Kind == Pod)
+    @_specialize(where Key == String, Kind == Pod)
     private func apply(_ change: Informer<Kind>.Change, _ key: (Kind) -> Key?) {
         let object = change.object
         let name = object.namespacedName

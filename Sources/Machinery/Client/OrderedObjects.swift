@@ -19,7 +19,7 @@ struct OrderedObjects<Kind: APIObject>: Sendable {
     }
 
     /// Adds an object; returns the one that it replaces.
-    @specialized(where Kind == Pod)
+    @_specialize(where Kind == Pod)
     mutating func put(_ object: Kind, _ name: NamespacedName) -> Kind? {
         let position = position(of: name)
         if has(name, at: position) { return exchange(&objects[position], with: object) }
