@@ -147,7 +147,7 @@ struct AddOnInstaller: Sendable {
         }
         // Static pods, two of DNS, Calico's controllers, and two daemons for each node.
         let expected =
-            StaticPods.count(cluster.topology) + 2 + 1 + 2 * cluster.nodes.count
+            StaticPods.components(cluster.topology).count + 2 + 1 + 2 * cluster.nodes.count
         let readyNodes = nodes.count { $0.status[condition: "Ready"]?.status == "True" }
         let total = 2 * cluster.nodes.count + expected
         if readyNodes < cluster.nodes.count { onProgress(nodes.count + readyNodes, total) }

@@ -128,6 +128,7 @@ package final class TraceRecorder: Sendable {
         return trace
     }
 
+    /// How the user agents of people begin.
     private static let people = ["kubectl", "curl", "wget", "python", "kubarium-"].map {
         Array($0.utf8)
     }

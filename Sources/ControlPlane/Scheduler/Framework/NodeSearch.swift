@@ -23,6 +23,7 @@ struct NodeSearch: Sendable {
             if tested.last?.rejection == nil { missing -= 1 }
         }
         start = (start + tested.count) % max(1, count)
+        // The search may have passed the last node and gone on with the first.
         let wrap = tested.firstIndex { $0.index == 0 } ?? 0
         return Array(tested[wrap...] + tested[..<wrap])
     }

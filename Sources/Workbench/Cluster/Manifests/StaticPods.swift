@@ -6,19 +6,18 @@ import PodNetwork
 enum StaticPods {
     /// File names and texts; the kubelet of the control plane runs what it finds.
     static func manifests(_ topology: Topology) -> [(file: String, yaml: String)] {
-        let address = topology.controlPlane.address.description
-        let stacked = [("etcd.yaml", etcd(address, topology))]
-        let rest = [
-            ("kube-apiserver.yaml", apiServer(address, topology)),
-            ("kube-controller-manager.yaml", controllerManager(topology)),
-        ]
-        return (topology.etcdHosts.isEmpty ? stacked : []) + rest
-            + (topology.hasNodes ? [("kube-scheduler.yaml", scheduler(topology))] : [])
+        components(topology).map { ($0.name + ".yaml", $0.yaml()) }
     }
 
-    /// How many manifests there are.
-    static func count(_ topology: Topology) -> Int {
-        2 + (topology.etcdHosts.isEmpty ? 1 : 0) + (topology.hasNodes ? 1 : 0)
+    /// The pods that `topology` has; a text is made only when it is asked for.
+    static func components(_ topology: Topology) -> [(name: String, yaml: () -> String)] {
+        let address = topology.controlPlane.address.description
+        var all: [(name: String, yaml: () -> String)] = []
+        if topology.etcdHosts.isEmpty { all.append(("etcd", { etcd(address, topology) })) }
+        all.append(("kube-apiserver", { apiServer(address, topology) }))
+        all.append(("kube-controller-manager", { controllerManager(topology) }))
+        if topology.hasNodes { all.append(("kube-scheduler", { scheduler(topology) })) }
+        return all
     }
 
     private static func etcd(_ address: String, _ topology: Topology) -> String {
