@@ -32,12 +32,12 @@ struct FieldSet: Sendable, Equatable {
     subscript(name: String) -> FieldSet? {
         get {
             let place = place(of: name)
-            return place < children.count && children[place].name.hasSameBytes(as: name)
+            return place < children.count && children[place].name == name
                 ? children[place].set : nil
         }
         set {
             let place = place(of: name)
-            let isThere = place < children.count && children[place].name.hasSameBytes(as: name)
+            let isThere = place < children.count && children[place].name == name
             switch (newValue, isThere) {
             case (let set?, true): children[place].set = set
             case (let set?, false) where place == children.count:

@@ -73,9 +73,8 @@ struct ManagedFields: Equatable {
 
     /// As it is written; nil if nobody owns anything.
     var value: Value? {
-        if entries.count <= 1 { return entries.first.map { [$0.value] } }
         let order = entries.indices.sorted { entries[$0].precedes(entries[$1]) }
-        return .array(order.map { entries[$0].value })
+        return entries.isEmpty ? nil : .array(order.map { entries[$0].value })
     }
 
     /// One manager's part.

@@ -27,7 +27,6 @@ struct WatcherIndex {
             found += byValue[new] ?? []
             if old != new { found += byValue[old] ?? [] }
         }
-        let isSorted = found.indices.dropFirst().allSatisfy { found[$0 - 1].id < found[$0].id }
-        return isSorted ? found : found.sorted { $0.id < $1.id }
+        return found.sorted { $0.id < $1.id }
     }
 }

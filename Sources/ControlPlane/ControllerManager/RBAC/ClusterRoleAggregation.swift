@@ -44,15 +44,11 @@ struct ClusterRoleAggregation: Reconciler {
         let selectors = role.value["aggregationRule"]["clusterRoleSelectors"].array ?? []
         let others = roles.list().filter { $0.metadata.name != role.metadata.name }
         var rules: [Value] = []
-        // Rules are grouped by their first resource, because hashing a whole rule is slow.
-        var known: [String: [Value]] = [:]
+        var known: Set<Value> = []
         for selector in selectors {
             guard let selector = try? LabelSelector(selector).selector() else { continue }
             for other in others where selector.matches(other.metadata.labels) {
-                for rule in other.value["rules"].array ?? [] {
-                    let resource = rule["resources"].array?.first.string ?? ""
-                    if known[resource]?.contains(rule) == true { continue }
-                    known[resource, default: []].append(rule)
+                for rule in other.value["rules"].array ?? [] where known.insert(rule).inserted {
                     rules.append(rule)
                 }
             }

@@ -1,5 +1,3 @@
-import Encoding
-
 /// An API group and its version: `apps/v1`, or `v1` for the core group, whose name is empty.
 package struct GroupVersion: Hashable, Sendable, CustomStringConvertible {
     package var group: String
@@ -99,7 +97,7 @@ package struct NamespacedName: Hashable, Sendable, Comparable, CustomStringConve
     package var description: String { namespace.isEmpty ? name : "\(namespace)/\(name)" }
 
     package static func < (left: NamespacedName, right: NamespacedName) -> Bool {
-        left.namespace.hasSameBytes(as: right.namespace)
+        left.namespace == right.namespace
             ? left.name < right.name : left.namespace < right.namespace
     }
 }
