@@ -52,20 +52,24 @@ package final class AdmissionChain: Sendable {
     }
 
     package func mutate(_ request: inout AdmissionRequest) async throws(Status) {
-        var observer = Observer(request)
-        for plugin in plugins(for: request) {
-            do { try await plugin.mutate(&request) } catch {
-                request.trace?.refused(by: plugin.name, error)
-                throw error
-            }
-            observer?.note(request, after: plugin)
-        }
+        try await run(.mutating, on: &request)
     }
 
     package func validate(_ request: inout AdmissionRequest) async throws(Status) {
+        try await run(.validating, on: &request)
+    }
+
+    private enum Phase { case mutating, validating }
+
+    private func run(_ phase: Phase, on request: inout AdmissionRequest) async throws(Status) {
         var observer = Observer(request)
         for plugin in plugins(for: request) {
-            do { try await plugin.validate(&request) } catch {
+            do throws(Status) {
+                switch phase {
+                case .mutating: try await plugin.mutate(&request)
+                case .validating: try await plugin.validate(&request)
+                }
+            } catch {
                 request.trace?.refused(by: plugin.name, error)
                 throw error
             }
