@@ -83,22 +83,27 @@ struct GatewayTests {
             try server.curl("/", [version, "-X", "POST", "--data-binary", "@large"]) == "3145728")
     }
 
-    @Test("events of a watch arrive as they happen", arguments: versions)
-    func watch(version: String) throws {
-        let server = try TestServer { simulation in
+    /// Answers each request with a watch of the objects `{"n":1}`, `{"n":2}` and so on.
+    private static func watchServer(events: Int, every pause: Duration) throws -> TestServer {
+        try TestServer { simulation in
             { _ in
                 let stream = WatchStream(simulation)
                 simulation.spawn("events") {
-                    for index in 1...3 {
+                    for index in 1...events {
                         let object: Value = ["n": .int(Int64(index))]
                         stream.send(WatchEvent(type: .added, object: object))
-                        try? await simulation.sleep(for: .milliseconds(100))
+                        try? await simulation.sleep(for: pause)
                     }
                     stream.end()
                 }
                 return APIResponse(status: 200, body: .watch(stream))
             }
         }
+    }
+
+    @Test("events of a watch arrive as they happen", arguments: versions)
+    func watch(version: String) throws {
+        let server = try Self.watchServer(events: 3, every: .milliseconds(100))
         defer { server.stop() }
         let lines = (1...3).map { #"{"type":"ADDED","object":{"n":\#($0)}}"# + "\n" }
         #expect(try server.curl("/watch", [version]) == lines.joined())
@@ -109,19 +114,7 @@ struct GatewayTests {
 
     @Test("a busy watch delivers every event once and in order", arguments: versions)
     func busyWatch(version: String) throws {
-        let server = try TestServer { simulation in
-            { _ in
-                let stream = WatchStream(simulation)
-                simulation.spawn("events") {
-                    for index in 1...300 {
-                        stream.send(WatchEvent(type: .added, object: ["n": .int(Int64(index))]))
-                        try? await simulation.sleep(for: .microseconds(500))
-                    }
-                    stream.end()
-                }
-                return APIResponse(status: 200, body: .watch(stream))
-            }
-        }
+        let server = try Self.watchServer(events: 300, every: .microseconds(500))
         defer { server.stop() }
         let lines = (1...300).map { #"{"type":"ADDED","object":{"n":\#($0)}}"# + "\n" }
         #expect(try server.curl("/watch", [version]) == lines.joined())
