@@ -1,6 +1,6 @@
 /// A dictionary whose keys are names, compared by their bytes.
 ///
-/// A lookup costs about a sixth of one in `Dictionary`, which hashes with SipHash. Use it where
+/// A lookup is cheaper than in `Dictionary`, which hashes with SipHash. Use it where
 /// every request looks up many names: the fields of a type, the entries of a directory.
 ///
 /// **Invariants**
@@ -8,9 +8,9 @@
 /// 2. No slot is empty between the one that a name's hash selects and the one that holds the name.
 @usableFromInline
 package struct NameTable<Value: Sendable>: Sendable {
-    /// Not an optional itself, because reading the name of one would copy its value.
+    /// An empty slot has the hash 0. With optional slots, reading a name would copy its value.
     @usableFromInline struct Slot: Sendable {
-        /// Of the name, and never 0; 0 in an empty slot.
+        /// The hash of `name`, which is never 0.
         @usableFromInline var hash = 0
         @usableFromInline var name = ""
         @usableFromInline var value: Value?

@@ -2,7 +2,7 @@ import NIOCore
 
 /// Joins the small writes between two flushes, so that they become one TLS record.
 ///
-/// NIOSSL encrypts each buffer by itself. An answer is a head and a body, and each event of a watch
+/// NIOSSL encrypts each buffer by itself. An answer is a head and a body, and each chunk of a watch
 /// is three buffers: its length, its bytes and a line end.
 final class WriteJoiner: ChannelOutboundHandler {
     typealias OutboundIn = ByteBuffer

@@ -34,7 +34,7 @@ package struct IPv4Address: Hashable, Comparable, Sendable, CustomStringConverti
     package var isLoopback: Bool { bits >> 24 == 127 }
 
     package var description: String {
-        // Every request names its sender, and interpolation takes ten times as long.
+        // Every request names its sender, and interpolation takes several times as long.
         String(unsafeUninitializedCapacity: 15) { text in
             var end = 0
             func append(_ byte: UInt8) {

@@ -362,7 +362,7 @@ package final class FileSystem: Sendable {
         try setEntry(name, of: directory, to: node)
     }
 
-    /// Apart from `add`, so that the directory's node is released before it is changed.
+    /// This is a function of its own, so that the directory's node is released before `add` changes it.
     private func newEntry(
         _ path: String, _ kind: FileNode.Kind, mode: UInt16, followsLast: Bool
     ) throws(FileError) -> (directory: Target, name: String, node: FileNode) {
