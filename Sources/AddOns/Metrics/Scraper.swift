@@ -36,7 +36,7 @@ extension SimulatedInstant {
 extension Node {
     /// `ADDRESS:PORT` of its kubelet.
     var kubeletAddress: String {
-        let address = value["status"]["addresses"].array?.first { $0["type"] == "InternalIP" }
+        let address = value["status"]["addresses"]?.item(where: "type", is: "InternalIP")
         return
             "\(address["address"].string ?? metadata.name):\(value["status"]["daemonEndpoints"]["kubeletEndpoint"]["Port"].int ?? 10_250)"
     }

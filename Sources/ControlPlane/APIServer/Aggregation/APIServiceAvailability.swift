@@ -144,7 +144,7 @@ final class APIServiceAvailability: ServerController {
 
     private func write(_ verdict: Verdict, to service: RemoteAPIService) async throws(Status) {
         let value = registry.cached(Aggregator.resource, name: service.name)
-        let old = value["status"]["conditions"].array?.first { $0["type"] == "Available" }
+        let old = value["status"]["conditions"]?.item(where: "type", is: "Available")
         var condition: Value = [
             "type": "Available", "status": verdict.isAvailable ? "True" : "False",
             "lastTransitionTime": .string(CivilTime(registry.simulation.now).rfc3339),

@@ -150,7 +150,7 @@ struct CustomDefinition: Sendable {
     var isEstablished: Bool { condition("Established") == "True" }
 
     func condition(_ type: String) -> String? {
-        (value["status"]["conditions"].array ?? []).first { $0["type"].string == type }
+        value["status"]["conditions"]?.item(where: "type", is: type)
             .flatMap { $0["status"].string }
     }
 

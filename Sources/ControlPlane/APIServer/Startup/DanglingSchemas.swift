@@ -36,7 +36,7 @@ final class DanglingSchemas: ServerController {
             let level = schema["spec"]["priorityLevelConfiguration"]["name"]
             let wanted = Self.condition(
                 level: level.string ?? "", isThere: levels.contains(level))
-            let now = schema["status"]["conditions"].array?.first { $0["type"] == "Dangling" }
+            let now = schema["status"]["conditions"]?.item(where: "type", is: "Dangling")
             let isSame = ["status", "message"].allSatisfy { now[$0] == wanted[$0] }
             if isSame { continue }
             let time =

@@ -41,7 +41,7 @@ final class ServiceRanges: ServerController {
     }
 
     private static func condition(of range: Value) -> Value? {
-        (range["status"]["conditions"].array ?? []).first { $0["type"].string == "Ready" }
+        range["status"]["conditions"]?.item(where: "type", is: "Ready")
     }
 
     func run() async {

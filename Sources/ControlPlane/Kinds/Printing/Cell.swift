@@ -72,7 +72,7 @@ package enum Cell {
 
     /// The condition of this type among `status.conditions`.
     static func condition(_ object: Value, _ type: String) -> Value? {
-        object["status"]["conditions"].array?.first { $0["type"].string == type }
+        object["status"]["conditions"]?.item(where: "type", is: type)
     }
 
     /// `RWO,ROX` for the access modes of a volume, each once.

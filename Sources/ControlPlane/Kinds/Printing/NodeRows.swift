@@ -58,7 +58,7 @@ enum NodeRows {
     }
 
     private static func address(_ node: Value, _ type: String) -> Value {
-        let address = node["status"]["addresses"].array?.first { $0["type"].string == type }
+        let address = node["status"]["addresses"]?.item(where: "type", is: type)
         return Cell.text(address?["address"], default: "<none>")
     }
 
@@ -68,7 +68,7 @@ enum NodeRows {
     }
 
     private static func component(_ object: Value, _ now: SimulatedInstant) -> [Value] {
-        let health = object["conditions"].array?.first { $0["type"].string == "Healthy" }
+        let health = object["conditions"]?.item(where: "type", is: "Healthy")
         var status: Value = "Unknown"
         if let health { status = health["status"].string == "True" ? "Healthy" : "Unhealthy" }
         return [

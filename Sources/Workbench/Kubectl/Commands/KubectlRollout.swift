@@ -171,7 +171,7 @@ private struct RolloutProgress {
         }
         switch kind {
         case "Deployment":
-            let condition = status["conditions"].array?.first { $0["type"].string == "Progressing" }
+            let condition = status["conditions"]?.item(where: "type", is: "Progressing")
             if condition["reason"].string == "ProgressDeadlineExceeded" {
                 throw .message(
                     "deployment \(info.quotedName) exceeded its progress deadline")

@@ -80,7 +80,7 @@ enum DescribePod {
         out.line(0, "Readiness Gates:\n  Type\tStatus")
         for gate in gates {
             let type = gate["conditionType"].string ?? ""
-            let condition = pod["status"]["conditions"].array?.first { $0["type"].string == type }
+            let condition = pod["status"]["conditions"]?.item(where: "type", is: type)
             out.line(1, "\(type) \t\(condition["status"].string ?? "<none>") ")
         }
     }

@@ -1,6 +1,5 @@
 import API
 import Encoding
-import Synchronization
 
 /// The documents of built-in groups, which are the same for every server of the process: each is
 /// made when it is first asked for.
@@ -10,10 +9,10 @@ final class OpenAPIBuiltIn: Sendable {
     static let shared = OpenAPIBuiltIn()
 
     private final class Slot: Sendable {
-        private let made = AtomicLazyReference<Made>()
+        private let made = LazyReference<Made>()
 
         func document(_ name: String) -> OpenAPIDocuments.Document {
-            (made.load() ?? made.storeIfNil(Made(name))).document
+            (made.value ?? made.keep(Made(name))).document
         }
     }
 
