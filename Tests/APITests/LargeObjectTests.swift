@@ -21,4 +21,25 @@ struct LargeObjectTests {
         }
         #expect(value == Value(stringMap: model))
     }
+
+    private static let (composed, decomposed) = ("caf\u{E9}", "cafe\u{301}")
+
+    @Test("names that differ only in normalization are two members", arguments: [0, 20, 100])
+    func normalizedNames(others: Int) throws {
+        var members = (100..<100 + others).map { ("a\($0)", Value.null) }
+        members += [(Self.decomposed, 1), ("caff", 2), (Self.composed, 3)]
+        let built = Value.object(Object(members))
+        for value in [built, try JSONParser.parse(JSONWriter.compact(built))] {
+            #expect(value.object?.count == others + 3)
+            #expect([value[Self.decomposed], value[Self.composed]] == [1, 3])
+            #expect(value.object?.sorted.suffix(3).map(\.value) == [1, 2, 3])
+        }
+    }
+
+    @Test("strings that differ only in normalization are two values")
+    func normalizedValues() {
+        let (first, second): (Value, Value) = ([.string(Self.composed)], [.string(Self.decomposed)])
+        #expect(first != second)
+        #expect(Set([first, second, first]).count == 2)
+    }
 }

@@ -32,6 +32,16 @@ struct StringBytesTests {
         }
     }
 
+    @Test("strings are ordered by their bytes, wherever the bytes lie")
+    func ordering() {
+        let texts = Self.texts + ["a\0", "abcdefgi", "abcdefghj", "abcdefghijklmnp", "b", "~"]
+        for left in texts {
+            let later = texts.map { left.utf8.lexicographicallyPrecedes($0.utf8) }
+            #expect(texts.map(left.precedesByBytes) == later)
+            #expect(texts.map(Self.stored(left).precedesByBytes) == later)
+        }
+    }
+
     @Test("a string that is built from bytes behaves like one that the standard library decodes")
     func building() {
         for bytes in Self.texts.map({ Array($0.utf8) }) + [[0x61, 0xff], [0xc3]] {

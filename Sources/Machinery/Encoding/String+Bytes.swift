@@ -38,6 +38,29 @@ extension String {
         return utf8.count == other.utf8.count && hasSameBytes(asStored: other)
     }
 
+    /// As `<` in Go: by the bytes, where Swift's would normalize both strings first.
+    @inlinable package func precedesByBytes(_ other: String) -> Bool {
+        guard let own = inlineASCII, let its = other.inlineASCII else {
+            return precedesByBytes(stored: other)
+        }
+        if own.low != its.low { return own.low.byteSwapped < its.low.byteSwapped }
+        if own.high != its.high { return own.high.byteSwapped < its.high.byteSwapped }
+        return own.count < its.count
+    }
+
+    @inline(never) @usableFromInline
+    func precedesByBytes(stored other: String) -> Bool {
+        withBytes { own in
+            other.withBytes { its in
+                guard let left = own.baseAddress, let right = its.baseAddress else {
+                    return own.count < its.count
+                }
+                let order = memcmp(left, right, Swift.min(own.count, its.count))
+                return order == 0 ? own.count < its.count : order < 0
+            }
+        }
+    }
+
     /// The first of the positions `range` for which `name` returns these bytes.
     @inlinable package func firstPosition(in range: Range<Int>, of name: (Int) -> String) -> Int? {
         // The low word rules out nearly all others: it has the first bytes, or else the count.

@@ -20,6 +20,10 @@ struct FieldSet: Sendable, Equatable {
     struct Child: Sendable, Equatable {
         var name: String
         var set: FieldSet
+
+        static func == (left: Child, right: Child) -> Bool {
+            left.name.hasSameBytes(as: right.name) && left.set == right.set
+        }
     }
 
     static let leaf = FieldSet(isMember: true)
@@ -32,12 +36,12 @@ struct FieldSet: Sendable, Equatable {
     subscript(name: String) -> FieldSet? {
         get {
             let place = place(of: name)
-            return place < children.count && children[place].name == name
+            return place < children.count && children[place].name.hasSameBytes(as: name)
                 ? children[place].set : nil
         }
         set {
             let place = place(of: name)
-            let isThere = place < children.count && children[place].name == name
+            let isThere = place < children.count && children[place].name.hasSameBytes(as: name)
             switch (newValue, isThere) {
             case (let set?, true): children[place].set = set
             case (let set?, false) where place == children.count:
@@ -53,8 +57,10 @@ struct FieldSet: Sendable, Equatable {
     /// Where the child called `name` is or would be.
     private func place(of name: String) -> Int {
         // Sets are mostly built in the order of their names.
-        if children.isEmpty || children[children.count - 1].name < name { return children.count }
-        return children.indices.partitioningIndex { children[$0].name >= name }
+        if children.isEmpty || children[children.count - 1].name.precedesByBytes(name) {
+            return children.count
+        }
+        return children.indices.partitioningIndex { !children[$0].name.precedesByBytes(name) }
     }
 
     mutating func formUnion(_ other: FieldSet) {
@@ -66,7 +72,7 @@ struct FieldSet: Sendable, Equatable {
         }
         for child in other.children {
             let place = place(of: child.name)
-            if place < children.count, children[place].name == child.name {
+            if place < children.count, children[place].name.hasSameBytes(as: child.name) {
                 children[place].set.formUnion(child.set)
             } else {
                 children.insert(child, at: place)

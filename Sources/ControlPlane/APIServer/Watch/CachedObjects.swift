@@ -23,14 +23,14 @@ struct CachedObjects: Sendable {
 
     func entry(for key: String) -> Entry? {
         let index = position(of: key)
-        guard index < entries.count, entries[index].key == key else { return nil }
+        guard index < entries.count, entries[index].key.hasSameBytes(as: key) else { return nil }
         return entries[index]
     }
 
     /// Puts an entry in its place; returns the one that it replaces.
     mutating func put(_ entry: Entry) -> Entry? {
         let index = position(of: entry.key)
-        guard index < entries.count, entries[index].key == entry.key else {
+        guard index < entries.count, entries[index].key.hasSameBytes(as: entry.key) else {
             entries.insert(entry, at: index)
             return nil
         }
@@ -41,20 +41,22 @@ struct CachedObjects: Sendable {
 
     mutating func remove(_ key: String) -> Entry? {
         let index = position(of: key)
-        guard index < entries.count, entries[index].key == key else { return nil }
+        guard index < entries.count, entries[index].key.hasSameBytes(as: key) else { return nil }
         return entries.remove(at: index)
     }
 
     /// The entries whose keys begin with `prefix`, from `start` on if that lies behind.
     func entries(prefix: String, from start: String? = nil) -> ArraySlice<Entry> {
-        let rest = entries[position(of: max(prefix, start ?? prefix))...]
+        let rest = entries[max(position(of: prefix), start.map(position) ?? 0)...]
         return rest[..<rest.partitioningIndex { !$0.key.hasPrefix(prefix) }]
     }
 
     /// The first position whose key is not before `key`.
     private func position(of key: String) -> Int {
         // Objects often come in the order of their names.
-        if entries.isEmpty || entries[entries.count - 1].key < key { return entries.count }
-        return entries.indices.partitioningIndex { entries[$0].key >= key }
+        if entries.isEmpty || entries[entries.count - 1].key.precedesByBytes(key) {
+            return entries.count
+        }
+        return entries.indices.partitioningIndex { !entries[$0].key.precedesByBytes(key) }
     }
 }

@@ -25,7 +25,7 @@ package struct ListSelection: Sendable {
         in entries: ArraySlice<CachedObjects.Entry>
     ) -> ArraySlice<CachedObjects.Entry> {
         guard let onlyKey else { return entries }
-        return entries[entries.partitioningIndex { $0.key >= onlyKey }...].prefix(1)
+        return entries[entries.partitioningIndex { !$0.key.precedesByBytes(onlyKey) }...].prefix(1)
     }
 
     /// A field that selected objects have exactly this value in, such as a kubelet's `spec.nodeName`.

@@ -4,7 +4,7 @@ import Encoding
 struct MemberCollector {
     private(set) var members: [Object.Member] = []
     /// Where each name stands, once there are so many that walking them would be slow.
-    private var positions: [String: Int] = [:]
+    private var positions: [ExactString: Int] = [:]
 
     /// Adds a member; false if its name was there already, and its value is now replaced.
     mutating func add(_ name: String, _ value: Value) -> Bool {
@@ -15,15 +15,17 @@ struct MemberCollector {
         if members.isEmpty { members.reserveCapacity(4) }
         members.append((name, value))
         if members.count == EncodingLimits.memberWalkMax {
-            for (index, member) in members.enumerated() { positions[member.name] = index }
+            for (index, member) in members.enumerated() {
+                positions[ExactString(member.name)] = index
+            }
         } else if members.count > EncodingLimits.memberWalkMax {
-            positions[name] = members.count - 1
+            positions[ExactString(name)] = members.count - 1
         }
         return true
     }
 
     private func position(of name: String) -> Int? {
-        if members.count >= EncodingLimits.memberWalkMax { return positions[name] }
+        if members.count >= EncodingLimits.memberWalkMax { return positions[ExactString(name)] }
         for index in members.indices where members[index].name.hasSameBytes(as: name) {
             return index
         }

@@ -1,3 +1,5 @@
+import Encoding
+
 /// An API group and its version: `apps/v1`, or `v1` for the core group, whose name is empty.
 package struct GroupVersion: Hashable, Sendable, CustomStringConvertible {
     package var group: String
@@ -97,7 +99,17 @@ package struct NamespacedName: Hashable, Sendable, Comparable, CustomStringConve
     package var description: String { namespace.isEmpty ? name : "\(namespace)/\(name)" }
 
     package static func < (left: NamespacedName, right: NamespacedName) -> Bool {
-        left.namespace == right.namespace
-            ? left.name < right.name : left.namespace < right.namespace
+        left.namespace.hasSameBytes(as: right.namespace)
+            ? left.name.precedesByBytes(right.name)
+            : left.namespace.precedesByBytes(right.namespace)
+    }
+
+    package static func == (left: NamespacedName, right: NamespacedName) -> Bool {
+        left.name.hasSameBytes(as: right.name) && left.namespace.hasSameBytes(as: right.namespace)
+    }
+
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(ExactString(namespace))
+        hasher.combine(ExactString(name))
     }
 }

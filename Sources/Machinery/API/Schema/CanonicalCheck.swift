@@ -1,3 +1,5 @@
+import Encoding
+
 /// Checks whether an object is already in canonical form, so that `ObjectDecoder` can skip it.
 /// Nearly all objects that components send are.
 ///
@@ -80,7 +82,9 @@ struct CanonicalCheck {
 
     private func isSorted(_ object: Object, _ item: FieldForm) -> Bool {
         for index in object.indices {
-            if index > 0, !(object[index - 1].name < object[index].name) { return false }
+            if index > 0, !object[index - 1].name.precedesByBytes(object[index].name) {
+                return false
+            }
             guard isCanonical(object[index].value, item) else { return false }
         }
         return true

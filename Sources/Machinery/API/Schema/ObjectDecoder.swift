@@ -1,3 +1,5 @@
+import Encoding
+
 /// Brings a received object into the canonical form in which the API server stores and writes it.
 ///
 /// That form has the fields in their type's order, the members of maps sorted, no nulls, no unknown
@@ -75,7 +77,7 @@ struct ObjectDecoder {
         var isSorted = true
         var previous: String?
         for (index, member) in object.enumerated() {
-            if let previous, !(previous < member.name) { isSorted = false }
+            if let previous, !previous.precedesByBytes(member.name) { isSorted = false }
             previous = member.name
             let unknown = unknownFields.count
             let replacement =

@@ -3,7 +3,8 @@ import Encoding
 /// The members of a JSON object, in a definite order.
 ///
 /// Two objects are equal when they have the same members, in any order. The order matters only for
-/// output: the API server writes a type's fields as upstream declares them.
+/// output: the API server writes a type's fields as upstream declares them. Names are compared and
+/// sorted by their bytes, as in Go.
 package struct Object: Sendable {
     package typealias Member = (name: String, value: Value)
 
@@ -28,12 +29,12 @@ package struct Object: Sendable {
             }
             return
         }
-        var places: [String: Int] = [:]
+        var places: [ExactString: Int] = [:]
         for (name, value) in members {
-            if let place = places[name] {
+            if let place = places[ExactString(name)] {
                 self.members[place].value = value
             } else {
-                places[name] = self.members.count
+                places[ExactString(name)] = self.members.count
                 self.members.append((name, value))
             }
         }
@@ -51,7 +52,9 @@ package struct Object: Sendable {
     }
 
     private var isInOrder: Bool {
-        members.indices.dropFirst().allSatisfy { members[$0 - 1].name < members[$0].name }
+        members.indices.dropFirst().allSatisfy {
+            members[$0 - 1].name.precedesByBytes(members[$0].name)
+        }
     }
 
     package var count: Int { members.count }
@@ -82,7 +85,7 @@ package struct Object: Sendable {
             if !members[index].value.isIdentical(to: value) { members[index].value = value }
             return
         }
-        isSorted = isSorted && members.last?.name ?? "" < name
+        isSorted = isSorted && members.last?.name.precedesByBytes(name) ?? true
         // Growing from one member to four would take three allocations.
         if members.isEmpty { members.reserveCapacity(4) }
         members.append((name, value))
@@ -99,8 +102,8 @@ package struct Object: Sendable {
 
     @inline(never)
     private func bisected(_ name: String) -> Int? {
-        let index = members.indices.partitioningIndex { members[$0].name >= name }
-        return index < members.count && members[index].name == name ? index : nil
+        let index = members.indices.partitioningIndex { !members[$0].name.precedesByBytes(name) }
+        return index < members.count && members[index].name.hasSameBytes(as: name) ? index : nil
     }
 
     /// Up to this many members are simply walked through.
@@ -122,7 +125,8 @@ package struct Object: Sendable {
 
     /// The same members in the order of their names.
     package var sorted: Object {
-        isInOrder ? self : Object(uniqueMembers: members.sorted { $0.name < $1.name })
+        isInOrder
+            ? self : Object(uniqueMembers: members.sorted { $0.name.precedesByBytes($1.name) })
     }
 }
 
@@ -143,7 +147,9 @@ extension Object: Hashable {
             if right.members[index].name.hasSameBytes(as: left.members[index].name) {
                 guard right.members[index].value == left.members[index].value else { return false }
             } else if left.count > few {
-                return left.sorted.elementsEqual(right.sorted, by: ==)
+                return left.sorted.elementsEqual(right.sorted) {
+                    $0.name.hasSameBytes(as: $1.name) && $0.value == $1.value
+                }
             } else {
                 guard right[left.members[index].name] == left.members[index].value else {
                     return false
@@ -167,7 +173,7 @@ extension Object: Hashable {
     package func hash(into hasher: inout Hasher) {
         hasher.combine(members.count)
         for member in sorted.members {
-            hasher.combine(member.name)
+            hasher.combine(ExactString(member.name))
             hasher.combine(member.value)
         }
     }

@@ -52,6 +52,31 @@ extension Value {
         default: false
         }
     }
+
+    /// Strings are equal if their bytes are, as in Go.
+    package static func == (left: Value, right: Value) -> Bool {
+        switch (left, right) {
+        case (.double(let left), .double(let right)): left == right
+        case (.object(let left), .object(let right)): left == right
+        case (.array(let left), .array(let right)):
+            left.sharesStorage(with: right)
+                || left.count == right.count && left.indices.allSatisfy { left[$0] == right[$0] }
+        default: left.isIdentical(to: right)
+        }
+    }
+
+    package func hash(into hasher: inout Hasher) {
+        switch self {
+        case .null: hasher.combine(0xFE as UInt8)
+        case .bool(let flag): hasher.combine(flag)
+        case .int(let number): hasher.combine(number)
+        case .double(let number): hasher.combine(number)
+        case .string(let text): hasher.combine(ExactString(text))
+        case .array(let items): hasher.combine(items)
+        case .object(let object): hasher.combine(object)
+        }
+    }
+
     package var isNull: Bool { if case .null = self { true } else { false } }
 
     /// The number as an integer; nil for a fraction.
@@ -80,7 +105,7 @@ extension Value {
     package init(stringMap: [String: String]) {
         self = .object(
             Object(
-                uniqueMembers: stringMap.sorted { $0.key < $1.key }.map {
+                uniqueMembers: stringMap.sorted { $0.key.precedesByBytes($1.key) }.map {
                     ($0.key, .string($0.value))
                 }))
     }
