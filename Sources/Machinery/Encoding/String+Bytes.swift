@@ -48,7 +48,7 @@ extension String {
         return own.count < its.count
     }
 
-    @inline(never) @usableFromInline
+    @inline(never) @usableFromInline @_effects(releasenone)
     func precedesByBytes(stored other: String) -> Bool {
         withBytes { own in
             other.withBytes { its in
@@ -81,7 +81,7 @@ extension String {
     }
 
     /// The slow case, for when one of the two may lie on the heap.
-    @inline(never) @usableFromInline
+    @inline(never) @usableFromInline @_effects(releasenone)
     func hasSameBytes(asStored other: String) -> Bool {
         withBytes { own in
             other.withBytes { its in

@@ -12,7 +12,7 @@ struct StoredObject: StoredPayload {
 
     init(_ value: Value) {
         self.value = value
-        let bound = value.byteBound
+        let bound = value.byteBound()
         byteCount = bound < Self.exactFrom ? bound : Self.encoded(value).count
     }
 

@@ -13,7 +13,7 @@ package struct JSONWriter: ~Copyable {
 
     private init(indent: Int, sortsKeys: Bool, escapesHTML: Bool) {
         (self.indent, self.sortsKeys, self.escapesHTML) = (indent, sortsKeys, escapesHTML)
-        output = OutputBytes(capacity: 1000)
+        output = OutputBytes(capacity: 4096)
     }
 
     /// One line without spaces. `escapesHTML` writes `<`, `>` and `&` as `\u003c` and so on.
@@ -49,6 +49,7 @@ package struct JSONWriter: ~Copyable {
             as: UTF8.self)
     }
 
+    @_effects(releasenone)
     private mutating func write(_ value: Value, depth: Int) {
         switch value {
         case .null: output.append("null" as StaticString)
@@ -68,6 +69,7 @@ package struct JSONWriter: ~Copyable {
         }
     }
 
+    @_effects(releasenone)
     private mutating func write(_ items: UnsafeBufferPointer<Value>, depth: Int) {
         // Indented text depends on its depth, and a sorted copy is freed while the writer runs.
         if items.count >= WrittenObjects.itemsMin, indent == 0, !sortsKeys { written.start() }
@@ -86,6 +88,7 @@ package struct JSONWriter: ~Copyable {
         output.append(UInt8(ascii: "]"))
     }
 
+    @_effects(releasenone)
     private mutating func write(_ members: UnsafeBufferPointer<Object.Member>, depth: Int) {
         output.append(UInt8(ascii: "{"))
         for index in members.indices {
@@ -107,6 +110,7 @@ package struct JSONWriter: ~Copyable {
     }
 
     /// Most strings have nothing to escape, and are copied whole.
+    @_effects(releasenone)
     private mutating func write(_ text: String) {
         output.append(UInt8(ascii: "\""))
         if let (low, high, count) = text.inlineASCII, Self.isPlain(low, count: count),
