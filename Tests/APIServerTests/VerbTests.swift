@@ -265,6 +265,19 @@ struct VerbTests {
         }
     }
 
+    @Test("a request counts for no priority level once that level is deleted")
+    func deletedLevel() throws {
+        try TestServer().run { server in
+            let path = "/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/exempt"
+            let header = "X-Kubernetes-Pf-Prioritylevel-Uid"
+            let uid = try #require(try await server.get(path)["metadata"]["uid"].string)
+            #expect(await server.curl("GET", "/version").headers[header] == uid)
+            _ = try await server.value("DELETE", path)
+            try await server.simulation.sleep(for: .milliseconds(1))
+            #expect(await server.curl("GET", "/version").headers[header] != uid)
+        }
+    }
+
     @Test(
         "a query that makes no sense is refused",
         arguments: [

@@ -86,7 +86,8 @@ struct ServiceAccountAdmission: AdmissionPlugin {
             pod["spec"][list] = .array(containers)
         }
         if isUsed, present == nil {
-            pod["spec"]["volumes"] = .array(volumes + [Self.volume(volumeName)])
+            pod["spec"]["volumes"] = .array(
+                volumes + [["name": .string(volumeName), "projected": Self.projection]])
         }
     }
 
@@ -98,7 +99,8 @@ struct ServiceAccountAdmission: AdmissionPlugin {
         }
     }
 
-    private static func volume(_ name: String) -> Value {
+    /// The source of the volume; all pods share it.
+    private static let projection: Value = {
         let token: Value = [
             "serviceAccountToken": [
                 "expirationSeconds": .int(Int64(APIServerDefaults.boundTokenExpiration)),
@@ -120,9 +122,6 @@ struct ServiceAccountAdmission: AdmissionPlugin {
                 ]
             ]
         ]
-        return [
-            "name": .string(name),
-            "projected": ["sources": [token, authority, namespace], "defaultMode": 420],
-        ]
-    }
+        return ["sources": [token, authority, namespace], "defaultMode": 420]
+    }()
 }

@@ -25,16 +25,28 @@ final class FlowControl: Sendable {
     /// How many requests there have been.
     private let dispatched: Confined<[Flow: Int]>
     /// In the order in which they are tried; nil after a change.
-    private let schemas: Confined<[Value]?>
+    private let routes: Confined<[Route]?>
+
+    /// A flow schema, with what is reported of each request that it takes.
+    private struct Route: Sendable {
+        let schema: Value
+        let flow: Flow
+        let schemaUID: String
+        /// Nil if the priority level does not exist.
+        let levelUID: String?
+    }
 
     init(_ registry: Registry) {
         self.registry = registry
         dispatched = Confined(registry.simulation, [:])
-        schemas = Confined(registry.simulation, nil)
-        registry.store(Self.resource("flowschemas"))?.cache.onChange { [schemas] _ in
-            schemas.value = nil
+        routes = Confined(registry.simulation, nil)
+        for resource in [Self.schemas, Self.levels] {
+            registry.store(resource)?.cache.onChange { [routes] _ in routes.value = nil }
         }
     }
+
+    private static let schemas = resource("flowschemas")
+    private static let levels = resource("prioritylevelconfigurations")
 
     private static func resource(_ name: String) -> GroupVersionResource {
         GroupVersionResource(
@@ -42,33 +54,34 @@ final class FlowControl: Sendable {
     }
 
     /// The priority levels in the order of their names.
-    var levels: [Value] { registry.cachedList(Self.resource("prioritylevelconfigurations")) }
+    var levels: [Value] { registry.cachedList(Self.levels) }
 
-    private func schema(of context: RequestContext) -> Value? {
+    private func route(of context: RequestContext) -> Route? {
         let all =
-            schemas.value
-            ?? FlowSchemaMatch.sorted(registry.cachedList(Self.resource("flowschemas")))
-        schemas.value = all
-        return all.first(where: FlowSchemaMatch(user: context.user, info: context.info).matches)
+            routes.value ?? FlowSchemaMatch.sorted(registry.cachedList(Self.schemas)).map(route)
+        routes.value = all
+        let match = FlowSchemaMatch(user: context.user, info: context.info)
+        return all.first { match.matches($0.schema) }
+    }
+
+    private func route(through schema: Value) -> Route {
+        let flow = Flow(schema)
+        return Route(
+            schema: schema, flow: flow, schemaUID: schema["metadata"]["uid"].string ?? "",
+            levelUID: registry.cached(Self.levels, name: flow.level)["metadata"]["uid"].string)
     }
 
     /// The flow of a request; nil where no schema takes it.
-    func flow(of context: RequestContext) -> Flow? {
-        schema(of: context).map(Flow.init)
-    }
+    func flow(of context: RequestContext) -> Flow? { route(of: context)?.flow }
 
     /// Counts a request that has been answered, and says in its headers what it counted for. Streams
     /// count for nothing.
     func count(_ context: RequestContext, _ headers: inout HTTPHeaders) {
-        guard !context.info.isStream, let schema = schema(of: context) else { return }
-        let flow = Flow(schema)
-        let levels = Self.resource("prioritylevelconfigurations")
-        guard let configuration = registry.cached(levels, name: flow.level) else { return }
-        dispatched.value[flow, default: 0] += 1
-        headers.append(
-            "X-Kubernetes-Pf-Flowschema-Uid", schema["metadata"]["uid"].string ?? "")
-        headers.append(
-            "X-Kubernetes-Pf-Prioritylevel-Uid", configuration["metadata"]["uid"].string ?? "")
+        guard !context.info.isStream, let route = route(of: context), let level = route.levelUID
+        else { return }
+        dispatched.value[route.flow, default: 0] += 1
+        headers.append("X-Kubernetes-Pf-Flowschema-Uid", route.schemaUID)
+        headers.append("X-Kubernetes-Pf-Prioritylevel-Uid", level)
     }
 
     /// How many requests of a priority level there have been.
