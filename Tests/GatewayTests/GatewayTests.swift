@@ -42,6 +42,14 @@ struct GatewayTests {
         #expect(status == (version == "--http2" ? "2" : "1.1"))
     }
 
+    @Test("an answer of several pieces arrives whole and in order", arguments: versions)
+    func longAnswer(version: String) throws {
+        let numbers = (0..<100_000).map(String.init).joined(separator: " ")
+        let server = try TestServer { _ in { _ in text(numbers) } }
+        defer { server.stop() }
+        #expect(try server.curl("/", [version]) == numbers)
+    }
+
     @Test("the API server sees the client's certificate as it was shown")
     func peerCertificate() throws {
         let server = try TestServer { _ in

@@ -25,6 +25,9 @@ enum Defaults {
     static let continuationsMax = headerBytesMax / 16_384
     /// **Unit**: bytes that one answer may have on its way to its connection's thread.
     static let answerBytesInFlightMax = 262_144
+    /// **Unit**: bytes of a long answer that are copied, encrypted and sent together, so that they
+    /// stay in the processor's cache.
+    static let pieceBytes = 131_072
     /// **Unit**: bytes of events that are sent with one flush.
     static let eventBatchBytesMax = 65_536
     /// Events whose bytes are kept for the next watcher (`FrameMemory`), and how long one may be.

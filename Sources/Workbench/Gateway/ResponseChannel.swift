@@ -40,8 +40,10 @@ final class ResponseChannel: Sendable {
         let (channel, isHead) = (channel, isHead)
         channel.eventLoop.execute {
             channel.write(HTTPServerResponsePart.head(head), promise: nil)
-            if !isHead, !body.isEmpty {
-                let buffer = channel.allocator.buffer(bytes: body)
+            for start in stride(from: 0, to: isHead ? 0 : body.count, by: Defaults.pieceBytes) {
+                if start > 0 { channel.flush() }
+                let piece = body[start...].prefix(Defaults.pieceBytes)
+                let buffer = channel.allocator.buffer(bytes: piece)
                 channel.write(HTTPServerResponsePart.body(.byteBuffer(buffer)), promise: nil)
             }
             channel.writeAndFlush(HTTPServerResponsePart.end(nil), promise: nil)
