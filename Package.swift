@@ -201,7 +201,7 @@ let workbench: [Target] =
             "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI", "PodNetwork",
             "Proxy", "Scheduler", "Simulation", "Userland",
             "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
-            "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
+            "CMalloc", "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
         ], tests: ["ManifestFuzz"])
     + component(
         "Gateway", in: "Workbench",
@@ -259,6 +259,7 @@ let workbench: [Target] =
         .systemLibrary(
             name: "CReadline", path: "Sources/Workbench/CReadline",
             providers: [.apt(["libreadline-dev"])]),
+        .systemLibrary(name: "CMalloc", path: "Sources/Workbench/CMalloc"),
         program("kubarium", imports: ["Commands"]),
         program(
             "kubarium-server",

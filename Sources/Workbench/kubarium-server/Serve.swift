@@ -10,6 +10,7 @@ import Simulation
 
 extension ServeCommand {
     func perform() throws {
+        LargeHeap.prepare()
         // Clients judge certificates and ages by their own clock. The cluster is started some
         // minutes ago, since coming up takes more of its own time than of ours.
         let cluster: Cluster

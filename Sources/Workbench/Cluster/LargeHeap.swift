@@ -1,0 +1,27 @@
+import CMalloc
+import Glibc
+
+/// Prepares `malloc` for a large or a served cluster, which then misses the TLB far less often.
+///
+/// Linux usually gives huge pages only to memory that asks for them, and glibc asks only if an
+/// environment variable says so. So this grows the heap once, asks for that range, and keeps it.
+/// Pages that are never written take no memory. If a step fails, `malloc` works as before.
+///
+/// A small cluster does without: its process may be forked, and each copy would take more memory.
+package enum LargeHeap {
+    /// Does nothing after the first call. Call it on the main thread, whose heap it prepares.
+    package static func prepare() { _ = prepared }
+
+    private static let prepared: Void = {
+        let memory = sysconf(Int32(_SC_PHYS_PAGES)) * sysconf(Int32(_SC_PAGESIZE))
+        let bytes = min(Defaults.largeHeapBytesMax, memory / 4)
+        // The heap never shrinks, and also serves long responses.
+        mallopt(M_TRIM_THRESHOLD, -1)
+        mallopt(M_MMAP_THRESHOLD, Defaults.heapBlockBytesMax)
+        mallopt(M_MMAP_MAX, 0)
+        defer { mallopt(M_MMAP_MAX, .max) }
+        guard let block = valloc(bytes) else { return }
+        madvise(block, bytes, MADV_HUGEPAGE)
+        free(block)
+    }()
+}
