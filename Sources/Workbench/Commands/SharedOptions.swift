@@ -66,8 +66,11 @@ package struct SessionOptions: ParsableArguments {
     var workspace: String?
 
     @Option(
-        help:
-            "How many nodes the cluster has, the master included: 1 to 1000; 0 for a control plane."
+        help: """
+            How many nodes the cluster has, the master included: 1 to 1000; 0 for a control plane. \
+            With more than 50, the controllers may send 100 requests a second instead of 20 \
+            (--kube-api-qps in /etc/kubernetes/manifests/kube-controller-manager.yaml).
+            """
     )
     var nodes: Int?
 
