@@ -9,10 +9,15 @@ import Transcript
 enum RealLab {
     static let names = LabLibrary(root: root, language: .english).names
 
-    /// The labs that are forged and routed: all, or those of `LABS=03,21`.
-    static let chosen = names.filter { name in
-        ProcessInfo.processInfo.environment["LABS"]?.contains(name.prefix(2)) ?? true
-    }
+    /// The labs that are forged and routed: all, or those of `LABS=3,21`.
+    static let chosen: [String] = {
+        guard let list = ProcessInfo.processInfo.environment["LABS"] else { return names }
+        return list.split(separator: ",").map { word in
+            let name = names.first { $0 == word || Int($0.prefix(2)) == Int(word) ?? -1 }
+            guard let name else { fatalError("LABS names no lab: \(word)") }
+            return name
+        }
+    }()
 
     /// The folder of the package, or the checkout that `LABS_ROOT` names.
     static let root =
