@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Puts the same load on Kubarium and on a real kube-apiserver with etcd, one after the other, and
+# Puts the same load on Kubarium and on a real kube-apiserver with etcd, in turns, and
 # prints how many answers each gives for a second of its processor time.
 #
 # Usage: Scripts/bench-real.sh KUBARIUM [PORT]    PORT to PORT+4 are taken on loopback
