@@ -25,14 +25,14 @@ expect '' cmp "$work/numbers" "$work/back"
 expect 'created' n run site --image=nginx
 expect 'condition met' n wait --for=condition=Ready pod/site --timeout=60s
 expect 'Welcome' n get --raw /api/v1/namespaces/"$space"/pods/site:80/proxy/
-"$kubectl" -n "$space" port-forward pod/site 0:80 >"$work/forward" 2>&1 &
+"$kubectl" -n "$space" port-forward pod/site 0:80 >"$work/forward-$space" 2>&1 &
 forward_id=$!
 tries=0
-until grep -q 'Forwarding from 127' "$work/forward" 2>/dev/null || [ $tries -gt 300 ]; do
+until grep -q 'Forwarding from 127' "$work/forward-$space" 2>/dev/null || [ $tries -gt 300 ]; do
     tries=$((tries + 1))
     sleep 0.1
 done
-forwarded=$(sed -n 's/^Forwarding from \(127[^ ]*\) .*/\1/p' "$work/forward")
+forwarded=$(sed -n 's/^Forwarding from \(127[^ ]*\) .*/\1/p' "$work/forward-$space")
 expect 'Welcome' curl -sS -m 10 "http://$forwarded/"
 expect 'Welcome' curl -sS -m 10 "http://$forwarded/"
 kill $forward_id 2>/dev/null || :
