@@ -46,7 +46,8 @@ struct HostileInputTests {
             }
             let target = URLQuery.split("/api/v1/" + text)
             _ = RequestInfo(method: "GET", path: target.path, query: target.query)
-            _ = JSONPointer("/" + text)?.removing(from: data)
+            var document = data
+            _ = JSONPointer("/" + text)?.remove(from: &document)
             _ = Names.qualifiedName(text)
             _ = Base64.decode(text)
         }

@@ -22,6 +22,21 @@ struct LargeObjectTests {
         #expect(value == Value(stringMap: model))
     }
 
+    @Test(
+        "an editor gives the members that the subscript gives, in the same order",
+        arguments: [1, 1000])
+    func editor(changes: Int) {
+        var object = Object((0..<50).map { ("k\($0)", .null) })
+        var (editor, random) = (ObjectEditor(object, changes: changes), SeededGenerator(seed: 1))
+        for step in 0..<1000 {
+            let name = "k\(Int.random(in: 0..<100, using: &random))"
+            #expect(editor[name] == object[name] && object.searchable[name] == object[name])
+            let value: Value? = step % 3 == 0 ? nil : .int(Int64(step))
+            (editor[name], object[name]) = (value, value)
+        }
+        #expect(editor.object == object && editor.object.names == object.names)
+    }
+
     private static let (composed, decomposed) = ("caf\u{E9}", "cafe\u{301}")
 
     @Test("names that differ only in normalization are two members", arguments: [0, 20, 100])

@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 extension FieldSet {
     /// The fields that `value` sets, which a manager owns after applying it.
@@ -16,7 +17,7 @@ extension FieldSet {
             isMember = !value.isEmptyContainer || shape.isReplacedWhole
             return
         }
-        for (name, inner) in value.object ?? Object() {
+        for (name, inner) in value.object?.searchable ?? Object() {
             let member = shape.member(name) ?? MergeMember(.untyped)
             var fields = FieldSet(of: inner, member.shape)
             if !member.isNamed || inner.isNull || inner.object?.isEmpty == true {
@@ -25,8 +26,11 @@ extension FieldSet {
             if !fields.isEmpty { self["f:" + name] = fields }
         }
         let items = value.array ?? []
-        for (name, item) in zip(shape.itemNames(items), items) {
-            guard let name else { continue }
+        let named = zip(shape.itemNames(items), items).compactMap { name, item in
+            name.map { ($0, item) }
+        }
+        // In the order of their names, so that each is appended.
+        for (name, item) in named.sorted(by: { $0.0.precedesByBytes($1.0) }) {
             var fields = FieldSet(of: item, shape.item)
             fields.isMember = true
             self[name] = fields

@@ -45,7 +45,9 @@ struct FieldComparison {
     ) -> Difference {
         if let items = new.array { return compareItems(old?.array ?? [], items, shape, depth) }
         var difference: Difference = (FieldSet(), FieldSet())
-        let (before, after) = (old?.object ?? Object(), new.object ?? Object())
+        let (before, after) = (
+            old?.object?.searchable ?? Object(), new.object?.searchable ?? Object()
+        )
         var keptCount = 0
         for (name, value) in after {
             let past = before[name]
@@ -74,15 +76,15 @@ struct FieldComparison {
             return difference
         }
         let (before, after) = (named(old, shape.itemNames(old)), named(new, shape.itemNames(new)))
-        for (name, items) in after {
-            let past = before[name] ?? []
+        for (name, group) in after {
+            let (items, past) = (group.array ?? [], before[name].array ?? [])
             if items.count == 1, past.count < 2 {
                 compare(name, past.first, items[0], shape.item, false, &difference, depth)
             } else if items != past {
                 difference.changed[name] = .leaf
             }
         }
-        for name in before.keys where after[name] == nil { difference.removed[name] = .leaf }
+        for name in before.names where after[name] == nil { difference.removed[name] = .leaf }
         return difference
     }
 
@@ -108,27 +110,34 @@ struct FieldComparison {
     private mutating func added(_ value: Value, _ shape: MergeShape, depth: Int) -> FieldSet {
         var set = FieldSet.leaf
         guard depth < 64, shape.isContainer(value) else { return set }
-        for (name, member) in value.object ?? Object() {
+        for (name, member) in value.object?.searchable ?? Object() {
             set["f:" + name] = added(
                 member, shape.member(name)?.shape ?? .untyped, depth: depth + 1)
         }
         guard let list = value.array else { return set }
-        for (name, items) in named(list, shape.itemNames(list)) {
+        for (name, group) in named(list, shape.itemNames(list)) {
+            let items = group.array ?? []
             set[name] = items.count > 1 ? .leaf : added(items[0], shape.item, depth: depth + 1)
         }
         return set
     }
 
-    /// The items of a list by name. Several with one name are compared as a whole.
-    private mutating func named(_ items: [Value], _ names: [String?]) -> [String: [Value]] {
-        var result: [String: [Value]] = [:]
+    /// For each name the list of the items that have it; several are compared as a whole.
+    private mutating func named(_ items: [Value], _ names: [String?]) -> Object {
+        var groups: [(name: String, items: [Value])] = []
+        var positions = NameTable<Int>()
         for (name, item) in zip(names, items) {
-            if let name {
-                result[name, default: []].append(item)
-            } else {
+            guard let name else {
                 hasNamelessItem = true
+                continue
+            }
+            if let position = positions[name] {
+                groups[position].items.append(item)
+            } else {
+                positions[name] = groups.count
+                groups.append((name, [item]))
             }
         }
-        return result
+        return Object(uniqueMembers: groups.map { ($0.name, .array($0.items)) }).searchable
     }
 }

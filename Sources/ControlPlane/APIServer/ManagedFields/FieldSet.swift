@@ -34,11 +34,7 @@ struct FieldSet: Sendable, Equatable {
 
     /// The part below the child called `name`; assigning nil removes it.
     subscript(name: String) -> FieldSet? {
-        get {
-            let place = place(of: name)
-            return place < children.count && children[place].name.hasSameBytes(as: name)
-                ? children[place].set : nil
-        }
+        get { index(of: name).map { children[$0].set } }
         set {
             let place = place(of: name)
             let isThere = place < children.count && children[place].name.hasSameBytes(as: name)
@@ -52,6 +48,11 @@ struct FieldSet: Sendable, Equatable {
             case (nil, false): break
             }
         }
+    }
+
+    private func index(of name: String) -> Int? {
+        let place = place(of: name)
+        return place < children.count && children[place].name.hasSameBytes(as: name) ? place : nil
     }
 
     /// Where the child called `name` is or would be.
@@ -70,36 +71,44 @@ struct FieldSet: Sendable, Equatable {
             children = other.children
             return
         }
+        var added: [Child] = []
         for child in other.children {
-            let place = place(of: child.name)
-            if place < children.count, children[place].name.hasSameBytes(as: child.name) {
-                children[place].set.formUnion(child.set)
+            if let index = index(of: child.name) {
+                children[index].set.formUnion(child.set)
             } else {
-                children.insert(child, at: place)
+                added.append(child)
             }
+        }
+        // Sorting merges the two sorted runs in linear time.
+        if !added.isEmpty {
+            children = (children + added).sorted { $0.name.precedesByBytes($1.name) }
         }
     }
 
     /// Removes the fields that `other` has, and places that are left without any.
     mutating func subtract(_ other: FieldSet) {
         if other.isMember { isMember = false }
-        for child in other.children {
-            guard var own = self[child.name] else { continue }
-            own.subtract(child.set)
-            self[child.name] = own.isEmpty ? nil : own
-        }
+        shrinkChildren(by: other) { $0.subtract($1) }
     }
 
     /// Removes every field at and below the members of `other`, which no longer exist.
     mutating func subtractWhole(_ other: FieldSet) {
-        for child in other.children {
-            if child.set.isMember {
-                self[child.name] = nil
-            } else if var own = self[child.name] {
-                own.subtractWhole(child.set)
-                self[child.name] = own.isEmpty ? nil : own
-            }
+        shrinkChildren(by: other) { own, gone in
+            if gone.isMember { own = FieldSet() } else { own.subtractWhole(gone) }
         }
+    }
+
+    /// Changes the children that `other` has, too, and then removes the empty ones in one pass.
+    private mutating func shrinkChildren(
+        by other: FieldSet, _ shrink: (inout FieldSet, FieldSet) -> Void
+    ) {
+        var hasEmptied = false
+        for child in other.children {
+            guard let index = index(of: child.name) else { continue }
+            shrink(&children[index].set, child.set)
+            if children[index].set.isEmpty { hasEmptied = true }
+        }
+        if hasEmptied { children.removeAll { $0.set.isEmpty } }
     }
 
     /// The fields that both have.
@@ -123,7 +132,7 @@ struct FieldSet: Sendable, Equatable {
 
     /// Reads `fieldsV1`; the value itself stands for the object's root.
     init(_ value: Value) {
-        let members = value.object ?? Object()
+        let members = value.object?.searchable ?? Object()
         isMember = members.isEmpty
         if !isMember { children.reserveCapacity(members.count) }
         for (name, child) in members {

@@ -13,11 +13,11 @@ enum ObjectMerge {
             var merge = ListMerge(live.array ?? [], items, shape)
             return .array(merge.merged())
         }
-        var result = live.object ?? Object()
+        var result = ObjectEditor(live.object ?? Object(), changes: applied.object?.count ?? 0)
         for (name, value) in applied.object ?? Object() {
             result[name] = merged(result[name], value, shape.member(name)?.shape ?? .untyped)
         }
-        return .object(result)
+        return .object(result.object)
     }
 }
 

@@ -18,9 +18,10 @@ enum ValueDiff {
         guard old != new else { return }
         switch (old, new) {
         case (.object(let left)?, .object(let right)?):
-            for name in left.names + right.names.filter({ left[$0] == nil }) {
+            let (before, after) = (left.searchable, right.searchable)
+            for name in left.names + right.names.filter({ before[$0] == nil }) {
                 let child = path.isEmpty ? name : "\(path).\(name)"
-                compare(left[name], right[name], at: child, into: &lines)
+                compare(before[name], after[name], at: child, into: &lines)
             }
         case (.array(let left)?, .array(let right)?):
             for index in 0..<max(left.count, right.count) {

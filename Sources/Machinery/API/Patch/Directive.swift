@@ -17,12 +17,13 @@ enum Directive {
     static func dropped(from value: Value) throws(Status) -> Value {
         switch value {
         case .object(let object):
-            var result = Object()
+            var members: [Object.Member] = []
+            members.reserveCapacity(object.count)
             for (name, member) in object where !member.isNull {
                 if name == patch || name == retainKeys || isListDirective(name) { continue }
-                result[name] = try dropped(from: member)
+                members.append((name, try dropped(from: member)))
             }
-            return .object(result)
+            return .object(Object(uniqueMembers: members))
         case .array(let items):
             var result: [Value] = []
             for item in items {

@@ -1,13 +1,14 @@
 /// Finds the items of a list by name: the value of their merge key, or the item if there is no key.
 ///
 /// The first few names are searched one by one, which is faster than hashing for a pod's conditions.
-struct ItemPlaces {
+package struct ItemPlaces {
     private static let walkedMax = 16
 
     private var walked: [(name: Value, place: Int)] = []
     private var hashed: [Value: Int] = [:]
 
-    init(_ items: [Value], key: String?) {
+    /// The positions of `items`, each named by its member `key`.
+    package init(_ items: [Value], key: String?) {
         walked.reserveCapacity(min(items.count, Self.walkedMax))
         for (index, item) in items.enumerated() {
             if let name = Self.name(of: item, key: key) { add(name, at: index) }
@@ -21,10 +22,12 @@ struct ItemPlaces {
     }
 
     /// The position of the first item with this name.
-    func place(of name: Value) -> Int? { walked.first { $0.name == name }?.place ?? hashed[name] }
+    package func place(of name: Value) -> Int? {
+        walked.first { $0.name == name }?.place ?? hashed[name]
+    }
 
     /// Notes a further item. An earlier one with the same name keeps its place.
-    mutating func add(_ name: Value, at place: Int) {
+    package mutating func add(_ name: Value, at place: Int) {
         if walked.count < Self.walkedMax {
             walked.append((name, place))
         } else if hashed[name] == nil {

@@ -47,38 +47,33 @@ package struct JSONPatch: Sendable {
         var result = object
         var budget = PatchLimits.copiedValues
         for operation in operations {
-            guard let next = Self.perform(operation, on: result, &budget) else {
-                throw .unprocessable
-            }
-            result = next
+            guard Self.perform(operation, on: &result, &budget) else { throw .unprocessable }
         }
         return result
     }
 
-    /// Nil when the operation cannot be done. As upstream's library does, `replace` also adds a
+    /// False when the operation cannot be done. As upstream's library does, `replace` also adds a
     /// member that an object lacks.
     private static func perform(
-        _ operation: Operation, on document: Value, _ budget: inout Int
-    ) -> Value? {
-        guard let path = operation.path.flatMap({ JSONPointer($0) }) else { return nil }
+        _ operation: Operation, on document: inout Value, _ budget: inout Int
+    ) -> Bool {
+        guard let path = operation.path.flatMap({ JSONPointer($0) }) else { return false }
         switch operation.name {
-        case "add": return operation.value.flatMap { path.adding($0, to: document) }
-        case "remove": return path.removing(from: document)
+        case "add": return operation.value.map { path.add($0, to: &document) } ?? false
+        case "remove": return path.remove(from: &document)
         case "replace":
-            return operation.value.flatMap { path.replacing(with: $0, in: document) }
-        case "test":
-            let found = path.value(in: document)
-            return found ?? .null == operation.value ?? .null ? document : nil
+            return operation.value.map { path.replace(with: $0, in: &document) } ?? false
+        case "test": return path.value(in: document) ?? .null == operation.value ?? .null
         case "move", "copy":
             guard let from = operation.from.flatMap({ JSONPointer($0) }),
                 let value = from.value(in: document)
-            else { return nil }
+            else { return false }
             if operation.name == "move" {
-                return from.removing(from: document).flatMap { path.adding(value, to: $0) }
+                return from.remove(from: &document) && path.add(value, to: &document)
             }
             count(value, &budget)
-            return budget < 0 ? nil : path.adding(value, to: document)
-        default: return nil
+            return budget >= 0 && path.add(value, to: &document)
+        default: return false
         }
     }
 

@@ -42,9 +42,7 @@ package struct JSONPointer: Hashable, Sendable {
                 guard let next = object[token] else { return nil }
                 value = next
             case .array(let items):
-                guard let index = Self.index(token, count: items.count), index < items.count else {
-                    return nil
-                }
+                guard let index = Self.index(token, in: items) else { return nil }
                 value = items[index]
             default: return nil
             }
@@ -52,91 +50,67 @@ package struct JSONPointer: Hashable, Sendable {
         return value
     }
 
-    /// Nil if there is no place for it.
-    package func adding(_ value: Value, to document: Value) -> Value? {
-        change(document, tokens[...]) { parent, token in
-            switch parent {
-            case .object(var object):
-                object[token] = value
-                return .object(object)
-            case .array(var items):
-                if token == "-" { return .array(items + [value]) }
-                guard let index = Self.index(token, count: items.count, forInsertion: true) else {
-                    return nil
-                }
-                items.insert(value, at: index)
-                return .array(items)
-            default: return nil
-            }
-        } whole: {
-            value
+    /// False if there is no place for it.
+    package func add(_ value: Value, to document: inout Value) -> Bool {
+        change(&document, tokens[...], to: value) { items, token in
+            let index =
+                token == "-"
+                ? items.count : Self.index(token, count: items.count, forInsertion: true)
+            if let index { items.insert(value, at: index) }
+            return index != nil
         }
     }
 
-    /// Nil if there is no such item, or no object that could have such a member.
-    package func replacing(with value: Value, in document: Value) -> Value? {
-        change(document, tokens[...]) { parent, token in
-            switch parent {
-            case .object(var object):
-                object[token] = value
-                return .object(object)
-            case .array(var items):
-                guard let index = Self.index(token, count: items.count), index < items.count else {
-                    return nil
-                }
-                items[index] = value
-                return .array(items)
-            default: return nil
-            }
-        } whole: {
-            value
+    /// False if there is no such item, or no object that could have such a member.
+    package func replace(with value: Value, in document: inout Value) -> Bool {
+        change(&document, tokens[...], to: value) { items, token in
+            guard let index = Self.index(token, in: items) else { return false }
+            items[index] = value
+            return true
         }
     }
 
-    /// Nil if it is not there.
-    package func removing(from document: Value) -> Value? {
-        change(document, tokens[...]) { parent, token in
-            switch parent {
-            case .object(var object):
-                guard object[token] != nil else { return nil }
-                object[token] = nil
-                return .object(object)
-            case .array(var items):
-                guard let index = Self.index(token, count: items.count), index < items.count else {
-                    return nil
-                }
-                items.remove(at: index)
-                return .array(items)
-            default: return nil
-            }
-        } whole: {
-            nil
+    /// False if it is not there.
+    package func remove(from document: inout Value) -> Bool {
+        guard value(in: document) != nil else { return false }
+        return change(&document, tokens[...], to: nil) { items, token in
+            Self.index(token, in: items).map { items.remove(at: $0) } != nil
         }
     }
 
-    /// Rebuilds the way down to the parent of the last token, which `edit` changes.
+    /// Sets the member at `path` to `new`; if the path ends in a list, `edit` changes that list.
+    ///
+    /// It works in place: a patch of many operations would otherwise copy a large object for each.
     private func change(
-        _ value: Value, _ path: ArraySlice<String>, edit: (Value, String) -> Value?,
-        whole: () -> Value?
-    ) -> Value? {
-        guard let token = path.first else { return whole() }
-        if path.count == 1 { return edit(value, token) }
-        let rest = path.dropFirst()
-        switch value {
-        case .object(var object):
-            guard let child = object[token],
-                let changed = change(child, rest, edit: edit, whole: whole)
-            else { return nil }
-            object[token] = changed
-            return .object(object)
-        case .array(var items):
-            guard let index = Self.index(token, count: items.count), index < items.count,
-                let changed = change(items[index], rest, edit: edit, whole: whole)
-            else { return nil }
-            items[index] = changed
-            return .array(items)
-        default: return nil
+        _ value: inout Value, _ path: ArraySlice<String>, to new: Value?,
+        edit: (inout [Value], String) -> Bool
+    ) -> Bool {
+        guard let token = path.first else {
+            if let new { value = new }
+            return new != nil
         }
+        let rest = path.dropFirst()
+        if var items = value.array {
+            value = .null
+            defer { value = .array(items) }
+            if rest.isEmpty { return edit(&items, token) }
+            guard let index = Self.index(token, in: items) else { return false }
+            return change(&items[index], rest, to: new, edit: edit)
+        }
+        guard value.object != nil else { return false }
+        if rest.isEmpty {
+            value[token] = new
+            return true
+        }
+        guard var child = value[token] else { return false }
+        value[token] = .null
+        defer { value[token] = child }
+        return change(&child, rest, to: new, edit: edit)
+    }
+
+    /// The position of the item that `token` names; nil if there is no such item.
+    private static func index(_ token: String, in items: [Value]) -> Int? {
+        index(token, count: items.count).flatMap { $0 < items.count ? $0 : nil }
     }
 
     private static func index(_ token: String, count: Int, forInsertion: Bool = false) -> Int? {

@@ -5,16 +5,17 @@
 package enum MergePatch {
     package static func apply(_ patch: Value, to target: Value) -> Value {
         guard let patch = patch.object else { return patch }
-        var result = target.object ?? Object()
+        var result = ObjectEditor(target.object ?? Object(), changes: patch.count)
         for (name, change) in patch {
             result[name] = change.isNull ? nil : apply(change, to: result[name] ?? .null)
         }
-        return .object(result)
+        return .object(result.object)
     }
 
     /// The patch that turns `original` into `modified`; empty if they are equal.
     package static func create(from original: Object, to modified: Object) -> Object {
-        var patch = Object()
+        let (original, modified) = (original.searchable, modified.searchable)
+        var patch = ObjectEditor(Object(), changes: original.count + modified.count)
         for (name, old) in original {
             guard let new = modified[name] else {
                 patch[name] = .null
@@ -28,7 +29,7 @@ package enum MergePatch {
             }
         }
         for (name, new) in modified where original[name] == nil { patch[name] = new }
-        return patch.sorted
+        return patch.object.sorted
     }
 
     /// What `kubectl apply` sends for custom resources.
@@ -45,7 +46,7 @@ package enum MergePatch {
     }
 
     private static func filtered(_ patch: Object, keepsNulls: Bool) -> Object {
-        var result = Object()
+        var result = ObjectEditor(Object(), changes: patch.count)
         for (name, value) in patch {
             if value.isNull {
                 if keepsNulls { result[name] = .null }
@@ -58,19 +59,19 @@ package enum MergePatch {
                 result[name] = value
             }
         }
-        return result
+        return result.object
     }
 
     /// One patch that does what two do, keeping nulls.
     private static func combined(_ first: Object, _ second: Object) -> Object {
-        var result = first
+        var result = ObjectEditor(first, changes: second.count)
         for (name, value) in second {
-            if case .object(let new) = value, case .object(let old) = first[name] {
+            if case .object(let new) = value, case .object(let old) = result[name] {
                 result[name] = .object(combined(old, new))
             } else {
                 result[name] = value
             }
         }
-        return result.sorted
+        return result.object.sorted
     }
 }

@@ -39,7 +39,8 @@ package struct StrategicDiff<Schema: SchemaLookup> {
     private func diff(
         _ original: Object, _ modified: Object, _ type: TypeSchema?, _ options: Options
     ) throws(Status) -> Object {
-        var patch = Object()
+        let (original, modified) = (original.searchable, modified.searchable)
+        var patch = ObjectEditor(Object(), changes: original.count + modified.count)
         for (name, old) in original {
             guard let new = modified[name] else {
                 if !options.ignoresDeletions { patch[name] = .null }
@@ -65,16 +66,16 @@ package struct StrategicDiff<Schema: SchemaLookup> {
             for (name, new) in modified where original[name] == nil { patch[name] = new }
         }
         let hasMore = original.contains { modified[$0.name] == nil }
-        if options.buildsRetainKeys, !modified.isEmpty, !patch.isEmpty || hasMore {
+        if options.buildsRetainKeys, !modified.isEmpty, !patch.object.isEmpty || hasMore {
             patch[Directive.retainKeys] = .array(modified.names.sorted().map(Value.string))
         }
-        return patch
+        return patch.object
     }
 
     /// Adds the list `name`, its deletions and its order to `patch`, as far as they are needed.
     private func diffLists(
         _ original: [Value], _ modified: [Value], _ name: String, _ field: FieldSchema?,
-        _ options: Options, _ patch: inout Object
+        _ options: Options, _ patch: inout ObjectEditor
     ) throws(Status) {
         guard !original.isEmpty else {
             if !modified.isEmpty, !options.ignoresChanges { patch[name] = .array(modified) }
@@ -127,7 +128,7 @@ package struct StrategicDiff<Schema: SchemaLookup> {
 
     private func diffScalars(
         _ original: [Value], _ modified: [Value], _ name: String, _ options: Options,
-        _ patch: inout Object
+        _ patch: inout ObjectEditor
     ) {
         let pairs = Self.paired(original, modified)
         let added = pairs.filter { $0.old == nil }.compactMap(\.new).sorted()

@@ -41,9 +41,10 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         if let directive = patch[Directive.patch] {
             return try whole(directive, patch)
         }
-        var (result, patch) = (original, patch)
-        try retainKeys(&result, &patch, mode)
-        try mergeOrderedLists(&result, &patch, type, mode)
+        var (original, patch) = (original, patch)
+        try retainKeys(&original, &patch, mode)
+        try mergeOrderedLists(&original, &patch, type, mode)
+        var result = ObjectEditor(original, changes: patch.count)
         for (key, change) in patch {
             var name = key
             let isDeletionList = key.hasPrefix(Directive.deletionPrefix)
@@ -60,7 +61,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
             }
             try mergeMember(&result, name, change, type, mode, isDeletionList)
         }
-        return result
+        return result.object
     }
 
     /// `$patch` in an object: it is replaced by the rest of the patch, or emptied.
@@ -78,7 +79,8 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
     }
 
     private func mergeMember(
-        _ result: inout Object, _ name: String, _ change: Value, _ type: TypeSchema?, _ mode: Mode,
+        _ result: inout ObjectEditor, _ name: String, _ change: Value, _ type: TypeSchema?,
+        _ mode: Mode,
         _ isDeletionList: Bool
     ) throws(Status) {
         let field = type?.field(named: name)
@@ -122,7 +124,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         for (name, value) in patch where !value.isNull && !Directive.isListDirective(name) {
             if !retained.contains(name) { throw Directive.badRetainKeys }
         }
-        for name in original.names where !retained.contains(name) { original[name] = nil }
+        original = original.keeping(retained.contains)
     }
 
     /// Joining two patches: a directive of the second must be that of the first, if it has one.

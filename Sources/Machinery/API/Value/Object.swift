@@ -109,7 +109,12 @@ package struct Object: Sendable {
     }
 
     /// Up to this many members are simply walked through.
-    private static let few = 32
+    static let few = 32
+
+    /// The same members, for a caller that looks up many of them: sorted, if they are many.
+    package var searchable: Object {
+        count <= Self.few || isSorted ? self : Object(uniqueMembers: sorted.members)
+    }
 
     /// The members whose names pass `isKept`; no copy if all do.
     package func keeping(_ isKept: (String) -> Bool) -> Object {

@@ -145,10 +145,13 @@ enum KubectlSet {
             try refuseOverwriting(spec, wanted.compactMap { $0["name"].string }, flags)
             try editContainers(&spec, flags.string("containers") ?? "*") { container in
                 var variables = container["env"].array ?? []
+                var places = ItemPlaces(variables, key: "name")
                 for variable in wanted {
-                    if let index = variables.firstIndex(where: { $0["name"] == variable["name"] }) {
+                    let name = variable["name"] ?? .null
+                    if let index = places.place(of: name) {
                         variables[index] = variable
                     } else {
+                        places.add(name, at: variables.count)
                         variables.append(variable)
                     }
                 }
@@ -163,6 +166,7 @@ enum KubectlSet {
         _ spec: Value, _ names: [String], _ flags: FlagValues
     ) throws(KubectlError) {
         guard !flags.bool("overwrite", default: true) else { return }
+        let names = Set(names)
         for container in spec["containers"].array ?? [] {
             for variable in container["env"].array ?? [] {
                 guard let name = variable["name"].string, names.contains(name) else { continue }
