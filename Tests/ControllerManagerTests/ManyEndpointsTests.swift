@@ -24,7 +24,7 @@ struct ManyEndpointsTests {
             ]
             return pod
         }
-        return ServiceEndpoints(service, pods: pods)
+        return ServiceEndpoints(service: service, pods: pods.compactMap(Backend.init))
     }
 
     /// The slices for these pods; new ones get a name, as from the server.

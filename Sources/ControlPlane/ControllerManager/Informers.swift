@@ -15,23 +15,32 @@ struct Informers: Sendable {
     /// The one that `BootstrapSigner` signs.
     let clusterInfo: Informer<ConfigMap>
     let pods: Informer<Pod>
-    /// The pods that have not ended, by namespace. Up to 12,500 that have ended are kept besides.
-    let livePods: InformerIndex<String, Pod>
-    /// With those that have ended; orphans have an empty kind and name.
-    let podsByController: InformerIndex<History.Subject, Pod>
-    let podsByNode: InformerIndex<String, Pod>
+    let podsByController: ControllerIndex<Pod>
+    let podsByLabel: LabelIndex<Pod>
+    let podsByNode: InformerIndex<Pod>
+    /// Live pods are those that have not ended. Up to 12,500 that have ended are kept besides.
+    let livePodsByController: ControllerIndex<Pod>
+    let livePodsByLabel: LabelIndex<Pod>
+    /// By `NAMESPACE/NAME` of each PersistentVolumeClaim that they use.
+    let livePodsByClaim: InformerIndex<Pod>
+    let backends: BackendCache
     let nodes: Informer<Node>
     let leases: Informer<Lease>
     let services: Informer<Service>
+    let servicesBySelector: SelectorIndex<Service>
     let endpoints: Informer<Endpoints>
     let endpointSlices: Informer<EndpointSlice>
+    let slicesByLabel: LabelIndex<EndpointSlice>
     let replicaSets: Informer<ReplicaSet>
+    let replicaSetsByController: ControllerIndex<ReplicaSet>
     let deployments: Informer<Deployment>
     let daemonSets: Informer<DaemonSet>
     let controllerRevisions: Informer<ControllerRevision>
+    let revisionsByController: ControllerIndex<ControllerRevision>
     let statefulSets: Informer<StatefulSet>
     let replicationControllers: Informer<ReplicationController>
     let jobs: Informer<Job>
+    let jobsByController: ControllerIndex<Job>
     let cronJobs: Informer<CronJob>
     let quotas: Informer<ResourceQuota>
     let budgets: Informer<PodDisruptionBudget>
@@ -59,27 +68,31 @@ struct Informers: Sendable {
             namespace: BootstrapSigner.map.namespace,
             fieldSelector: "metadata.name=" + BootstrapSigner.map.name)
         pods = all.make()
-        livePods = InformerIndex(pods, client.simulation) {
-            $0.isTerminal ? nil : $0.metadata.namespace
-        }
-        podsByController = InformerIndex(pods, client.simulation) { pod in
-            let owner = pod.metadata.controller
-            return .init(
-                kind: owner?.kind ?? "", namespace: pod.metadata.namespace, name: owner?.name ?? "")
-        }
-        podsByNode = InformerIndex(pods, client.simulation) { $0.spec.nodeName }
+        podsByController = ControllerIndex(pods)
+        podsByLabel = LabelIndex(pods)
+        podsByNode = InformerIndex(pods) { $0.spec.nodeName }
+        livePodsByController = ControllerIndex(pods) { !$0.isTerminal }
+        livePodsByLabel = LabelIndex(pods) { !$0.isTerminal }
+        livePodsByClaim = InformerIndex(
+            pods, keys: { $0.isTerminal ? [] : $0.volumeClaims.map(\.description) })
+        backends = BackendCache(pods, client.simulation)
         nodes = all.make()
         leases = all.make(namespace: "kube-node-lease")
         services = all.make()
+        servicesBySelector = SelectorIndex(services, selector: ServiceEndpoints.selector)
         endpoints = all.make()
         endpointSlices = all.make()
+        slicesByLabel = LabelIndex(endpointSlices)
         replicaSets = all.make()
+        replicaSetsByController = ControllerIndex(replicaSets)
         deployments = all.make()
         daemonSets = all.make()
         controllerRevisions = all.make()
+        revisionsByController = ControllerIndex(controllerRevisions)
         statefulSets = all.make()
         replicationControllers = all.make()
         jobs = all.make()
+        jobsByController = ControllerIndex(jobs)
         cronJobs = all.make()
         quotas = all.make()
         budgets = all.make()
@@ -92,13 +105,5 @@ struct Informers: Sendable {
         autoscalers = all.make()
         resourceClaims = all.make()
         resourceClaimTemplates = all.make()
-    }
-
-    /// The pods that the `kind` called `name` controls or could adopt, in the order of their names.
-    func pods(claimableBy kind: String, _ name: NamespacedName) -> [Pod] {
-        let own = podsByController[.init(kind, name)]
-        let orphans = podsByController[.init(kind: "", namespace: name.namespace, name: "")]
-        return orphans.isEmpty
-            ? own : (own + orphans).sorted { $0.metadata.name < $1.metadata.name }
     }
 }

@@ -26,10 +26,10 @@ package final class Informer<Kind: APIObject>: Sendable {
     }
 
     private struct State {
-        var objects = OrderedObjects<Kind>()
         var hasSynced = false
         var handlers: [@Sendable (Change) -> Void] = []
     }
+    let store: ObjectStore
     private let reflector: Reflector<Kind>
     private let state: Confined<State>
     private let synced: WaitQueue
@@ -43,6 +43,7 @@ package final class Informer<Kind: APIObject>: Sendable {
         reflector.labelSelector = labelSelector
         reflector.fieldSelector = fieldSelector
         self.reflector = reflector
+        store = ObjectStore(client.simulation)
         state = Confined(client.simulation, State())
         synced = WaitQueue(client.simulation)
     }
@@ -75,24 +76,19 @@ package final class Informer<Kind: APIObject>: Sendable {
     // MARK: - Reading
 
     package func get(namespace: String = "", name: String) -> Kind? {
-        state.value.objects[NamespacedName(namespace: namespace, name: name)]
+        get(NamespacedName(namespace: namespace, name: name))
     }
 
-    package func get(_ name: NamespacedName) -> Kind? { state.value.objects[name] }
+    package func get(_ name: NamespacedName) -> Kind? { store[name].map { Kind($0.value) } }
 
     /// All objects in the order of namespace and name.
-    @_specialize(where Kind == Service) @_specialize(where Kind == EndpointSlice)
-    package func list() -> [Kind] {
-        ReconcileCost.counting(state.value.objects.objects, in: reflector.client.simulation)
-    }
+    package func list() -> [Kind] { store.list(store.ordered.entries[...]) }
 
-    @_specialize(where Kind == Service)
     package func list(namespace: String) -> [Kind] {
-        ReconcileCost.counting(
-            state.value.objects.objects(in: namespace), in: reflector.client.simulation)
+        store.list(store.ordered.entries(in: namespace))
     }
 
-    package var count: Int { state.value.objects.count }
+    package var count: Int { store.ordered.entries.count }
 
     // MARK: - Applying
 
@@ -108,8 +104,7 @@ package final class Informer<Kind: APIObject>: Sendable {
     @_specialize(where Kind == Pod) @_specialize(where Kind == Node)
     @_specialize(where Kind == EndpointSlice)
     private func put(_ object: Kind) {
-        let name = object.namespacedName
-        let old = state.value.objects.put(object, name)
+        let old = store.put(object.value, object.namespacedName).map { Kind($0) }
         guard let old else { return tell(.added(object)) }
         guard old.metadata.resourceVersion != object.metadata.resourceVersion,
             !object.isHeartbeat(after: old)
@@ -118,7 +113,7 @@ package final class Informer<Kind: APIObject>: Sendable {
     }
 
     private func remove(_ object: Kind) {
-        guard state.value.objects.remove(object.namespacedName) != nil else { return }
+        guard store.remove(object.namespacedName) else { return }
         tell(.deleted(object))
     }
 

@@ -1,57 +1,42 @@
 import API
 import Encoding
 
-/// Objects sorted by name and found by bisection; the order is maintained on each change.
+/// The place of one object in an informer. Its indexes share it, so that an update which keeps an
+/// object's keys changes no index.
+final class CacheEntry {
+    let name: NamespacedName
+    var value: Value
+
+    init(_ name: NamespacedName, _ value: Value) { (self.name, self.value) = (name, value) }
+}
+
+/// Entries in the order of namespace and name, so that a list need not sort.
 ///
-/// Controllers list after nearly every change: sorting a thousand pods each time would cost a
-/// hundred times the change itself.
-struct OrderedObjects<Kind: APIObject>: Sendable {
-    /// Ascending; `objects[i]` is called `names[i]`.
-    private var names: [NamespacedName] = []
-    /// All objects in the order of namespace and name.
-    private(set) var objects: [Kind] = []
+/// An insertion or a removal moves one word for each later entry.
+struct OrderedObjects {
+    private(set) var entries: [CacheEntry] = []
 
-    var count: Int { objects.count }
-
-    subscript(name: NamespacedName) -> Kind? {
-        let position = position(of: name)
-        return has(name, at: position) ? objects[position] : nil
+    /// Does nothing if `entry` is here already.
+    mutating func insert(_ entry: CacheEntry) {
+        let position = position(of: entry.name)
+        if position == entries.count || entries[position] !== entry {
+            entries.insert(entry, at: position)
+        }
     }
 
-    /// Adds an object; returns the one that it replaces.
-    @_specialize(where Kind == Pod)
-    mutating func put(_ object: Kind, _ name: NamespacedName) -> Kind? {
-        let position = position(of: name)
-        if has(name, at: position) { return exchange(&objects[position], with: object) }
-        names.insert(name, at: position)
-        objects.insert(object, at: position)
-        return nil
+    /// Does nothing if `entry` is not here.
+    mutating func remove(_ entry: CacheEntry) {
+        let position = position(of: entry.name)
+        if position < entries.count, entries[position] === entry { entries.remove(at: position) }
     }
 
-    /// Removes the object called `name`; nil if there is none.
-    mutating func remove(_ name: NamespacedName) -> Kind? {
-        let position = position(of: name)
-        guard has(name, at: position) else { return nil }
-        names.remove(at: position)
-        return objects.remove(at: position)
-    }
-
-    /// The objects of one namespace, in the order of their names.
-    func objects(in namespace: String) -> [Kind] {
-        let first = position(of: NamespacedName(namespace: namespace, name: ""))
-        let end = (first..<names.count).partitioningIndex { names[$0].namespace != namespace }
-        if end - first == names.count { return objects }
-        return first == end ? [] : Array(objects[first..<end])
-    }
-
-    private func has(_ name: NamespacedName, at position: Int) -> Bool {
-        position < names.count && names[position] == name
+    func entries(in namespace: String) -> ArraySlice<CacheEntry> {
+        let rest = entries[position(of: NamespacedName(namespace: namespace, name: ""))...]
+        return rest[..<rest.partitioningIndex { !$0.name.namespace.hasSameBytes(as: namespace) }]
     }
 
     /// The first position whose name is not before `name`.
     private func position(of name: NamespacedName) -> Int {
-        names.withUnsafeBufferPointer { names in
-            names.indices.partitioningIndex { !(names[$0] < name) }
-        }
+        entries.partitioningIndex { !($0.name < name) }
     }
 }

@@ -16,10 +16,10 @@ package final class ReconcileCost: Sendable {
     /// Adds to the cost of the reconcile that is running, if any. Informers call it for their lists.
     package static func add(objects count: Int) { current?.objects.value += count }
 
-    static func counting<Kind>(_ objects: [Kind], in simulation: Simulation) -> [Kind] {
-        simulation.examined += objects.count
-        add(objects: objects.count)
-        return objects
+    /// Runs `body` without adding to the cost. Use it where one component's deferred work may run
+    /// on the task of another.
+    package static func ignoring<Result>(_ body: () -> Result) -> Result {
+        $current.withValue(nil, operation: body)
     }
 
     /// Nil for a small reconcile.

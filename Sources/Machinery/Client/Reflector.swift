@@ -25,7 +25,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
     }
 
     /// Follows until the task is cancelled; failures are retried with back-off.
-    package func run(_ apply: @Sendable (Delta) async -> Void) async {
+    package func run(_ apply: @Sendable (Delta) -> Void) async {
         var backoff = Backoff.reflector
         while !Task.isCancelled {
             do {
@@ -33,7 +33,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 let list = try await client.list(
                     Kind.self, namespace: namespace, labelSelector: labelSelector,
                     fieldSelector: fieldSelector)
-                await Cause.$current.withValue(.list) { await apply(.replace(list.items)) }
+                Cause.$current.withValue(.list) { apply(.replace(list.items)) }
                 await log(2, "Caches populated")
                 backoff.reset()
                 try await watch(from: list.resourceVersion, apply)
@@ -52,7 +52,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
 
     /// Keeps reopening the watch until the server requires a relist.
     private func watch(
-        from start: String, _ apply: @Sendable (Delta) async -> Void
+        from start: String, _ apply: @Sendable (Delta) -> Void
     ) async throws {
         var version = start
         while true {
@@ -66,11 +66,10 @@ package struct Reflector<Kind: APIObject>: Sendable {
                     throw Status(event.object)
                         ?? Status(code: 410, reason: .expired, message: "watch failed")
                 }
-                let object = Kind(event.object)
-                version = object.metadata.resourceVersion
+                version = event.object["metadata"]["resourceVersion"].string ?? ""
                 if event.type == .bookmark { continue }
-                await Cause.$current.withValue(event.cause) {
-                    await apply(.event(event.type, object))
+                Cause.$current.withValue(event.cause) {
+                    apply(.event(event.type, Kind(event.object)))
                 }
             }
             // The server may end a watch at any time; a short rest keeps a failing one from racing.

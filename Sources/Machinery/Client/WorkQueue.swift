@@ -10,7 +10,8 @@ package import Simulation
 /// Upstream: kubernetes client-go/util/workqueue.
 package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     private struct State {
-        var waiting: [Name] = []
+        /// A slice, whose first name is removed without moving the others.
+        var waiting: ArraySlice<Name> = []
         /// Everything that is to be processed: waiting now, or again once its worker is done.
         /// Each has the cause of the first `add`.
         var dirty: [Name: Cause?] = [:]

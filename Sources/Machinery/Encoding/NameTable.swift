@@ -7,9 +7,9 @@
 /// 1. The number of slots is zero or a power of two, and at most three quarters are taken.
 /// 2. No slot is empty between the one that a name's hash selects and the one that holds the name.
 @usableFromInline
-package struct NameTable<Value: Sendable>: Sendable {
+package struct NameTable<Value> {
     /// An empty slot has the hash 0. With optional slots, reading a name would copy its value.
-    @usableFromInline struct Slot: Sendable {
+    @usableFromInline struct Slot {
         /// The hash of `name`, which is never 0.
         @usableFromInline var hash = 0
         @usableFromInline var name = ""
@@ -98,3 +98,6 @@ package struct NameTable<Value: Sendable>: Sendable {
         }
     }
 }
+
+extension NameTable: Sendable where Value: Sendable {}
+extension NameTable.Slot: Sendable where Value: Sendable {}

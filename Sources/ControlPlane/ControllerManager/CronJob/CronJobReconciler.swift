@@ -37,9 +37,7 @@ struct CronJobReconciler: Reconciler {
             if error.reason == .notFound { return .done }
             throw error
         }
-        let jobs = informers.jobs.list(namespace: name.namespace).filter {
-            $0.metadata.controller?.uid == job.metadata.uid
-        }
+        let jobs = informers.jobsByController.owned(by: job)
         let before = job.value["status"]
         // A Job that is deleted right away is not reported as finished.
         for old in CronJobPlan.excess(jobs, of: job) { try await delete(old, of: &job) }

@@ -46,7 +46,7 @@ struct DeploymentReconciler: Reconciler {
         if deployment.spec.selector.isEmpty { return .done }
         let sets = try await Ownership(
             client: client, owner: deployment, selector: deployment.spec.selector
-        ).claimAll(informers.replicaSets.list(namespace: name.namespace))
+        ).claimAll(informers.replicaSetsByController.claimable(by: Deployment.kind, name))
         let history = ReplicaSetHistory(deployment, sets)
         if deployment.metadata.isBeingDeleted {
             return try await report(history, newSet: history.newSet, isRollout: false)
@@ -120,9 +120,9 @@ struct DeploymentReconciler: Reconciler {
             try await apply(steps, history)
             return try await report(history, newSet: history.newSet, isRollout: true)
         }
-        let oldNames = Set(history.oldSets.map(\.metadata.uid))
-        let isWaiting = informers.livePods[history.deployment.metadata.namespace]
-            .contains { oldNames.contains($0.metadata.controller?.uid ?? "") }
+        let isWaiting = history.oldSets.contains {
+            !informers.livePodsByController.owned(by: $0).isEmpty
+        }
         if isWaiting {
             return try await report(history, newSet: history.newSet, isRollout: true)
         }

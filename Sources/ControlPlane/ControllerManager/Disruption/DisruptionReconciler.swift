@@ -22,13 +22,12 @@ struct DisruptionReconciler: Reconciler {
             if case .deleted = change { return }
             queue.add(change.object.namespacedName)
         }
+        let budgets = SelectorIndex(informers.budgets) { $0.spec.selector }
         let touched = { @Sendable (pod: Pod) in
-            for budget in informers.budgets.list(namespace: pod.metadata.namespace)
-            where budget.spec.selector.matches(pod.metadata.labels) {
-                queue.add(budget.namespacedName)
-            }
+            for name in budgets.selecting(pod.metadata) { queue.add(name) }
         }
         informers.pods.onChange { change in
+            guard informers.budgets.count > 0 else { return }
             if case .updated(let old, let new) = change {
                 // Most updates of a pod change nothing that is counted.
                 let isCounted =
@@ -46,10 +45,9 @@ struct DisruptionReconciler: Reconciler {
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let budget = informers.budgets.get(name) else { return .done }
-        let pods = informers.pods.list(namespace: name.namespace).filter {
-            budget.value["spec"]["selector"] != nil
-                && budget.spec.selector.matches($0.metadata.labels)
-        }
+        let pods =
+            budget.value["spec"]["selector"] == nil
+            ? [] : informers.podsByLabel.selected(by: budget.spec.selector, in: name.namespace)
         if pods.isEmpty {
             events.record(budget, .normal, reason: "NoPods", message: "No matching pods found")
         }

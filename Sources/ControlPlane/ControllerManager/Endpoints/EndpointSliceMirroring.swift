@@ -38,11 +38,11 @@ struct EndpointSliceMirroring: Reconciler {
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         let wanted = isMirrored(name) ? informers.endpoints.get(name).map(Self.slices) ?? [] : []
-        let hasSlices = informers.endpointSlices.list(namespace: name.namespace).contains {
-            let labels = $0.metadata.labels
-            return labels[EndpointSliceReconciler.managedBy] == Self.manager
-                && labels[EndpointSliceReconciler.serviceName] == name.name
-        }
+        let selector = LabelSelector(matchLabels: [
+            EndpointSliceReconciler.managedBy: Self.manager,
+            EndpointSliceReconciler.serviceName: name.name,
+        ])
+        let hasSlices = !informers.slicesByLabel.selected(by: selector, in: name.namespace).isEmpty
         if wanted.isEmpty, !hasSlices { return .done }
         // Bypasses the cache: slices have generated names, so the server would accept a duplicate.
         let own: ObjectList<EndpointSlice> = try await client.list(

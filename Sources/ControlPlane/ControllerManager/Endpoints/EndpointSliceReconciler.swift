@@ -36,8 +36,7 @@ struct EndpointSliceReconciler: Reconciler {
         guard let service = informers.services.get(name), !service.metadata.isBeingDeleted,
             ServiceEndpoints.isManaged(service)
         else { return .done }
-        let backends = ServiceEndpoints(
-            service, pods: informers.livePods[name.namespace])
+        let backends = ServiceEndpoints(service, informers)
         // Bypasses the cache: slices have generated names, so the server would accept a duplicate.
         let own: ObjectList<EndpointSlice> = try await client.list(
             namespace: name.namespace,
@@ -105,24 +104,14 @@ struct EndpointSliceReconciler: Reconciler {
     }
 
     private static func endpoint(
-        _ pod: Pod, _ backends: ServiceEndpoints, zoneOf zone: (String) -> String?
+        _ pod: Backend, _ backends: ServiceEndpoints, zoneOf zone: (String) -> String?
     ) -> Endpoint {
-        let isTerminating = pod.metadata.isBeingDeleted
-        let isServing = pod.isReady
-        let isReady = backends.service.spec.publishNotReadyAddresses || isServing && !isTerminating
-        var endpoint = Endpoint([
-            "addresses": [.string(pod.status.podIP ?? "")],
-            "conditions": [
-                "ready": .bool(isReady), "serving": .bool(isServing),
-                "terminating": .bool(isTerminating),
-            ],
-        ])
-        if let hostname = backends.hostname(of: pod) { endpoint.hostname = hostname }
-        endpoint.targetRef = ServiceEndpoints.reference(to: pod)
-        if let node = pod.spec.nodeName {
-            endpoint.nodeName = node
-            if let zone = zone(node) { endpoint.zone = zone }
+        var endpoint = pod.endpoint
+        if !pod.isReady || pod.isTerminating, backends.service.spec.publishNotReadyAddresses {
+            endpoint.value["conditions"]["ready"] = true
         }
+        if let hostname = backends.hostname(of: pod) { endpoint.hostname = hostname }
+        if let zone = pod.node.flatMap(zone) { endpoint.zone = zone }
         return endpoint
     }
 }

@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Simulation
 
 /// Maintains one Endpoints object for each service with a selector.
@@ -28,8 +29,7 @@ struct EndpointsReconciler: Reconciler {
             return try await remove(name)
         }
         guard ServiceEndpoints.isManaged(service) else { return .done }
-        let pods = informers.livePods[name.namespace]
-        let backends = ServiceEndpoints(service, pods: pods)
+        let backends = ServiceEndpoints(service, informers)
         backends.record(in: client.simulation.history)
         let (subsets, isTruncated) = Self.subsets(backends)
         let present = informers.endpoints.get(name)
@@ -86,7 +86,7 @@ struct EndpointsReconciler: Reconciler {
         subsets: [EndpointSubset], isTruncated: Bool
     ) {
         let publishAll = backends.service.spec.publishNotReadyAddresses
-        let living = backends.pods.filter { publishAll || !$0.metadata.isBeingDeleted }
+        let living = backends.pods.filter { publishAll || !$0.isTerminating }
         let groups = backends.groups(living)
         var room = Defaults.endpointsAddressesMax
         let ready = shares(
@@ -105,7 +105,7 @@ struct EndpointsReconciler: Reconciler {
     }
 
     /// The first pods of each list, in proportion to its length, as far as `room` lasts.
-    private static func shares(of lists: [[Pod]], in room: inout Int) -> [[Pod]] {
+    private static func shares(of lists: [[Backend]], in room: inout Int) -> [[Backend]] {
         let (total, whole) = (max(1, lists.reduce(0) { $0 + $1.count }), room)
         return lists.map { pods in
             let share = pods.prefix(min(room, (pods.count * whole + total - 1) / total))
@@ -115,16 +115,14 @@ struct EndpointsReconciler: Reconciler {
     }
 
     private static func addresses(
-        of pods: [Pod], _ backends: ServiceEndpoints
+        of pods: [Backend], _ backends: ServiceEndpoints
     ) -> [EndpointAddress] {
-        let addresses = pods.map { pod in
-            var address = EndpointAddress(["ip": .string(pod.status.podIP ?? "")])
+        pods.sorted {
+            $0.ip.hasSameBytes(as: $1.ip) ? $0.uid < $1.uid : $0.ip.precedesByBytes($1.ip)
+        }.map { pod in
+            var address = pod.address
             if let hostname = backends.hostname(of: pod) { address.hostname = hostname }
-            if let node = pod.spec.nodeName { address.nodeName = node }
-            address.targetRef = ServiceEndpoints.reference(to: pod)
             return address
         }
-        let keys = addresses.map { ($0.ip, $0.targetRef?.uid ?? "") }
-        return keys.indices.sorted { keys[$0] < keys[$1] }.map { addresses[$0] }
     }
 }

@@ -8,17 +8,14 @@ import Simulation
 struct ServiceEndpoints: Sendable {
     let service: Service
     /// In the order of their names.
-    let pods: [Pod]
+    let pods: [Backend]
 
-    init(_ service: Service, pods: [Pod]) {
-        self.service = service
-        let (selector, namespace) = (service.spec.selector, service.metadata.namespace)
-        self.pods = pods.filter { pod in
-            let labels = pod.value["metadata"]["labels"]
-            return pod.metadata.namespace == namespace && !pod.isTerminal
-                && pod.status.podIP != nil
-                && selector.allSatisfy { labels[$0.key].string == $0.value }
+    /// Nil for a service without a selector.
+    static func selector(of service: Service) -> LabelSelector? {
+        guard let labels = service.value["spec"]["selector"], labels.object?.isEmpty == false else {
+            return nil
         }
+        return LabelSelector(["matchLabels": labels])
     }
 
     /// Adds the result of the selector to the current reconcile.
@@ -36,11 +33,8 @@ struct ServiceEndpoints: Sendable {
     }
 
     /// The name by which a pod is known below a headless service.
-    func hostname(of pod: Pod) -> String? {
-        guard let hostname = pod.spec.hostname, !hostname.isEmpty,
-            pod.spec.subdomain == service.metadata.name
-        else { return nil }
-        return hostname
+    func hostname(of backend: Backend) -> String? {
+        backend.hostname.flatMap { backend.pod.spec.subdomain == service.metadata.name ? $0 : nil }
     }
 
     /// The ports of the service as numbers of this pod.
@@ -74,61 +68,56 @@ struct ServiceEndpoints: Sendable {
 
     /// Pods that have the same port numbers, in the order of their first pods. Pods that have none
     /// of the service's ports are left out.
-    func groups(_ pods: [Pod]) -> [(ports: [EndpointPort], pods: [Pod])] {
+    func groups(_ pods: [Backend]) -> [(ports: [EndpointPort], pods: [Backend])] {
         // Only a target port that is given by name can differ from pod to pod.
         if let first = pods.first,
             !service.spec.ports.contains(where: { $0.value["targetPort"].string != nil })
         {
-            return [(ports(of: first), pods)]
+            return [(ports(of: first.pod), pods)]
         }
-        var groups: [(ports: [EndpointPort], pods: [Pod])] = []
-        for pod in pods {
-            let ports = ports(of: pod)
+        var groups: [(ports: [EndpointPort], pods: [Backend])] = []
+        for backend in pods {
+            let ports = ports(of: backend.pod)
             if ports.isEmpty { continue }
             if let index = groups.firstIndex(where: { $0.ports == ports }) {
-                groups[index].pods.append(pod)
+                groups[index].pods.append(backend)
             } else {
-                groups.append((ports, [pod]))
+                groups.append((ports, [backend]))
             }
         }
         return groups
-    }
-
-    static func reference(to pod: Pod) -> ObjectReference {
-        ObjectReference([
-            "kind": "Pod", "namespace": .string(pod.metadata.namespace),
-            "name": .string(pod.metadata.name), "uid": .string(pod.metadata.uid),
-        ])
     }
 
     static let triggerTime = "endpoints.kubernetes.io/last-change-trigger-time"
     static let headlessLabel = "service.kubernetes.io/headless"
 }
 
-/// Queues the services whose endpoints a change of a pod may touch.
-func servicesSelecting(_ pod: Pod, in services: Informer<Service>) -> [NamespacedName] {
-    let labels = pod.value["metadata"]["labels"]
-    return services.list(namespace: pod.metadata.namespace).filter { service in
-        let selector = service.value["spec"]["selector"].object ?? Object()
-        return !selector.isEmpty && selector.allSatisfy { labels[$0.name] == $0.value }
-    }.map { $0.namespacedName }
+extension ServiceEndpoints {
+    /// With the live pods that the service selects and that have an address.
+    init(_ service: Service, _ informers: Informers) {
+        let selected = Self.selector(of: service).map {
+            informers.livePodsByLabel.selected(by: $0, in: service.metadata.namespace)
+        }
+        self.init(service: service, pods: selected?.compactMap(informers.backends.backend) ?? [])
+    }
 }
 
 /// Puts services into `queue` when they, their pods or what was made for them change.
 func feedServices(
     _ queue: WorkQueue<NamespacedName>, _ informers: Informers
 ) {
-    let services = informers.services
-    services.onChange { queue.add($0.object.namespacedName) }
+    let services = informers.servicesBySelector
+    informers.services.onChange { queue.add($0.object.namespacedName) }
     informers.pods.onChange { change in
-        var names = servicesSelecting(change.object, in: services)
+        var names = services.selecting(change.object.metadata)
         if case .updated(let old, let new) = change {
-            if old.status == new.status, old.metadata.labels == new.metadata.labels,
+            let hasSameLabels = old.metadata.value["labels"] == new.metadata.value["labels"]
+            if hasSameLabels, old.status == new.status,
                 old.metadata.isBeingDeleted == new.metadata.isBeingDeleted
             {
                 return
             }
-            names += servicesSelecting(old, in: services)
+            if !hasSameLabels { names += services.selecting(old.metadata) }
         }
         for name in names { queue.add(name) }
     }

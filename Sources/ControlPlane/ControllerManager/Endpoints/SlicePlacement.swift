@@ -1,4 +1,5 @@
 import API
+import Encoding
 
 /// Distributes pods with the same ports over EndpointSlices, so that few slices change.
 ///
@@ -14,20 +15,20 @@ enum SlicePlacement {
         /// The present slice that gets them; nil if any will do.
         var slice: String?
         /// In the order of their names.
-        var pods: [Pod] = []
+        var pods: [Backend] = []
     }
 
     /// `pods` are in the order of their names, and `present` are the slices with their ports.
-    static func batches(of pods: [Pod], in present: [EndpointSlice]) -> [Batch] {
+    static func batches(of pods: [Backend], in present: [EndpointSlice]) -> [Batch] {
         let limit = Defaults.endpointsPerSlice
         if pods.count <= limit, present.count <= 1 { return [Batch(pods: pods)] }
-        var homes: [String: Int] = [:]
+        var homes = NameTable<Int>()
         for (index, slice) in present.enumerated() {
             for endpoint in slice.endpoints.prefix(limit) {
                 homes[endpoint.targetRef?.name ?? ""] = index
             }
         }
-        var places = pods.map { homes[$0.metadata.name] }
+        var places = pods.map { homes[$0.name] }
         var counts = present.map { _ in 0 }
         for case let place? in places { counts[place] += 1 }
         var open = 0

@@ -77,8 +77,9 @@ final class GarbageCollector: Sendable {
                 guard try await definitions.next() != nil else { return }
                 while definitions.nextNow() != nil {}
                 let found = try await CustomDiscovery.resources(watcher).filter(Self.isCollected)
-                for resource in running.keys.sorted(by: { $0.name < $1.name })
-                where !found.contains(resource) {
+                for resource in Set(running.keys).subtracting(found).sorted(by: {
+                    $0.name < $1.name
+                }) {
                     running.removeValue(forKey: resource)?.cancel()
                     apply(.replace([]), of: resource)
                     catalog.value.remove(resource.groupVersionResource)

@@ -36,13 +36,15 @@ struct OwnerGraph: Sendable {
     /// The names of the kinds that were ever put.
     private var kindNames = NameTable<Bool>()
     private var dependents: [String: Set<String>] = [:]
+    /// How many references with `blockOwnerDeletion` name each owner; no entry for none.
+    private var blockers: [String: Int] = [:]
 
     func node(_ uid: String) -> Node? { nodes[uid] }
 
     /// Those that name `uid` as an owner, in the order of kind and name.
     func dependents(of uid: String) -> [Node] {
         (dependents[uid] ?? []).compactMap { nodes[$0] }.sorted {
-            ($0.kind.description, $0.name) < ($1.kind.description, $1.name)
+            $0.kind == $1.kind ? $0.name < $1.name : $0.kind.description < $1.kind.description
         }
     }
 
@@ -55,7 +57,10 @@ struct OwnerGraph: Sendable {
         kindNames[node.kind.kind] = true
         unlink(node.uid)
         nodes[node.uid] = node
-        for owner in node.owners { dependents[owner.uid, default: []].insert(node.uid) }
+        for owner in node.owners {
+            dependents[owner.uid, default: []].insert(node.uid)
+            if owner.blockOwnerDeletion == true { blockers[owner.uid, default: 0] += 1 }
+        }
     }
 
     mutating func remove(_ uid: String) {
@@ -67,6 +72,9 @@ struct OwnerGraph: Sendable {
         for owner in nodes[uid]?.owners ?? [] {
             dependents[owner.uid]?.remove(uid)
             if dependents[owner.uid]?.isEmpty ?? false { dependents[owner.uid] = nil }
+            if owner.blockOwnerDeletion == true, let count = blockers[owner.uid] {
+                blockers[owner.uid] = count > 1 ? count - 1 : nil
+            }
         }
     }
 
@@ -97,10 +105,7 @@ struct OwnerGraph: Sendable {
         if node.orphansDependents { return .orphanDependents }
         if node.waitsForDependents {
             // Only dependents that ask for it hold their owner back.
-            let blocking = dependents(of: uid).filter { dependent in
-                dependent.owners.contains { $0.uid == uid && $0.blockOwnerDeletion == true }
-            }
-            return blocking.isEmpty ? .finishForeground : .nothing
+            return blockers[uid] == nil ? .finishForeground : .nothing
         }
         if node.isBeingDeleted || node.owners.isEmpty { return .nothing }
         let unknown = node.owners.filter {

@@ -63,7 +63,7 @@ struct JobReconciler: Reconciler {
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         let found = informers.jobs.get(name)
-        let named = informers.pods(claimableBy: Job.kind, name).filter {
+        let named = informers.podsByController.claimable(by: Job.kind, name).filter {
             Self.jobName(of: $0) == name
         }
         // Nobody will count the pods of a Job that is gone or going.

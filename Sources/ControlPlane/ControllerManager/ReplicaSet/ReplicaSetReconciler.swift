@@ -11,6 +11,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     let client: KubeClient
     let pods: PodControl
     let expectations: Expectations
+    let setsByController: ControllerIndex<Owner>
 
     static func start(
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
@@ -21,21 +22,21 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             Owner.controllerName, of: Owner.kind, simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client,
-                pods: PodControl(client: client, events: events), expectations: expectations))
+                pods: PodControl(client: client, events: events), expectations: expectations,
+                setsByController: ControllerIndex(Owner.informer(in: informers))))
         let queue = controller.queue
         Owner.informer(in: informers).onChange { change in
             if case .deleted(let set) = change { expectations.forget(set.namespacedName) }
             queue.add(change.object.namespacedName)
         }
-        informers.pods.onChange { change in
-            podChanged(change, informers, expectations, queue)
-        }
+        let sets = SelectorIndex(Owner.informer(in: informers)) { $0.spec.selector }
+        informers.pods.onChange { podChanged($0, sets, expectations, queue) }
         events.start(in: &group)
         controller.start(informers, in: &group)
     }
 
     private static func podChanged(
-        _ change: Informer<Pod>.Change, _ informers: Informers, _ expectations: Expectations,
+        _ change: Informer<Pod>.Change, _ sets: SelectorIndex<Owner>, _ expectations: Expectations,
         _ queue: WorkQueue<NamespacedName>
     ) {
         let pod = change.object
@@ -48,8 +49,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             queue.add(name)
         } else if !pod.metadata.isBeingDeleted {
             // An orphan: any set whose selector matches may adopt it.
-            for set in Owner.informer(in: informers).list(namespace: pod.metadata.namespace)
-            where set.spec.selector.matches(pod.metadata.labels) { queue.add(set.namespacedName) }
+            for name in sets.selecting(pod.metadata) { queue.add(name) }
         }
         if case .updated(let old, _) = change { queue.addController(of: old, Owner.self) }
     }
@@ -57,12 +57,13 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let set = Owner.informer(in: informers).get(name) else { return .done }
         let isSettled = expectations.areFulfilled(name)
-        let candidates = informers.livePods[name.namespace]
+        let candidates = informers.livePodsByController.claimable(by: Owner.kind, name)
         let own = try await Ownership(client: client, owner: set, selector: set.spec.selector)
             .claimAll(candidates)
         let active = own.filter(\.isActive)
         record(active, of: set, isSettled: isSettled)
-        slowDown(forEnded: informers.podsByController.count(.init(Owner.kind, name)) - own.count)
+        let all = informers.podsByController.count(controlledBy: Owner.kind, name)
+        slowDown(forEnded: all - own.count)
         var failure: Status?
         if isSettled, !set.metadata.isBeingDeleted {
             do { try await scale(set, active) } catch { failure = error }
@@ -98,22 +99,21 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             try await create(min(missing, Defaults.burstReplicas), for: set)
         } else if missing < 0 {
             let count = min(-missing, Defaults.burstReplicas)
-            let neighbours = informers.livePods[set.metadata.namespace]
-                .filter { $0.isActive && $0.metadata.controller?.kind == Owner.kind }
-            let victims = ReplicaSetPlan.victims(
-                count, among: active, neighbours: related(set, neighbours))
+            let victims = ReplicaSetPlan.victims(count, among: active, neighbours: related(to: set))
             try await delete(victims, for: set)
         }
     }
 
-    /// The pods of this set's siblings, which have the same owner.
-    private func related(_ set: Owner, _ pods: [Pod]) -> [Pod] {
-        guard let owner = set.metadata.controller else {
-            return pods.filter { $0.metadata.controller?.uid == set.metadata.uid }
+    /// The active pods of this set and of its siblings, which have the same owner.
+    private func related(to set: Owner) -> [Pod] {
+        let namespace = set.metadata.namespace
+        let siblings = set.metadata.controller.map { owner in
+            setsByController.controlled(
+                by: owner.kind, NamespacedName(namespace: namespace, name: owner.name)
+            )
+            .filter { $0.metadata.controller?.uid == owner.uid }
         }
-        let siblings = Owner.informer(in: informers).list(namespace: set.metadata.namespace)
-            .filter { $0.metadata.controller?.uid == owner.uid }.map(\.metadata.uid)
-        return pods.filter { siblings.contains($0.metadata.controller?.uid ?? "") }
+        return (siblings ?? [set]).flatMap(informers.livePodsByController.owned).filter(\.isActive)
     }
 
     /// In batches that double while all goes well, so that a quota is not asked a hundred times.

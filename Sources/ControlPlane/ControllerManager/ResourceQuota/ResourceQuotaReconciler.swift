@@ -69,7 +69,9 @@ struct ResourceQuotaReconciler: Reconciler {
             let usage = QuotaUsage(Self.counted(resource))
             let list = try await client.value(
                 "GET", NamespaceContent.path(of: resource, in: name.namespace))
-            for object in list["items"].array ?? []
+            let objects = list["items"].array ?? []
+            ReconcileCost.add(objects: objects.count)
+            for object in objects
             where QuotaScope.matches(quota.value["spec"], object, of: Self.counted(resource)) {
                 let amounts = usage.amounts(of: object, now: client.simulation.now)
                 used = used + amounts.filter { name, _ in hard[name] != nil }

@@ -19,13 +19,13 @@ struct StatefulSetReconciler: Reconciler {
             reconciler: Self(informers: informers, client: client, events: events))
         let queue = controller.queue
         informers.statefulSets.onChange { queue.add($0.object.namespacedName) }
+        let sets = SelectorIndex(informers.statefulSets) { $0.selector }
         informers.pods.onChange { change in
             let pod = change.object
             if pod.metadata.controller != nil {
                 queue.addController(of: pod, StatefulSet.self)
             } else if !pod.metadata.isBeingDeleted {
-                for set in informers.statefulSets.list(namespace: pod.metadata.namespace)
-                where set.selector.matches(pod.metadata.labels) { queue.add(set.namespacedName) }
+                for name in sets.selecting(pod.metadata) { queue.add(name) }
             }
         }
         events.start(in: &group)
@@ -36,7 +36,7 @@ struct StatefulSetReconciler: Reconciler {
         guard let set = informers.statefulSets.get(name), !set.metadata.isBeingDeleted else {
             return .done
         }
-        let candidates = informers.pods(claimableBy: StatefulSet.kind, name).filter {
+        let candidates = informers.podsByController.claimable(by: StatefulSet.kind, name).filter {
             $0.metadata.controller != nil || set.ordinal(of: $0) != nil
         }
         let own = try await Ownership(client: client, owner: set, selector: set.selector)

@@ -29,7 +29,7 @@ struct AttachDetach: Reconciler {
         informers.volumes.onChange { queue($0.object.metadata.name) }
         informers.pods.onChange { change in
             guard informers.volumes.count > 0 else { return }
-            for claim in claims(of: change.object) {
+            for claim in change.object.volumeClaims {
                 queue(informers.claims.get(claim)?.spec.volumeName ?? "")
             }
         }
@@ -98,14 +98,6 @@ struct AttachDetach: Reconciler {
 
     private func users(of volume: String) -> [Pod] {
         guard let claim = informers.volumes.get(name: volume)?.claim else { return [] }
-        return informers.pods.list(namespace: claim.namespace).filter {
-            !$0.isTerminal && Self.claims(of: $0).contains(claim)
-        }
-    }
-
-    private static func claims(of pod: Pod) -> [NamespacedName] {
-        pod.spec.volumes.compactMap { $0.claimName(inPod: pod.metadata.name) }.map {
-            NamespacedName(namespace: pod.metadata.namespace, name: $0)
-        }
+        return informers.livePodsByClaim[claim.description]
     }
 }

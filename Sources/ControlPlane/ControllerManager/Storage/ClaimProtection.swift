@@ -6,7 +6,7 @@ import Client
 /// Upstream: kubernetes pkg/controller/volume/pvcprotection.
 struct ClaimProtection: Reconciler {
     let claims: Informer<PersistentVolumeClaim>
-    let pods: Informer<Pod>
+    let podsByClaim: InformerIndex<Pod>
     let client: KubeClient
 
     private static let finalizer = "kubernetes.io/pvc-protection"
@@ -17,17 +17,15 @@ struct ClaimProtection: Reconciler {
         let controller = Controller(
             "pvc-protection-controller", of: PersistentVolumeClaim.kind,
             simulation: client.simulation,
-            reconciler: Self(claims: informers.claims, pods: informers.pods, client: client))
+            reconciler: Self(
+                claims: informers.claims, podsByClaim: informers.livePodsByClaim, client: client))
         let queue = controller.queue
         informers.claims.onChange { change in
             if case .deleted = change { return }
             if change.object.metadata.isBeingDeleted { queue.add(change.object.namespacedName) }
         }
         informers.pods.onChange { change in
-            let pod = change.object
-            for name in Self.claimNames(pod) {
-                queue.add(NamespacedName(namespace: pod.metadata.namespace, name: name))
-            }
+            for name in change.object.volumeClaims { queue.add(name) }
         }
         controller.start(informers, in: &group)
     }
@@ -37,17 +35,19 @@ struct ClaimProtection: Reconciler {
             claim.metadata.finalizers.contains(Self.finalizer)
         else { return .done }
         // A pod without a node will not get one: the scheduler rejects claims being deleted.
-        let isUsed = pods.list(namespace: name.namespace).contains { pod in
-            pod.spec.nodeName != nil && !pod.isTerminal
-                && Self.claimNames(pod).contains(name.name)
-        }
+        let isUsed = podsByClaim[name.description].contains { $0.spec.nodeName != nil }
         guard !isUsed else { return .done }
         try await ProtectionFinalizer.remove(Self.finalizer, from: claim, client)
         return .done
     }
+}
 
-    private static func claimNames(_ pod: Pod) -> [String] {
-        pod.spec.volumes.compactMap { $0.claimName(inPod: pod.metadata.name) }
+extension Pod {
+    /// The PersistentVolumeClaims that its volumes use.
+    var volumeClaims: [NamespacedName] {
+        spec.volumes.compactMap { $0.claimName(inPod: metadata.name) }.map {
+            NamespacedName(namespace: metadata.namespace, name: $0)
+        }
     }
 }
 

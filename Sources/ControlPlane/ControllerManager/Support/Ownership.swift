@@ -13,7 +13,7 @@ struct Ownership<Owner: APIObject>: Sendable {
     enum Claim { case keep, adopt, release, ignore }
 
     func claim<Kind: APIObject>(_ object: Kind) -> Claim {
-        var matches: Bool { selector.matches(object.metadata.labels) }
+        var matches: Bool { selector.selects(object.metadata) }
         if let reference = object.metadata.controller {
             if reference.uid != owner.metadata.uid { return .ignore }
             if matches { return .keep }
@@ -67,5 +67,15 @@ struct Ownership<Owner: APIObject>: Sendable {
         return try await client.patch(
             Kind.self, namespace: object.metadata.namespace, name: object.metadata.name,
             type: MediaType.mergePatch, patch)
+    }
+}
+
+extension ControllerIndex {
+    /// The objects whose controller has the uid of `owner`, in the order of their names.
+    func owned<Owner: APIObject>(by owner: Owner) -> [Kind] {
+        let uid = owner.metadata.uid
+        return controlled(by: Owner.kind, owner.namespacedName).filter {
+            $0.metadata.controller?.uid == uid
+        }
     }
 }

@@ -43,8 +43,7 @@ struct Revisions<Owner: RevisionedObject>: Sendable {
     func current(
         of owner: Owner, inUse: (ControllerRevision) -> Bool
     ) async throws(Status) -> ControllerRevision {
-        let own = informers.controllerRevisions.list(namespace: owner.metadata.namespace)
-            .filter { $0.metadata.controller?.uid == owner.metadata.uid }
+        let own = informers.revisionsByController.owned(by: owner)
             .sorted { ($0.revision, $0.metadata.name) < ($1.revision, $1.metadata.name) }
         let data = Self.data(of: owner)
         let newest = own.last?.revision ?? 0

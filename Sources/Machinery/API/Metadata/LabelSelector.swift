@@ -22,11 +22,19 @@ package struct LabelSelector: ValueView {
 
     package var isEmpty: Bool { matchLabels.isEmpty && matchExpressions.isEmpty }
 
-    package func matches(_ labels: [String: String]) -> Bool {
+    package func matches(_ labels: [String: String]) -> Bool { matches { labels[$0] } }
+
+    /// Whether it selects the object with this metadata; makes no dictionary of the labels.
+    package func selects(_ metadata: ObjectMeta) -> Bool {
+        let labels = metadata.value["labels"]
+        return matches { labels[$0].string }
+    }
+
+    private func matches(_ label: (String) -> String?) -> Bool {
         for (key, wanted) in value["matchLabels"].object ?? Object() {
-            guard labels[key] == wanted.string else { return false }
+            guard label(key) == wanted.string else { return false }
         }
-        return matchExpressions.allSatisfy { $0.requirement?.matches(labels) ?? false }
+        return matchExpressions.allSatisfy { $0.requirement?.accepts(label($0.key)) ?? false }
     }
 
     /// The same as a query, as `kubectl` prints it and a list request sends it.

@@ -57,8 +57,10 @@ package struct LabelRequirement: Hashable, Sendable, CustomStringConvertible {
         self.values = values.count < 2 ? values : Set(values).sorted()
     }
 
-    package func matches(_ labels: [String: String]) -> Bool {
-        let label = labels[key]
+    package func matches(_ labels: [String: String]) -> Bool { accepts(labels[key]) }
+
+    /// Whether the condition holds for this value of the label; nil stands for a missing label.
+    package func accepts(_ label: String?) -> Bool {
         switch operation {
         case .in, .equals, .doubleEquals:
             return label.map { values.contains($0) } ?? false

@@ -36,18 +36,18 @@ extension PersistentVolumeClaim {
     package func choose(
         from volumes: [PersistentVolume], on node: Node? = nil
     ) -> PersistentVolume? {
-        let fitting = volumes.filter { volume in
+        let (requested, modes, className) = (requested, Set(spec.accessModes), storageClassName)
+        func fits(_ volume: PersistentVolume) -> Bool {
             volume.volumeMode == spec.volumeMode && !volume.metadata.isBeingDeleted
-                && volume.storage >= requested
-                && Set(spec.accessModes).isSubset(of: volume.accessModes)
+                && volume.storage >= requested && modes.isSubset(of: volume.accessModes)
                 && node.map(volume.isReachable) ?? true
         }
-        if let kept = fitting.first(where: { $0.isHeld(for: self) }) { return kept }
-        return fitting.filter {
-            $0.phase == "Available" && $0.claim == nil
-                && $0.storageClassName == storageClassName
-                && (spec.selector?.matches($0.metadata.labels) ?? true)
-        }.min { $0.rank < $1.rank }
+        if let kept = volumes.first(where: { $0.isHeld(for: self) && fits($0) }) { return kept }
+        let free = volumes.filter {
+            $0.phase == "Available" && $0.claim == nil && $0.storageClassName == className
+                && (spec.selector?.selects($0.metadata) ?? true) && fits($0)
+        }
+        return zip(free, free.map(\.rank)).min { $0.1 < $1.1 }?.0
     }
 
     /// Why the volume that the claim names cannot be its own; nil if it can.

@@ -1,0 +1,77 @@
+import API
+import Client
+import Encoding
+import Simulation
+
+/// One revision of a pod that has an address, with its entries for Endpoints and EndpointSlices.
+///
+/// Each reconcile lists all pods of a Service, of which few have changed. The entries of the others
+/// are made once, and comparing them with the stored ones ends at their addresses in memory.
+final class Backend: Sendable {
+    let pod: Pod
+    let name: String
+    let uid: String
+    let ip: String
+    let node: String?
+    /// Nil if the pod has no `spec.hostname`.
+    let hostname: String?
+    let isReady: Bool
+    let isTerminating: Bool
+    /// For Endpoints, without what depends on the Service.
+    let address: EndpointAddress
+    /// For an EndpointSlice, without what depends on the Service or the node.
+    let endpoint: Endpoint
+
+    /// Nil for a pod without an address.
+    init?(_ pod: Pod) {
+        guard let ip = pod.status.podIP else { return nil }
+        let metadata = pod.metadata
+        (self.pod, self.ip, name, uid) = (pod, ip, metadata.name, metadata.uid)
+        node = pod.spec.nodeName
+        hostname = pod.spec.hostname == "" ? nil : pod.spec.hostname
+        let (isReady, isTerminating) = (pod.isReady, metadata.isBeingDeleted)
+        (self.isReady, self.isTerminating) = (isReady, isTerminating)
+        let reference: Value = [
+            "kind": "Pod", "namespace": .string(metadata.namespace), "name": .string(name),
+            "uid": .string(uid),
+        ]
+        var address = EndpointAddress(["ip": .string(ip)])
+        address.nodeName = node
+        address.value["targetRef"] = reference
+        var endpoint = Endpoint([
+            "addresses": [.string(ip)],
+            "conditions": [
+                "ready": .bool(isReady && !isTerminating), "serving": .bool(isReady),
+                "terminating": .bool(isTerminating),
+            ],
+            "targetRef": reference,
+        ])
+        endpoint.nodeName = node
+        (self.address, self.endpoint) = (address, endpoint)
+    }
+}
+
+/// Keeps the `Backend` of each pod until the pod changes.
+struct BackendCache: Sendable {
+    /// By the pods' uids.
+    private let known: Confined<NameTable<Backend>>
+
+    init(_ pods: Informer<Pod>, _ simulation: Simulation) {
+        known = Confined(simulation, NameTable())
+        pods.onChange { [known] change in
+            switch change {
+            case .added: break
+            case .updated(let old, _), .deleted(let old): known.value[old.metadata.uid] = nil
+            }
+        }
+    }
+
+    /// `pod` must be the informer's current object.
+    func backend(of pod: Pod) -> Backend? {
+        let uid = pod.metadata.uid
+        if let backend = known.value[uid] { return backend }
+        let backend = Backend(pod)
+        known.value[uid] = backend
+        return backend
+    }
+}

@@ -1,0 +1,95 @@
+import API
+import Simulation
+import Testing
+
+@testable import Client
+
+@Suite("The indexes of an informer")
+struct IndexTests {
+    private struct NoServer: APITransport {
+        func send(_ request: APIRequest) throws(TransportError) -> APIResponse { throw .cancelled }
+    }
+
+    private let simulation = Simulation(seed: 1)
+    private let sets: Informer<ReplicaSet>
+
+    init() {
+        sets = Informer(
+            client: KubeClient(transport: NoServer(), simulation: simulation, userAgent: "test"))
+    }
+
+    private func draw(_ count: Int) -> Int { simulation.random("test").int(in: 0..<count) }
+
+    private func randomLabels() -> [String: String] {
+        ["a": draw(3), "b": draw(3)].filter { $0.value > 0 }.mapValues { "\($0)" }
+    }
+
+    private func randomSet() -> ReplicaSet {
+        var set = ReplicaSet(namespace: "n\(draw(2))", name: "s\(draw(20))")
+        set.metadata.labels = randomLabels()
+        set.spec.replicas = draw(3)
+        set.spec.selector = LabelSelector(matchLabels: randomLabels())
+        if draw(3) == 0 {
+            set.spec.selector.value["matchExpressions"] = [["key": "b", "operator": "Exists"]]
+        }
+        if draw(3) > 0 {
+            set.value["metadata"]["ownerReferences"] = [
+                ["kind": "K", "name": .string("o\(draw(2))"), "controller": true]
+            ]
+        }
+        return set
+    }
+
+    @Test("after any changes, each index finds what a look at all objects finds")
+    func likeScan() {
+        let byLabel = LabelIndex(sets) { $0.spec.replicas > 0 }
+        let byController = ControllerIndex(sets) { $0.spec.replicas > 0 }
+        let bySelector = SelectorIndex(sets) { $0.spec.replicas > 0 ? $0.spec.selector : nil }
+        let byKey = InformerIndex(sets, keys: { Array($0.metadata.labels.values) })
+        var model: [NamespacedName: ReplicaSet] = [:]
+        for step in 0..<600 {
+            let (set, probe) = (randomSet(), randomSet())
+            let name = set.namespacedName
+            if draw(4) == 0 {
+                #expect(sets.store.remove(name) == (model.removeValue(forKey: name) != nil))
+            } else {
+                #expect(
+                    sets.store.put(set.value, name) == model.updateValue(set, forKey: name)?.value)
+            }
+            // An index is filled at its first read, which must find objects that are there already.
+            if step < 20 { continue }
+            let (all, namespace) = (
+                model.sorted { $0.key < $1.key }.map(\.value), probe.metadata.namespace
+            )
+            let near = all.filter { $0.metadata.namespace == namespace }
+            let included = near.filter { $0.spec.replicas > 0 }
+            #expect(sets.list() == all && sets.list(namespace: namespace) == near)
+            #expect(byKey["1"] == all.filter { $0.metadata.labels.values.contains("1") })
+            let selected = included.filter { probe.spec.selector.matches($0.metadata.labels) }
+            #expect(byLabel.selected(by: probe.spec.selector, in: namespace) == selected)
+            let selecting = included.filter { $0.spec.selector.matches(probe.metadata.labels) }
+            #expect(bySelector.selecting(probe.metadata) == selecting.map(\.namespacedName))
+            let owner = NamespacedName(namespace: namespace, name: "o0")
+            #expect(
+                byController.claimable(by: "K", owner)
+                    == included.filter { $0.metadata.controller?.name != "o1" })
+        }
+    }
+
+    @Test("a label that all objects share does not make a search longer", arguments: [200, 2000])
+    func sharedLabel(count: Int) {
+        for number in 0..<count {
+            var set = ReplicaSet(namespace: "default", name: "s\(number)")
+            set.metadata.labels = ["area": "shop", "name": "s\(number)"]
+            set.spec.selector = LabelSelector(matchLabels: set.metadata.labels)
+            _ = sets.store.put(set.value, set.namespacedName)
+        }
+        let (byLabel, bySelector) = (LabelIndex(sets), SelectorIndex(sets) { $0.spec.selector })
+        for set in sets.list() {
+            let before = simulation.examined
+            #expect(byLabel.selected(by: set.spec.selector, in: "default") == [set])
+            #expect(bySelector.selecting(set.metadata) == [set.namespacedName])
+            #expect(simulation.examined - before <= 3)
+        }
+    }
+}
