@@ -49,18 +49,16 @@ struct PacketRulesTests {
     func policies() throws {
         let target = Endpoint(web.addresses[0], 80)
         let ports = [PodPolicy.Ports(.tcp, 80...80)]
-        network.rules(of: node).policies = [
-            web.addresses[0]: PodPolicy(ingress: [
-                .init(peers: .addresses([client.addresses[0]]), ports: ports)
-            ])
-        ]
+        let (server, caller) = (web.addresses[0], client.addresses[0])
+        let policy = PodPolicy(ingress: [.init(peers: .addresses([caller]), ports: ports)])
+        network.rules(of: node).policy = { $0 == server ? policy : nil }
         #expect(try network.route(from: client, to: target).namespace === web)
         #expect(throws: SocketError.timedOut) {
             try network.route(from: client, to: Endpoint(web.addresses[0], 81))
         }
         #expect(throws: SocketError.timedOut) { try network.route(from: other, to: target) }
         #expect(try network.route(from: node, to: target).namespace === web)
-        network.rules(of: other).policies = [client.addresses[0]: PodPolicy(egress: [])]
+        network.rules(of: other).policy = { $0 == caller ? PodPolicy(egress: []) : nil }
         #expect(throws: SocketError.timedOut) { try network.route(from: client, to: target) }
     }
 }

@@ -23,13 +23,17 @@ struct PolicyPlanTests {
         policy.value["spec"] = spec
         var team = Namespace(namespace: "", name: "team")
         team.metadata.labels = ["team": "a"]
-        return PolicyPlan(
-            policies: [policy],
-            pods: [
-                pod("web", "10.244.1.1"), pod("db", "10.244.1.2"),
-                pod("web", "10.244.1.3", in: "team"),
-            ], namespaces: [Namespace(namespace: "", name: "default"), team], node: "n1"
-        ).policies
+        let pods = [
+            pod("web", "10.244.1.1"), pod("db", "10.244.1.2"), pod("web", "10.244.1.3", in: "team"),
+        ]
+        let plan = PolicyPlan(
+            policies: [policy], listPods: { pods },
+            namespace: { $0 == "team" ? team : Namespace(name: $0) })
+        return pods.reduce(into: [:]) { policies, pod in
+            if let address = IPv4Address(pod.status.podIP ?? "") {
+                policies[address] = plan.policy(of: pod)
+            }
+        }
     }
 
     private let web = IPv4Address(10, 244, 1, 1)

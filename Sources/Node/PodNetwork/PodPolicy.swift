@@ -63,13 +63,13 @@ extension SimulatedNetwork {
         _ transport: PacketRules.Transport
     ) -> Bool {
         guard let address = source.addresses.first else { return true }
-        if source.host != nil, let rules = rules(of: source).policies[address]?.egress,
+        if source.host != nil, let rules = rules(of: source).policy(address)?.egress,
             !rules.contains(where: { $0.allows(target.address, target.port, transport) })
         {
             return false
         }
         guard pod.host != nil, pod.host !== source,
-            let rules = rules(of: pod).policies[target.address]?.ingress
+            let rules = rules(of: pod).policy(target.address)?.ingress
         else { return true }
         return rules.contains { $0.allows(address, target.port, transport) }
     }

@@ -12,6 +12,9 @@ import Simulation
 ///   slices  ──┘
 /// ```
 /// The rules stay when the process ends, as iptables' do.
+///
+/// Every node hears of every EndpointSlice, and few carry a packet before the next change. So the
+/// plan is made only when the rules are needed (`Proxier.sync`), from the caches as they are then.
 package final class KubeProxyProcess: Sendable {
     package let name = "kube-proxy"
     private let informers: SharedInformers
@@ -24,8 +27,17 @@ package final class KubeProxyProcess: Sendable {
     private let runner: ChangeRunner
     private let configuration: ProxyConfiguration
     private let proxier: Proxier
-    /// As of the last change; nil before the first sync.
-    private let plan: Confined<ProxyPlan?>
+    /// The services that have a health check port, all under the empty key.
+    private let checkedServices: InformerIndex<Service>
+    private let state: Confined<State>
+
+    private struct State {
+        var ports = ServicePortCounts()
+        var hasSynced = false
+        /// Whether the node has not asked for the rules since the last sync.
+        var areRulesPending = false
+        var hasHealthChecks = false
+    }
 
     /// `host` is the node's own network namespace.
     package init(
@@ -44,14 +56,22 @@ package final class KubeProxyProcess: Sendable {
         runner = ChangeRunner(simulation)
         self.configuration = configuration
         proxier = Proxier(configuration, host: host)
-        plan = Confined(simulation, nil)
+        checkedServices = InformerIndex(services) {
+            $0.spec.healthCheckNodePort ?? 0 > 0 ? "" : nil
+        }
+        state = Confined(simulation, State())
     }
 
     /// Runs until the task is cancelled.
     package func run() async {
         await Klog.info(0, "server_linux.go:132", "Using \(configuration.mode) Proxier", [:])
-        services.onChange { [runner] _ in runner.changed() }
-        slices.onChange { [runner] _ in runner.changed() }
+        services.onChange { [runner, state] change in
+            state.value.ports.apply(change)
+            runner.changed()
+        }
+        slices.onChange { [runner, state] _ in
+            if !state.value.areRulesPending || state.value.hasHealthChecks { runner.changed() }
+        }
         await withTaskGroup(of: Void.self) { group in
             informers.run(in: &group)
             group.addTask { [self] in await serveMode() }
@@ -85,19 +105,24 @@ package final class KubeProxyProcess: Sendable {
     }
 
     private func writeRules() {
-        guard let plan = plan.value else { return }
-        proxier.sync(numbers: plan.portNumbers) { plan.ports }
+        guard state.value.hasSynced else { return }
+        state.value.areRulesPending = true
+        proxier.sync(numbers: state.value.ports.numbers) { [self] in
+            state.value.areRulesPending = false
+            return ReconcileCost.ignoring { plan(for: services.list()).ports }
+        }
     }
 
     private func sync() {
-        let plan = ProxyPlan(
-            services: services.list(), slices: slices.list(), node: nodeName,
-            previous: self.plan.value)
-        self.plan.value = plan
+        state.value.hasSynced = true
         writeRules()
-        health.replaceAll(plan.healthChecks)
-        simulation.note(
-            name,
-            "\(nodeName): \(plan.services.count) services")
+        let checked = checkedServices[""]
+        state.value.hasHealthChecks = !checked.isEmpty
+        health.replaceAll(checked.isEmpty ? [] : plan(for: checked).healthChecks)
+        simulation.note(name, "\(nodeName): \(services.count) services")
+    }
+
+    private func plan(for services: [Service]) -> ProxyPlan {
+        ProxyPlan(services: services, slices: slices.list(), node: nodeName)
     }
 }

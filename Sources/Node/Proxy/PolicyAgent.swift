@@ -1,57 +1,71 @@
 import API
 package import Client
+import Encoding
 package import PodNetwork
 import Simulation
 
 /// Felix, the agent of calico-node: turns network policies into the packet filter of its node.
 ///
 /// It watches pods and namespaces only once a policy exists, since most clusters have no policies.
+/// It works out a pod's rules when a connection needs them, and keeps them until the next change.
 package final class PolicyAgent: Sendable {
     private let policies: Informer<NetworkPolicy>
     private let informers: SharedInformers
     private let pods: Informer<Pod>
     private let namespaces: Informer<Namespace>
     private let host: NetworkNamespace
-    private let nodeName: String
+    /// The pods of this node, by their addresses.
+    private let localPods: InformerIndex<Pod>
+    private let known: Confined<[IPv4Address: PodPolicy?]>
     private let runner: ChangeRunner
 
     /// `host` is the node's own network namespace.
     package init(client: KubeClient, host: NetworkNamespace, nodeName: String) {
-        (self.host, self.nodeName) = (host, nodeName)
+        self.host = host
         policies = Informer(client: client)
         informers = SharedInformers(client)
         pods = informers.make()
         namespaces = informers.make()
+        localPods = InformerIndex(pods) {
+            $0.spec.nodeName == nodeName ? PolicyPlan.address(of: $0) : nil
+        }
+        known = Confined(client.simulation, [:])
         runner = ChangeRunner(client.simulation)
     }
 
     /// Runs until the task is cancelled; the rules stay.
     package func run() async {
         policies.onChange { [runner] _ in runner.changed() }
+        policies.onChange { [known] _ in known.value = [:] }
+        pods.onChange { [known] _ in known.value = [:] }
+        namespaces.onChange { [known] _ in known.value = [:] }
         await withTaskGroup(of: Void.self) { group in
             group.addTask { [self] in await policies.run() }
             do {
-                while policies.list().isEmpty { try await runner.waitForChange() }
-                pods.onChange { [runner] _ in runner.changed() }
-                namespaces.onChange { [runner] _ in runner.changed() }
+                try await policies.waitUntilSynced()
+                // An earlier agent may have left the rules of policies that were deleted since.
+                if policies.count == 0 { host.network.rules(of: host).policy = { _ in nil } }
+                while policies.count == 0 { try await runner.waitForChange() }
                 informers.run(in: &group)
                 try await informers.waitUntilSynced()
-                runner.changed()
-                while true {
-                    try await runner.waitForChange()
-                    sync()
-                }
+                host.network.rules(of: host).policy = { [self] in policy(at: $0) }
             } catch {
                 group.cancelAll()
             }
         }
     }
 
-    private func sync() {
-        host.network.rules(of: host).policies =
-            PolicyPlan(
-                policies: policies.list(), pods: pods.list(), namespaces: namespaces.list(),
-                node: nodeName
-            ).policies
+    private func policy(at address: IPv4Address) -> PodPolicy? {
+        if let policy = known.value[address] { return policy }
+        let policy = ReconcileCost.ignoring {
+            localPods[address.description].compactMap { pod in
+                PolicyPlan(
+                    policies: policies.list(namespace: pod.metadata.namespace), listPods: pods.list,
+                    namespace: { [namespaces] in namespaces.get(name: $0) }
+                ).policy(of: pod)
+            }.last
+        }
+        known.value[address] = .some(policy)
+        return policy
     }
 }

@@ -2,50 +2,44 @@ import API
 import Encoding
 import PodNetwork
 
-/// What the packet filter of one node should be, from the network policies and the pods.
+/// What the packet filter of a pod should be, from the network policies and the pods.
 ///
 /// Worked example: the policy "to `app=db` only from `app=web`, port 5432" becomes, for each pod
-/// `app=db` of this node, one ingress rule with the addresses of all pods `app=web`.
+/// `app=db`, one ingress rule with the addresses of all pods `app=web`.
 ///
 /// Upstream: projectcalico felix, which makes the same of them; kubernetes network policies are
 /// additive, and a pod that no policy selects is open.
 struct PolicyPlan {
-    private let pods: [Pod]
-    private let namespaces: [String: [String: String]]
-    /// By the addresses of this node's pods.
-    private(set) var policies: [IPv4Address: PodPolicy] = [:]
+    let policies: [NetworkPolicy]
+    /// Lists all pods of the cluster; called only for a rule that has pods as its peers.
+    let listPods: () -> [Pod]
+    /// Finds a namespace by its name.
+    let namespace: (String) -> Namespace?
 
-    init(policies: [NetworkPolicy], pods: [Pod], namespaces: [Namespace], node: String) {
-        self.pods = pods.filter {
-            $0.status.podIP != nil && !$0.spec.hostNetwork
-                && !$0.isTerminal
-        }
-        self.namespaces = Dictionary(
-            namespaces.map { ($0.metadata.name, $0.metadata.labels) }, uniquingKeysWith: { $1 })
-        for pod in self.pods where pod.spec.nodeName == node {
-            guard let address = IPv4Address(pod.status.podIP ?? "") else { continue }
-            let own = policies.filter {
-                $0.metadata.namespace == pod.metadata.namespace
-                    && $0.podSelector.matches(pod.metadata.labels)
-            }
-            let (taking, opening) = (
-                own.filter { $0.policyTypes.contains("Ingress") },
-                own.filter { $0.policyTypes.contains("Egress") }
-            )
-            if taking.isEmpty, opening.isEmpty { continue }
-            self.policies[address] = PodPolicy(
-                ingress: taking.isEmpty
-                    ? nil
-                    : taking.flatMap { policy in
-                        policy.ingress.flatMap { rules($0, of: policy, for: pod) }
-                    },
-                egress: opening.isEmpty
-                    ? nil
-                    : opening.flatMap { policy in
-                        policy.egress.flatMap { rules($0, of: policy, for: nil) }
-                    })
-        }
+    /// Nil for a pod that policies do not apply to.
+    static func address(of pod: Pod) -> String? {
+        pod.spec.hostNetwork || pod.isTerminal ? nil : pod.status.podIP
     }
+
+    /// Nil if no policy selects `pod`.
+    func policy(of pod: Pod) -> PodPolicy? {
+        let own = policies.filter {
+            $0.metadata.namespace == pod.metadata.namespace && $0.podSelector.selects(pod.metadata)
+        }
+        let taking = own.filter { $0.policyTypes.contains("Ingress") }
+        let opening = own.filter { $0.policyTypes.contains("Egress") }
+        if taking.isEmpty, opening.isEmpty { return nil }
+        let ingress = taking.flatMap { policy in
+            policy.ingress.flatMap { rules($0, of: policy, for: pod) }
+        }
+        let egress = opening.flatMap { policy in
+            policy.egress.flatMap { rules($0, of: policy, for: nil) }
+        }
+        return PodPolicy(
+            ingress: taking.isEmpty ? nil : ingress, egress: opening.isEmpty ? nil : egress)
+    }
+
+    private var pods: [Pod] { listPods().filter { Self.address(of: $0) != nil } }
 
     /// `taker` is the pod whose ports are meant; nil if they are the peers' own.
     private func rules(
@@ -98,9 +92,9 @@ struct PolicyPlan {
         return pods.filter { pod in
             let home = pod.metadata.namespace
             let isThere =
-                peer.namespaceSelector.map { $0.matches(namespaces[home] ?? [:]) }
+                peer.namespaceSelector.map { $0.matches(namespace(home)?.metadata.labels ?? [:]) }
                 ?? (home == policy.metadata.namespace)
-            return isThere && (peer.podSelector?.matches(pod.metadata.labels) ?? true)
+            return isThere && (peer.podSelector?.selects(pod.metadata) ?? true)
         }
     }
 }

@@ -14,19 +14,6 @@ struct ProxyPlan: Sendable {
     let slices: [EndpointSlice]
     /// The node that the rules are for.
     let node: String
-    /// The ports and node ports of all services.
-    let portNumbers: Set<Int>
-
-    /// `previous` lends its port numbers if only endpoints have changed, as they mostly do.
-    init(services: [Service], slices: [EndpointSlice], node: String, previous: ProxyPlan? = nil) {
-        (self.services, self.slices, self.node) = (services, slices, node)
-        if let previous, previous.services == services {
-            portNumbers = previous.portNumbers
-        } else {
-            let ports = services.flatMap(\.spec.ports)
-            portNumbers = Set(ports.flatMap { [$0.port, $0.nodePort ?? $0.port] })
-        }
-    }
 
     private var slicesByService: [NamespacedName: [EndpointSlice]] {
         Dictionary(grouping: slices.filter { $0.addressType == "IPv4" }) {

@@ -29,7 +29,7 @@ package final class PacketRules: Sendable {
         var ports: Set<Int>? = []
         var hasOtherRules = false
         var virtualServices: [VirtualService] = []
-        var policies: [IPv4Address: PodPolicy] = [:]
+        var policy: @Sendable (IPv4Address) -> PodPolicy? = { _ in nil }
         var recent: [String: [IPv4Address: SimulatedInstant]] = [:]
         var flows: [Flow] = []
     }
@@ -64,10 +64,10 @@ package final class PacketRules: Sendable {
         _modify { yield &state.value.virtualServices }
     }
 
-    /// The ingress and egress rules of the host's pods, by address; other pods are unrestricted.
-    package var policies: [IPv4Address: PodPolicy] {
-        get { state.value.policies }
-        set { state.value.policies = newValue }
+    /// Gives the ingress and egress rules of the host's pod with an address; nil if it is unrestricted.
+    package var policy: @Sendable (IPv4Address) -> PodPolicy? {
+        get { state.value.policy }
+        set { state.value.policy = newValue }
     }
 
     /// The translated connections that started within `Defaults.flowLifetime`, oldest first.

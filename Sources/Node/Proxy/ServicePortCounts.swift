@@ -1,0 +1,27 @@
+import API
+import Client
+
+/// The port numbers that Services use, kept up to date without a look at the other Services.
+struct ServicePortCounts {
+    /// How many ports and node ports have each number; no entry for none.
+    private var counts: [Int: Int] = [:]
+    /// The keys of `counts`.
+    private(set) var numbers: Set<Int> = []
+    /// The numbers of each Service, as they were counted.
+    private var counted: [NamespacedName: [Int]] = [:]
+
+    mutating func apply(_ change: Informer<Service>.Change) {
+        let name = change.object.namespacedName
+        for number in counted.removeValue(forKey: name) ?? [] { add(-1, to: number) }
+        if case .deleted = change { return }
+        let own = change.object.spec.ports.flatMap { [$0.port, $0.nodePort ?? $0.port] }
+        for number in own { add(1, to: number) }
+        counted[name] = own
+    }
+
+    private mutating func add(_ difference: Int, to number: Int) {
+        let count = counts[number, default: 0] + difference
+        counts[number] = count == 0 ? nil : count
+        if count == 0 { numbers.remove(number) } else { numbers.insert(number) }
+    }
+}
