@@ -12,7 +12,7 @@ final class KubeletContext: Sendable {
     let runtime: any RuntimeService
     let recorder: EventRecorder
     let informers: SharedInformers
-    let services: Informer<Service>
+    let serviceEnvironment: ServiceEnvironment
     /// Of the node itself.
     private let nodes: Informer<Node>
     let statuses: StatusManager
@@ -41,7 +41,7 @@ final class KubeletContext: Sendable {
         recorder = EventRecorder(
             client: client, component: "kubelet", host: configuration.nodeName)
         informers = SharedInformers(client)
-        services = informers.make()
+        serviceEnvironment = ServiceEnvironment(informers.make(), client.simulation)
         nodes = informers.make(fieldSelector: "metadata.name=\(configuration.nodeName)")
         statuses = StatusManager(client: client, log: configuration.log)
         tokens = TokenManager(client: client)

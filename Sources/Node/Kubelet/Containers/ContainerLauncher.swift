@@ -123,14 +123,11 @@ final class ContainerLauncher: Sendable {
         _ container: Container, in place: Place
     ) async throws(KubeletFailure) -> CRI.ContainerConfig {
         let pod = place.pod
-        let services = ServiceEnvironment.variables(
-            for: pod.metadata.namespace, services: context.services.list(),
-            enableServiceLinks: pod.spec.enableServiceLinks)
+        let services = context.serviceEnvironment.variables(for: pod)
         let maker = ContainerEnvironment(
             source: context.downwardSource(pod, podIPs: place.podIPs), services: services,
             objects: context.objects, volumes: place.volumes)
-        let variables = try await maker.variables(of: container)
-        let environment = Environment(variables.map { ($0.name, $0.value) })
+        let environment = try await maker.variables(of: container)
         let expand = { (text: String) in VariableExpansion.expand(text) { environment[$0] } }
 
         var config = CRI.ContainerConfig(name: container.name, image: container.image)
@@ -138,7 +135,7 @@ final class ContainerLauncher: Sendable {
         config.command = container.command.map(expand)
         config.arguments = container.args.map(expand)
         config.workingDirectory = container.workingDir ?? ""
-        config.environment = variables
+        config.environment = environment.variables
         config.resources = CRI.Resources(container, of: pod)
         let security = container.securityContext
         config.userID = security?.runAsUser ?? pod.spec.securityContext.runAsUser

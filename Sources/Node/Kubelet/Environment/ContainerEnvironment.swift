@@ -6,7 +6,7 @@ import Machine
 /// Upstream: kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
 struct ContainerEnvironment: Sendable {
     let source: DownwardSource
-    let services: [(name: String, value: String)]
+    let services: Environment
     let objects: ObjectCache
     /// Where files lie that have variables in them.
     let volumes: PodVolumes
@@ -14,7 +14,7 @@ struct ContainerEnvironment: Sendable {
     /// The variables in order: those of `envFrom`, those of `env`, the services'.
     ///
     /// **Throws** what makes the container wait with `CreateContainerConfigError`.
-    func variables(of container: Container) async throws(KubeletFailure) -> [Environment.Variable] {
+    func variables(of container: Container) async throws(KubeletFailure) -> Environment {
         var result = Environment()
         let namespace = source.pod.metadata.namespace
         for reference in container.envFrom {
@@ -22,15 +22,15 @@ struct ContainerEnvironment: Sendable {
                 result[reference.prefix + key] = value
             }
         }
-        let serviceValues = Environment(services.map { ($0.name, $0.value) })
         for variable in container.env {
             let value = try await value(of: variable, container, namespace) { name in
-                result[name] ?? serviceValues[name]
+                result[name] ?? services[name]
             }
             if let value { result[variable.name] = value }
         }
+        if result.isEmpty { return services }
         for (name, value) in services where result[name] == nil { result[name] = value }
-        return result.variables
+        return result
     }
 
     private func values(
@@ -94,7 +94,7 @@ struct ContainerEnvironment: Sendable {
                 if key.optional { return nil }
                 throw .missing("configmap", key.name)
             }
-            if let text = map.data[key.key] { return text }
+            if let text = map.value["data"][key.key].string { return text }
             if key.optional { return nil }
             throw .config("couldn't find key \(key.key) in ConfigMap \(namespace)/\(key.name)")
         }

@@ -1,38 +1,48 @@
 import API
+import Client
+import Encoding
+import Machine
+import Simulation
 
 /// The variables by which a container finds Services, such as `KUBERNETES_SERVICE_HOST`.
 ///
 /// Upstream: kubernetes pkg/kubelet/envvars/envvars.go FromServices.
 /// Differs: the environment variables for Services are sorted; upstream's order is random.
-enum ServiceEnvironment {
-    /// For a pod of `namespace`: its services, if it wants links, and the API server's always.
-    static func variables(
-        for namespace: String, services: [Service], enableServiceLinks: Bool
-    ) -> [(name: String, value: String)] {
-        var byName: [String: String] = [:]
-        var chosen: [String: Service] = [:]
-        for service in services where hasAddress(service) {
-            let (name, home) = (service.metadata.name, service.metadata.namespace)
-            if home == namespace, enableServiceLinks {
-                chosen[name] = service
-            } else if home == "default", name == "kubernetes", chosen[name] == nil {
-                chosen[name] = service
-            }
+struct ServiceEnvironment: Sendable {
+    private let services: Informer<Service>
+    /// By namespace, until a Service changes; under "" for pods that want no links.
+    private let known: Confined<[String: Environment]>
+
+    init(_ services: Informer<Service>, _ simulation: Simulation) {
+        self.services = services
+        known = Confined(simulation, [:])
+        services.onChange { [known] _ in known.value = [:] }
+    }
+
+    /// Those of the services in the pod's namespace, if it wants links, and the API server's always.
+    func variables(for pod: Pod) -> Environment {
+        let namespace = pod.spec.enableServiceLinks ? pod.metadata.namespace : ""
+        if let variables = known.value[namespace] { return variables }
+        var linked = services.list(namespace: namespace).filter(Self.hasAddress)
+        if let server = services.get(namespace: "default", name: "kubernetes"),
+            Self.hasAddress(server),
+            !linked.contains(where: { $0.metadata.name == "kubernetes" })
+        {
+            linked.append(server)
         }
-        for (name, service) in chosen {
-            for (variable, value) in variables(of: service, named: name) {
-                byName[variable] = value
-            }
-        }
-        return byName.sorted { $0.key < $1.key }.map { (name: $0.key, value: $0.value) }
+        // `web` and `web-service` both give WEB_SERVICE_PORT; the later service wins.
+        let variables = Environment(
+            linked.flatMap(Self.variables).sorted { $0.0.precedesByBytes($1.0) })
+        known.value[namespace] = variables
+        return variables
     }
 
     private static func hasAddress(_ service: Service) -> Bool {
         !service.spec.clusterIP.isEmpty && !service.spec.isHeadless && !service.spec.ports.isEmpty
     }
 
-    private static func variables(of service: Service, named name: String) -> [(String, String)] {
-        let prefix = variableName(name)
+    private static func variables(of service: Service) -> [(String, String)] {
+        let prefix = variableName(service.metadata.name)
         let address = service.spec.clusterIP
         var variables = [(prefix + "_SERVICE_HOST", address)]
         for (index, port) in service.spec.ports.enumerated() {

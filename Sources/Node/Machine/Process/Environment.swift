@@ -6,8 +6,10 @@ import Encoding
 package struct Environment: Hashable, Sendable {
     package typealias Variable = (name: String, value: String)
 
-    /// A few dozen at most: a walk is as quick as a hash, and keeps the order.
     private var entries: [Entry] = []
+    /// Empty up to `walkedMax` variables. A container has seven for each Service of its namespace.
+    private var positions = NameTable<Int>()
+    private static let walkedMax = 64
     private struct Entry: Hashable, Sendable {
         var name: String
         var value: String
@@ -33,16 +35,26 @@ package struct Environment: Hashable, Sendable {
                     entries[index].value = newValue
                 } else {
                     entries.remove(at: index)
+                    positions = NameTable()
                 }
             } else if let newValue {
                 entries.append(Entry(name: name, value: newValue))
             }
+            guard entries.count > Self.walkedMax else { return }
+            for index in positions.count..<entries.count { positions[entries[index].name] = index }
         }
     }
 
     private func position(of name: String) -> Int? {
-        name.firstPosition(in: entries.indices) { entries[$0].name }
+        guard positions.isEmpty else { return positions[name] }
+        return name.firstPosition(in: entries.indices) { entries[$0].name }
     }
+
+    package static func == (left: Environment, right: Environment) -> Bool {
+        left.entries == right.entries
+    }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(entries) }
 
     /// The value of `name`, or `fallback` if it is not set.
     package subscript(name: String, default fallback: String) -> String { self[name] ?? fallback }
