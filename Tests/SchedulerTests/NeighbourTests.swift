@@ -64,6 +64,38 @@ struct NeighbourTests {
         #expect(Self.places(Self.pod("x", Self.near("cache", "zone")), cluster).nodes.isEmpty)
     }
 
+    @Test("replicas on a node are one group, which a pod leaves when its deletion begins")
+    func groups() {
+        var cache = SchedulerCache()
+        cache.setNode(Node(name: "a1"))
+        var pods = (0..<100).map { Self.pod("web\($0)", ["nodeName": "a1"]).pod }
+        pods.append(Self.pod("web", namespace: "other", ["nodeName": "a1"]).pod)
+        for pod in pods { cache.setPod(pod) }
+        #expect(cache.all[0].groups.all.map(\.count) == [100, 1])
+        pods[0].metadata.deletionTimestamp = "2023-03-15T22:10:00Z"
+        cache.setPod(pods[0])
+        #expect(cache.all[0].groups.all.map(\.count) == [99, 1, 1])
+        for pod in pods { cache.removePod(pod.namespacedName) }
+        #expect(cache.all[0].groups.all.isEmpty && cache.all[0].podCount == 0)
+    }
+
+    @Test("preemption on one node does not help against a pod on another node of its zone")
+    func preemptionAcrossNodes() {
+        var spec = Self.near("db", "zone", kind: "podAntiAffinity")
+        spec["priority"] = 5
+        let important: Value = ["priority": 9]
+        let cluster = Self.cluster([
+            "a1": [Self.pod("small", app: "db")], "a2": [Self.pod("large", app: "db", important)],
+            "b2": [Self.pod("alone", app: "db")],
+        ])
+        let decision = SchedulingCycle().decide(Self.pod("web", spec), in: cluster) { _ in 0 }
+        guard case .preempt(let candidate, _) = decision else {
+            Issue.record("zone b can be freed")
+            return
+        }
+        #expect(candidate.node == "b2")
+    }
+
     @Test("what two pods think of each other counts both ways")
     func antiAffinity() {
         let hermit = Self.pod(

@@ -11,10 +11,13 @@ struct QueueTimerTests {
     }
 
     /// A queue with the unschedulable pods `p0`, `p1`, ..., refused one second after another.
+    /// Only `p1` has pod affinity.
     private func queue(pods count: Int64) throws -> SchedulingQueue {
         var queue = SchedulingQueue()
         for second in 0..<count {
-            queue.add(Pod(namespace: "default", name: "p\(second)"), at: time(second))
+            var pod = Pod(namespace: "default", name: "p\(second)")
+            if second == 1 { pod.value["spec"]["affinity"]["podAffinity"] = [:] }
+            queue.add(pod, at: time(second))
             let popped = queue.pop(at: time(second))
             queue.putBack(try #require(popped).pod.namespacedName, at: time(second), retries: false)
         }
@@ -34,7 +37,7 @@ struct QueueTimerTests {
     @Test("a retry replaces a pod's timeout with its back-off")
     func retry() throws {
         var queue = try queue(pods: 2)
-        queue.moveAllToActive(at: time(1)) { $0.metadata.name == "p1" }
+        queue.neighbourChanged(at: time(1))
         #expect(queue.nextWakeUp() == time(2))
         let names = [2, 299, 301, 301].map { queue.pop(at: time($0))?.pod.metadata.name }
         #expect(names == ["p1", nil, "p0", nil])

@@ -110,7 +110,7 @@ package final class SchedulerProcess: Sendable {
             if pod.isTerminal {
                 roomMayBeFree()
             } else if isNewNeighbour(change) {
-                state.value.queue.moveAllToActive(at: simulation.now) { $0.spec.mindsNeighbours }
+                state.value.queue.neighbourChanged(at: simulation.now)
                 work.wakeAll()
             }
         } else if pod.metadata.isBeingDeleted {
@@ -371,12 +371,5 @@ package final class SchedulerProcess: Sendable {
         } catch {
             simulation.note(self.name, "status of \(name): \(error.message)")
         }
-    }
-}
-
-extension PodSpec {
-    /// Whether binding another pod may make this one schedulable.
-    fileprivate var mindsNeighbours: Bool {
-        affinity?.podAffinity != nil || !topologySpreadConstraints.isEmpty
     }
 }

@@ -38,9 +38,12 @@ package struct NodeState: Sendable {
     /// What pods without requests are counted as, for scoring only.
     package private(set) var nonZeroRequested = Resources()
     package private(set) var pods: [NamespacedName: PodInfo] = [:]
+    /// The number of `pods`. Reading it from the dictionary would miss the processor's cache for each node.
+    private(set) var podCount = 0
+    private(set) var groups = PodGroups()
     /// The pods with pod affinity or anti-affinity: usually few, and checked for every incoming
     /// pod.
-    package private(set) var podsWithAffinity: [NamespacedName: PodInfo] = [:]
+    private(set) var groupsWithAffinity = PodGroups()
     package private(set) var labels: [String: String]
     /// Ports that its pods have taken on the host: how many pods want each.
     package private(set) var usedPorts: [HostPort: Int] = [:]
@@ -81,7 +84,9 @@ package struct NodeState: Sendable {
     fileprivate mutating func add(_ pod: PodInfo) {
         remove(pod.pod.namespacedName)
         pods[pod.pod.namespacedName] = pod
-        if pod.affinity != nil { podsWithAffinity[pod.pod.namespacedName] = pod }
+        podCount += 1
+        groups.add(pod)
+        if pod.affinity != nil { groupsWithAffinity.add(pod) }
         requested += pod.requests
         nonZeroRequested += pod.nonZeroRequests
         for port in pod.pod.spec.hostPorts { usedPorts[port, default: 0] += 1 }
@@ -93,13 +98,14 @@ package struct NodeState: Sendable {
             return false
         }
         pods[name] = info
-        if info.affinity != nil { podsWithAffinity[name] = info }
         return true
     }
 
     fileprivate mutating func remove(_ name: NamespacedName) {
         guard let pod = pods.removeValue(forKey: name) else { return }
-        if pod.affinity != nil { podsWithAffinity[name] = nil }
+        podCount -= 1
+        groups.remove(pod)
+        if pod.affinity != nil { groupsWithAffinity.remove(pod) }
         requested -= pod.requests
         nonZeroRequested -= pod.nonZeroRequests
         for port in pod.pod.spec.hostPorts {

@@ -20,15 +20,23 @@ package struct Snapshot: Sendable {
     /// Without this a pod of low priority would take the room that was made for another.
     func honouringNominations(before pod: PodInfo) -> Snapshot? {
         let others = nominated.filter {
-            $0.pod.pod.spec.priority >= pod.pod.spec.priority
+            $0.pod.priority >= pod.priority
                 && $0.pod.pod.metadata.uid != pod.pod.metadata.uid
         }
         if others.isEmpty { return nil }
+        let byNode = Dictionary(grouping: others, by: \.node)
         var cluster = self
-        for index in cluster.nodes.indices {
-            let name = cluster.nodes[index].name
-            for other in others where other.node == name { cluster.nodes[index].add(other.pod) }
+        for index in nodes.indices {
+            for other in byNode[nodes[index].name] ?? [] { cluster.nodes[index].add(other.pod) }
         }
+        return cluster
+    }
+
+    /// The snapshot with only the node at `index` and the pods that are nominated to it.
+    func narrowed(to index: Int) -> Snapshot {
+        let name = nodes[index].name
+        var cluster = self
+        (cluster.nodes, cluster.nominated) = ([nodes[index]], nominated.filter { $0.node == name })
         return cluster
     }
 }

@@ -3,6 +3,7 @@ package import API
 /// A pod with precomputed values that plugins need repeatedly.
 package struct PodInfo: Sendable {
     package private(set) var pod: Pod
+    let priority: Int
     /// What the pod requests in all: `cpu` in thousandths, everything else in units.
     package let requests: Resources
     /// The requests, with 100m CPU and 200 MB for each container that names none.
@@ -24,6 +25,7 @@ package struct PodInfo: Sendable {
         _ pod: Pod, claims: PodClaims = PodClaims(), devices: PodDevices = PodDevices()
     ) {
         self.pod = pod
+        priority = pod.spec.priority
         (self.claims, self.devices) = (claims, devices)
         labels = pod.metadata.labels
         affinity = PodAffinityTerms(pod)
@@ -37,7 +39,8 @@ package struct PodInfo: Sendable {
 
     /// The same for a later state of the pod; nil if the precomputed values may have changed.
     func updated(to new: Pod) -> PodInfo? {
-        guard new.spec == pod.spec, new.metadata.value["labels"] == pod.metadata.value["labels"]
+        guard new.spec == pod.spec, new.metadata.value["labels"] == pod.metadata.value["labels"],
+            new.metadata.isBeingDeleted == pod.metadata.isBeingDeleted
         else {
             return nil
         }

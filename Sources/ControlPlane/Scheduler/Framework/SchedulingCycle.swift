@@ -97,6 +97,12 @@ package struct SchedulingCycle: Sendable {
         return { promised?($0) ?? now($0) }
     }
 
+    /// Whether the pods of one node can decide if `pod` fits another, as with affinity to a zone.
+    func dependsOnOtherNodes(_ pod: PodInfo, in cluster: Snapshot) -> Bool {
+        let fullest = cluster.honouringNominations(before: pod) ?? cluster
+        return preFilters.contains { $0.preFilter(pod, fullest) != nil }
+    }
+
     private func testAsIs(_ pod: PodInfo, in cluster: Snapshot) -> (Int) -> Rejection? {
         let filters = (filters + preFilters.compactMap { $0.preFilter(pod, cluster) })
             .filter { $0.applies(to: pod) && profile.runs($0.name, at: .filter) }

@@ -35,13 +35,16 @@ struct DefaultPreemption: Sendable {
         }
         var best: PreemptionCandidate?
         var refusals: [Rejection] = []
+        lazy var needsAllNodes = cycle.dependsOnOtherNodes(pod, in: cluster)
         for (index, rejection) in rejections.enumerated() {
             guard rejection.isResolvable else {
                 refusals.append(
                     Rejection(["Preemption is not helpful for scheduling"], isResolvable: false))
                 continue
             }
-            switch victims(of: pod, at: index, in: cluster) {
+            let (trial, position) =
+                needsAllNodes ? (cluster, index) : (cluster.narrowed(to: index), 0)
+            switch victims(of: pod, at: position, in: trial) {
             case .failure(let refusal): refusals.append(refusal.rejection)
             case .success(let candidate):
                 if best.map({ candidate.costs(lessThan: $0) }) ?? true { best = candidate }
@@ -60,7 +63,7 @@ struct DefaultPreemption: Sendable {
             rejections[index].isResolvable
         else { return false }
         return cluster.nodes[index].pods.values.contains {
-            $0.pod.metadata.isBeingDeleted && $0.pod.spec.priority < pod.pod.spec.priority
+            $0.pod.metadata.isBeingDeleted && $0.priority < pod.priority
                 && $0.pod.status[condition: PodCondition.disruptionTarget]?.reason
                     == Disruption.preemption("").reason
         }
@@ -75,7 +78,7 @@ struct DefaultPreemption: Sendable {
         of pod: PodInfo, at index: Int, in cluster: Snapshot
     ) -> Swift.Result<PreemptionCandidate, Refusal> {
         let lesser = cluster.nodes[index].pods.values
-            .filter { $0.pod.spec.priority < pod.pod.spec.priority }
+            .filter { $0.priority < pod.priority }
             .sorted { $0.isMoreImportant(than: $1) }
         guard !lesser.isEmpty else {
             let text = "No preemption victims found for incoming pod"
@@ -83,14 +86,14 @@ struct DefaultPreemption: Sendable {
         }
         var trial = cluster
         for victim in lesser { trial.nodes[index].remove(victim.pod.namespacedName) }
-        if let rejection = cycle.filter(pod, in: trial)[index] {
+        if let rejection = cycle.test(for: pod, in: trial)(index) {
             return .failure(Refusal(rejection: rejection))
         }
         let (protected, others) = split(lesser, by: cluster.budgets)
         var candidate = PreemptionCandidate(node: cluster.nodes[index].name)
         for victim in protected + others {
             trial.nodes[index].add(victim)
-            if cycle.filter(pod, in: trial)[index] == nil { continue }
+            if cycle.test(for: pod, in: trial)(index) == nil { continue }
             trial.nodes[index].remove(victim.pod.namespacedName)
             candidate.victims.append(victim)
             let name = victim.pod.namespacedName
@@ -158,7 +161,7 @@ extension PodInfo {
 
     /// Of equal priority the pod that has run longer is the more important one.
     fileprivate func isMoreImportant(than other: PodInfo) -> Bool {
-        let (own, others) = (pod.spec.priority, other.pod.spec.priority)
+        let (own, others) = (priority, other.priority)
         if own != others { return own > others }
         if started != other.started { return started < other.started }
         return pod.metadata.name < other.pod.metadata.name

@@ -13,12 +13,14 @@ struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
         guard cluster.mayHaveAffinity || pod.affinity != nil else { return nil }
         var filter = InterPodAffinityFilter()
         // By position, which copies only the few nodes that have such pods.
-        for index in cluster.nodes.indices where !cluster.nodes[index].podsWithAffinity.isEmpty {
+        for index in cluster.nodes.indices
+        where !cluster.nodes[index].groupsWithAffinity.all.isEmpty {
             let node = cluster.nodes[index]
-            for neighbour in node.podsWithAffinity.values {
-                let terms = neighbour.affinity?.requiredAntiAffinity ?? []
+            for group in node.groupsWithAffinity.all {
+                let terms = group.sample.affinity?.requiredAntiAffinity ?? []
                 for term in terms where term.matches(pod, cluster) {
                     filter.unwelcome.insert(term, of: node)
+                    filter.unwelcomeKeys.insert(term.topologyKey)
                 }
             }
         }
@@ -27,11 +29,11 @@ struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
         )
         if wanted.isEmpty, avoided.isEmpty { return filter.unwelcome.isEmpty ? nil : filter }
         for node in cluster.nodes {
-            for neighbour in node.pods.values {
-                if !wanted.isEmpty, wanted.allSatisfy({ $0.matches(neighbour, cluster) }) {
+            for group in node.groups.all {
+                if !wanted.isEmpty, wanted.allSatisfy({ $0.matches(group.sample, cluster) }) {
                     for term in wanted { filter.wanted.insert(term, of: node) }
                 }
-                for term in avoided where term.matches(neighbour, cluster) {
+                for term in avoided where term.matches(group.sample, cluster) {
                     filter.avoided.insert(term, of: node)
                 }
             }
@@ -48,19 +50,19 @@ struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
         let preferred = pod.affinity?.preferred ?? []
         for node in cluster.nodes {
             if !preferred.isEmpty {
-                for neighbour in node.pods.values {
-                    for (weight, term) in preferred where term.matches(neighbour, cluster) {
-                        scorer.add(weight, for: term, of: node)
+                for group in node.groups.all {
+                    for (weight, term) in preferred where term.matches(group.sample, cluster) {
+                        scorer.add(weight * group.count, for: term, of: node)
                     }
                 }
             }
-            for neighbour in node.podsWithAffinity.values {
-                guard let terms = neighbour.affinity else { continue }
+            for group in node.groupsWithAffinity.all {
+                guard let terms = group.sample.affinity else { continue }
                 for (weight, term) in terms.preferred where term.matches(pod, cluster) {
-                    scorer.add(weight, for: term, of: node)
+                    scorer.add(weight * group.count, for: term, of: node)
                 }
                 for term in terms.requiredAffinity where term.matches(pod, cluster) {
-                    scorer.add(Defaults.hardPodAffinityWeight, for: term, of: node)
+                    scorer.add(Defaults.hardPodAffinityWeight * group.count, for: term, of: node)
                 }
             }
         }
@@ -77,6 +79,8 @@ private struct InterPodAffinityFilter: FilterPlugin {
     var avoided = Set<TopologyPair>()
     /// Domains with pods whose required anti-affinity matches the pod.
     var unwelcome = Set<TopologyPair>()
+    /// The topology keys of `unwelcome`.
+    var unwelcomeKeys = Set<String>()
     /// Whether the pod matches its own affinity terms: then the first such pod may go anywhere.
     var isItsOwnNeighbour = false
 
@@ -91,7 +95,9 @@ private struct InterPodAffinityFilter: FilterPlugin {
         if isAvoided {
             return Rejection(["node(s) didn't match pod anti-affinity rules"], isResolvable: true)
         }
-        let isUnwelcome = unwelcome.contains { node.labels[$0.key] == $0.value }
+        let isUnwelcome = unwelcomeKeys.contains {
+            TopologyPair($0, of: node).map(unwelcome.contains) ?? false
+        }
         guard isUnwelcome else { return nil }
         return Rejection(
             ["node(s) didn't satisfy existing pods anti-affinity rules"], isResolvable: true)
@@ -109,15 +115,18 @@ private struct InterPodAffinityFilter: FilterPlugin {
 private struct InterPodAffinityScore: ScorePlugin {
     let name = "InterPodAffinity"
     let weight = 2
-    private(set) var weights: [TopologyPair: Int] = [:]
+    /// **Shape**: by topology key, then by its value.
+    private(set) var weights: [String: [String: Int]] = [:]
 
     mutating func add(_ weight: Int, for term: AffinityTerm, of node: NodeInfo) {
         guard let place = TopologyPair(term.topologyKey, of: node) else { return }
-        weights[place, default: 0] += weight
+        weights[place.key, default: [:]][place.value, default: 0] += weight
     }
 
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
-        weights.reduce(0) { $0 + (node.labels[$1.key.key] == $1.key.value ? $1.value : 0) }
+        weights.reduce(0) { sum, domains in
+            sum + (node.labels[domains.key].flatMap { domains.value[$0] } ?? 0)
+        }
     }
 
     /// The highest score becomes 100, the lowest 0.

@@ -29,9 +29,9 @@ struct NodeResourcesFit: FilterPlugin, ScorePlugin {
             }
             details.append("\(name): \(amounts[0]) requested, \(amounts[1]) of \(amounts[2]) free")
         }
-        if node.pods.count + 1 > node.podsMax {
+        if node.podCount + 1 > node.podsMax {
             reasons.append("Too many pods")
-            details.append("pods: \(node.pods.count) of \(node.podsMax)")
+            details.append("pods: \(node.podCount) of \(node.podsMax)")
         }
         check("cpu", wanted.milliCPU, has.milliCPU, taken.milliCPU)
         check("memory", wanted.memory, has.memory, taken.memory)

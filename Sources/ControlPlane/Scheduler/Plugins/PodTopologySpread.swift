@@ -87,9 +87,12 @@ private struct Spread: Sendable {
         _ selector: LabelSelector?, on node: NodeInfo, _ namespace: String
     ) -> Int {
         guard let selector, !selector.isEmpty else { return 0 }
-        return node.pods.values.count {
-            $0.pod.metadata.namespace == namespace && !$0.pod.metadata.isBeingDeleted
-                && selector.matches($0.labels)
+        return node.groups.all.reduce(0) { count, group in
+            let metadata = group.sample.pod.metadata
+            let isCounted =
+                metadata.namespace == namespace && !metadata.isBeingDeleted
+                && selector.selects(metadata)
+            return isCounted ? count + group.count : count
         }
     }
 

@@ -38,6 +38,8 @@ package struct SchedulingQueue: Sendable {
     private var turn: [Turn] = []
     private var backoff: [NamespacedName: Waiting] = [:]
     private var unschedulable: [NamespacedName: Waiting] = [:]
+    /// The unschedulable pods that another pod may help. Names that have left `unschedulable` are skipped.
+    private var mindingNeighbours: Set<NamespacedName> = []
     /// When the pods of `backoff` and `unschedulable` are due, the earliest first. An entry is
     /// skipped if its pod has left or has another time by now.
     private var timers: ArraySlice<(due: SimulatedInstant, name: NamespacedName)> = []
@@ -84,6 +86,7 @@ package struct SchedulingQueue: Sendable {
         backoff[name] = nil
         unschedulable[name] = nil
         inFlight[name] = nil
+        mindingNeighbours.remove(name)
     }
 
     /// Takes the active pod with the highest priority; of equals, the one that came first.
@@ -119,21 +122,28 @@ package struct SchedulingQueue: Sendable {
             backoff[name] = waiting
         } else {
             unschedulable[name] = waiting
+            if waiting.pod.spec.mindsNeighbours { mindingNeighbours.insert(name) }
         }
         setTimer(for: name)
     }
 
     /// Retries unschedulable pods after a cluster event, such as a new node or a deleted pod.
-    ///
-    /// `mayHelp` selects the pods; without it, all are retried.
-    package mutating func moveAllToActive(
-        at now: SimulatedInstant, where mayHelp: ((Pod) -> Bool)? = nil
-    ) {
+    package mutating func moveAllToActive(at now: SimulatedInstant) {
+        if !inFlight.isEmpty { changedInFlight = true }
+        retry(Array(unschedulable.keys), at: now)
+    }
+
+    /// Retries only the pods with pod affinity or topology spread, after a pod was bound or relabelled.
+    package mutating func neighbourChanged(at now: SimulatedInstant) {
+        if inFlight.values.contains(where: \.pod.spec.mindsNeighbours) { changedInFlight = true }
+        retry(Array(mindingNeighbours), at: now)
+    }
+
+    private mutating func retry(_ names: [NamespacedName], at now: SimulatedInstant) {
         if unschedulable.isEmpty, inFlight.isEmpty { return }
-        if inFlight.values.contains(where: { mayHelp?($0.pod) ?? true }) { changedInFlight = true }
-        for (name, waiting) in unschedulable where mayHelp?(waiting.pod) ?? true {
-            unschedulable[name] = nil
-            retry(name, waiting)
+        mindingNeighbours = []
+        for name in names {
+            if let waiting = unschedulable.removeValue(forKey: name) { retry(name, waiting) }
         }
         flush(at: now)
     }
@@ -187,5 +197,12 @@ package struct SchedulingQueue: Sendable {
         let doublings = min(max(waiting.attempts - 1, 0), 10)
         let pause = min(Defaults.backoffFirst * (1 << doublings), Defaults.backoffLimit)
         return waiting.lastAttempt.advanced(by: pause)
+    }
+}
+
+extension PodSpec {
+    /// Whether binding another pod may make this one schedulable.
+    fileprivate var mindsNeighbours: Bool {
+        affinity?.podAffinity != nil || !topologySpreadConstraints.isEmpty
     }
 }
