@@ -14,14 +14,16 @@ enum ExtensionResources {
             ]
             return CustomDefinition(value)
         }
+        var listed: [APIResource] = []
         for definition in definitions {
             for kind in definition.kinds {
                 registry.add(
                     ServedResource(kind, definition), strategy: CustomStrategy(kind: kind))
+                listed.append(CustomCatalog.resource(kind, definition))
             }
         }
         registry.setCustomCatalog(
-            CustomCatalog.resources(of: definitions),
+            CustomCatalog.sorted(listed),
             besides: ResourceCatalog(groups: [], resources: []))
     }
 }

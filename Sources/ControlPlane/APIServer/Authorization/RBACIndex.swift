@@ -1,10 +1,11 @@
 import API
+import Encoding
 import Simulation
 
 /// Bindings by subject and roles by name, kept up to date by the watch cache.
 ///
-/// Rebuilt as a whole when a question comes after a change: roles and bindings change seldom, and
-/// questions come with every request.
+/// Built for the first question. After that, a change of a role or a binding updates only its own
+/// entries, and drops the remembered decisions.
 final class RBACIndex: Sendable {
     /// What one binding gives.
     struct Grant: Sendable {
@@ -14,6 +15,8 @@ final class RBACIndex: Sendable {
         var roleKind: String
         var role: String
         var subject: String
+        /// The binding's key in etcd, by which a subject's grants are sorted.
+        fileprivate var key: String
         /// Nil if the role does not exist.
         var rules: [AccessRule]?
 
@@ -32,15 +35,36 @@ final class RBACIndex: Sendable {
     private struct Tables: Sendable {
         /// **Shape**: `User alice`, `Group system:masters` to that subject's grants.
         var grants: [String: [Grant]] = [:]
-        /// **Shape**: `NAMESPACE/NAME`, without the namespace for cluster roles, to the role's rules.
-        var roles: [String: [AccessRule]] = [:]
+        /// The rules of each role; cluster roles have no namespace.
+        var roles: [NamespacedName: [AccessRule]] = [:]
         /// Components ask the same few things again and again.
         var decisions: [AccessRequest: AccessDecision] = [:]
+
+        /// `object` is a role or a binding.
+        mutating func add(_ object: Value, key: String) {
+            if object["roleRef"] == nil {
+                roles[Role(object).namespacedName] =
+                    object["rules"].array?.map { AccessRule($0) } ?? []
+            }
+            for (subject, grant) in RBACIndex.grants(of: object, key: key) {
+                let place = grants[subject]?.partitioningIndex { key.precedesByBytes($0.key) }
+                grants[subject, default: []].insert(grant, at: place ?? 0)
+            }
+        }
+
+        mutating func remove(_ object: Value, key: String) {
+            if object["roleRef"] == nil { roles[Role(object).namespacedName] = nil }
+            for (subject, _) in RBACIndex.grants(of: object, key: key) {
+                grants[subject]?.removeAll { $0.key.hasSameBytes(as: key) }
+                if grants[subject]?.isEmpty == true { grants[subject] = nil }
+            }
+        }
     }
     private let registry: Registry
     private let tables: Confined<Tables?>
 
     static let group = "rbac.authorization.k8s.io"
+    private static let resources = ["roles", "rolebindings", "clusterroles", "clusterrolebindings"]
     private static func resource(_ name: String) -> GroupVersionResource {
         GroupVersionResource(group: group, version: "v1", resource: name)
     }
@@ -52,9 +76,12 @@ final class RBACIndex: Sendable {
 
     /// Has the index follow the caches; call it once the resources are registered.
     func follow() {
-        for name in ["roles", "rolebindings", "clusterroles", "clusterrolebindings"] {
-            registry.store(Self.resource(name))?.cache.onChange { [weak self] _ in
-                self?.tables.value = nil
+        for name in Self.resources {
+            registry.store(Self.resource(name))?.cache.onChange { [tables] change in
+                guard let change else { return tables.value = nil }
+                tables.value?.decisions = [:]
+                if let old = change.previous { tables.value?.remove(old, key: change.key) }
+                if !change.isDeletion { tables.value?.add(change.object, key: change.key) }
             }
         }
     }
@@ -65,12 +92,18 @@ final class RBACIndex: Sendable {
         var grants = tables.grants["User \(user.username)"] ?? []
         for group in user.groups { grants += tables.grants["Group \(group)"] ?? [] }
         grants.removeAll { !$0.namespace.isEmpty && $0.namespace != namespace }
-        return grants
+        return grants.map { grant in
+            var grant = grant
+            grant.rules = rules(kind: grant.roleKind, name: grant.role, namespace: grant.namespace)
+            return grant
+        }
     }
 
     /// The rules of a role; nil if there is none.
     func rules(kind: String, name: String, namespace: String) -> [AccessRule]? {
-        current().roles[kind == "Role" ? "\(namespace)/\(name)" : name]
+        if kind == "Role", namespace.isEmpty { return nil }
+        return current().roles[
+            NamespacedName(namespace: kind == "Role" ? namespace : "", name: name)]
     }
 
     /// What was answered to the same question since the last change of a role or binding.
@@ -86,57 +119,36 @@ final class RBACIndex: Sendable {
     private func current() -> Tables {
         if let tables = tables.value { return tables }
         var built = Tables()
-        var clusterRoles: [String: [AccessRule]] = [:]
-        for role in registry.cachedList(Self.resource("clusterroles")) {
-            clusterRoles[role["metadata"]["name"].string ?? ""] = Self.rules(role)
-        }
-        var roles: [String: [AccessRule]] = [:]
-        for role in registry.cachedList(Self.resource("roles")) {
-            roles[Self.path(role)] = Self.rules(role)
-        }
-        for name in ["clusterrolebindings", "rolebindings"] {
-            for binding in registry.cachedList(Self.resource(name)) {
-                Self.add(binding, roles: roles, clusterRoles: clusterRoles, to: &built)
+        for name in Self.resources {
+            for entry in registry.store(Self.resource(name))?.cache.entries(prefix: "") ?? [] {
+                built.add(entry.object, key: entry.key)
             }
         }
-        built.roles = roles.merging(clusterRoles) { role, _ in role }
         tables.value = built
         return built
     }
 
-    private static func add(
-        _ binding: Value, roles: [String: [AccessRule]], clusterRoles: [String: [AccessRule]],
-        to tables: inout Tables
-    ) {
+    /// What a binding gives to each of its subjects, without the rules.
+    private static func grants(of binding: Value, key: String) -> [(subject: String, Grant)] {
         let namespace = binding["metadata"]["namespace"].string ?? ""
         let kind = binding["roleRef"]["kind"].string ?? ""
         let role = binding["roleRef"]["name"].string ?? ""
-        let rules = kind == "Role" ? roles["\(namespace)/\(role)"] : clusterRoles[role]
-        for subject in binding["subjects"].array ?? [] {
+        return (binding["subjects"].array ?? []).map { subject in
             let subject = Subject(subject)
-            let key: String
+            let holder: String
             let shown: String
             if subject.kind == "ServiceAccount" {
                 let home = subject.namespace.isEmpty ? namespace : subject.namespace
-                key = "User system:serviceaccount:\(home):\(subject.name)"
+                holder = "User system:serviceaccount:\(home):\(subject.name)"
                 shown = "ServiceAccount \"\(subject.name)/\(home)\""
             } else {
-                key = "\(subject.kind) \(subject.name)"
+                holder = "\(subject.kind) \(subject.name)"
                 shown = "\(subject.kind) \"\(subject.name)\""
             }
-            tables.grants[key, default: []].append(
-                Grant(
-                    namespace: namespace, binding: binding["metadata"]["name"].string ?? "",
-                    roleKind: kind, role: role, subject: shown, rules: rules))
+            let grant = Grant(
+                namespace: namespace, binding: binding["metadata"]["name"].string ?? "",
+                roleKind: kind, role: role, subject: shown, key: key)
+            return (holder, grant)
         }
-    }
-
-    private static func rules(_ role: Value) -> [AccessRule] {
-        role["rules"].array?.map { AccessRule($0) } ?? []
-    }
-
-    private static func path(_ role: Value) -> String {
-        let meta = role["metadata"]
-        return "\(meta["namespace"].string ?? "")/\(meta["name"].string ?? "")"
     }
 }

@@ -21,7 +21,9 @@ final class CustomResources: Sendable {
     private let webhooks: any WebhookTransport
     private struct State {
         /// By definition: what it was compiled from, and what it became.
-        var served: [String: (source: Value, kinds: [CustomKind])] = [:]
+        var served: [String: (source: Value, kinds: [CustomKind], listed: [APIResource])] = [:]
+        /// The group of each definition that does not have all the names that it asks for.
+        var wantingNames: [String: String] = [:]
         /// When each definition is to be looked at.
         var due: [String: SimulatedInstant] = [:]
     }
@@ -47,50 +49,60 @@ final class CustomResources: Sendable {
     func follow() {
         registry.store(CustomDefinition.resource)?.cache.onChange { [weak self] change in
             guard let self else { return }
-            sync()
-            if let change {
-                enqueueGroup(of: CustomDefinition(change.object))
-            } else {
-                for definition in definitions { enqueue(definition.name) }
-            }
+            if let change { apply(change) } else { reload() }
         }
+    }
+
+    private func apply(_ change: CacheEvent) {
+        let changed = CustomDefinition(change.object)
+        if sync(changed.name, change.isDeletion ? nil : changed) { updateCatalog() }
+        enqueue(changed.name)
+        // A name that one definition releases becomes available to the others in its group.
+        for (name, group) in state.value.wantingNames where group == changed.group { enqueue(name) }
+    }
+
+    private func reload() {
+        let all = definitions
+        state.value.wantingNames = [:]
+        let gone = Set(state.value.served.keys).subtracting(all.map(\.name)).sorted()
+        let changes = gone.map { sync($0, nil) } + all.map { sync($0.name, $0) }
+        if changes.contains(true) { updateCatalog() }
+        for definition in all { enqueue(definition.name) }
     }
 
     // MARK: - What is served
 
-    /// Makes the registry serve exactly what the cached definitions say.
-    private func sync() {
-        var wanted: [String: CustomDefinition] = [:]
-        for definition in definitions where definition.isEstablished {
-            wanted[definition.name] = definition
+    /// Makes the registry serve what the definition called `name` says, or nothing if it is gone.
+    ///
+    /// Returns whether that has changed what is served.
+    private func sync(_ name: String, _ definition: CustomDefinition?) -> Bool {
+        state.value.wantingNames[name] = definition.flatMap {
+            $0.names == $0.requestedNames ? nil : $0.group
         }
-        var hasChanged = false
-        for name in state.value.served.keys.sorted() {
-            if let definition = wanted[name],
-                Self.source(definition) == state.value.served[name]?.source
-            {
-                wanted[name] = nil
-                continue
-            }
-            hasChanged = true
-            let keeps = wanted[name] != nil
-            for kind in state.value.served[name]?.kinds ?? [] {
-                registry.remove(kind.resource, keepsObjects: keeps)
-            }
-            state.value.served[name] = nil
+        let wanted = definition?.isEstablished == true ? definition : nil
+        if wanted.map(Self.source) == state.value.served[name]?.source { return false }
+        for kind in state.value.served.removeValue(forKey: name)?.kinds ?? [] {
+            registry.remove(kind.resource, keepsObjects: wanted != nil)
         }
-        for definition in wanted.values.sorted(by: { $0.name < $1.name }) {
-            hasChanged = true
-            let kinds = definition.kinds
-            let webhook = ConversionWebhook(
-                definition, transport: webhooks, simulation: simulation)
-            for kind in kinds {
-                let resource = ServedResource(kind, definition, webhook: webhook)
-                registry.add(resource, strategy: CustomStrategy(kind: kind))
-            }
-            state.value.served[definition.name] = (Self.source(definition), kinds)
+        guard let wanted else { return true }
+        let kinds = wanted.kinds
+        let webhook = ConversionWebhook(wanted, transport: webhooks, simulation: simulation)
+        for kind in kinds {
+            registry.add(
+                ServedResource(kind, wanted, webhook: webhook), strategy: CustomStrategy(kind: kind)
+            )
         }
-        if hasChanged { registry.setCustomCatalog(CustomCatalog.resources(of: definitions)) }
+        state.value.served[name] = (
+            Self.source(wanted), kinds, kinds.map { CustomCatalog.resource($0, wanted) }
+        )
+        return true
+    }
+
+    private func updateCatalog() {
+        let listed = state.value.served.keys.sorted().flatMap {
+            state.value.served[$0]?.listed ?? []
+        }
+        registry.setCustomCatalog(CustomCatalog.sorted(listed))
     }
 
     /// What the served kinds depend on: a change of conditions alone makes no new ones.
@@ -108,12 +120,6 @@ final class CustomResources: Sendable {
         let instant = simulation.now.advanced(by: delay)
         state.value.due[name] = min(state.value.due[name] ?? instant, instant)
         wake.wakeAll()
-    }
-
-    /// A name that one definition releases becomes available to the others in its group.
-    private func enqueueGroup(of changed: CustomDefinition) {
-        enqueue(changed.name)
-        for other in definitions where other.group == changed.group { enqueue(other.name) }
     }
 
     /// Reconciles definitions until the task is cancelled.
@@ -232,14 +238,10 @@ enum CustomCatalog {
     ]
 
     /// All served resources, by group, version and name, with the groups in that order.
-    static func resources(of definitions: [CustomDefinition]) -> (
+    static func sorted(_ served: [APIResource]) -> (
         groups: [ResourceCatalog.Group], resources: [APIResource]
     ) {
-        var resources: [APIResource] = []
-        for definition in definitions where definition.isEstablished {
-            resources += definition.kinds.map { resource($0, definition) }
-        }
-        resources.sort {
+        let resources = served.sorted {
             ($0.group, VersionOrder($0.version), $0.name)
                 < ($1.group, VersionOrder($1.version), $1.name)
         }
