@@ -12,6 +12,8 @@ package struct ResourceTraits: Sendable {
     package let deprecation: String?
     /// The warning for a delete that orphans dependents because it names no propagation policy.
     package let orphanWarning: String?
+    /// A label by which controllers list the resource, so that the watch cache keeps an index of it.
+    package let indexedLabel: String?
 
     /// The traits of a built-in or custom resource.
     package init(_ resource: GroupResource) {
@@ -21,6 +23,8 @@ package struct ResourceTraits: Sendable {
         expires = storagePath == "events"
         deprecation = Self.deprecations[name]
         orphanWarning = Self.orphanWarnings[name]
+        indexedLabel =
+            name == "endpointslices.discovery.k8s.io" ? "kubernetes.io/service-name" : nil
     }
 
     /// Kinds whose last state a delete answers with.

@@ -38,7 +38,7 @@ extension ResourceStore {
         meta += strategy.validate(object, context)
         try throwIfInvalid(meta, object, options.trace)
         options.warnings?.add(strategy.warnings(for: object, old: nil, context))
-        object = arranged(object).sharing(lastCreated.value)
+        object = arranged(object, like: lastCreated.value).sharing(lastCreated.value)
         lastCreated.value = object
 
         request.object = object

@@ -45,7 +45,10 @@ extension ResourceStore {
             try await feed.wait(for: version)
         }
         let revision = feed.revision
-        let entries = cache.entries(prefix: selection.keyPrefix)
+        // A page gets a continue token if any key follows it, selected or not.
+        let entries =
+            options.limit == 0
+            ? cache.entries(for: selection) : cache.entries(prefix: selection.keyPrefix)
         return try await cut(
             entries, selection, limit: options.limit, revision: revision, continueRevision: revision
         )

@@ -18,6 +18,11 @@ struct CachedObjects: Sendable {
         }
     }
     private(set) var entries: [Entry] = []
+    private let indexedLabel: String?
+    /// The same entries by their value of `indexedLabel`.
+    private var byLabel: [String: CachedObjects] = [:]
+
+    init(indexedLabel: String? = nil) { self.indexedLabel = indexedLabel }
 
     var count: Int { entries.count }
 
@@ -30,19 +35,41 @@ struct CachedObjects: Sendable {
     /// Puts an entry in its place; returns the one that it replaces.
     mutating func put(_ entry: Entry) -> Entry? {
         let index = position(of: entry.key)
-        guard index < entries.count, entries[index].key.hasSameBytes(as: entry.key) else {
+        var old: Entry?
+        if index < entries.count, entries[index].key.hasSameBytes(as: entry.key) {
+            old = exchange(&entries[index], with: entry)
+        } else {
             entries.insert(entry, at: index)
-            return nil
         }
-        let old = entries[index]
-        entries[index] = entry
+        if let old { unindex(old) }
+        if let label = label(of: entry) { _ = byLabel[label, default: CachedObjects()].put(entry) }
         return old
     }
 
     mutating func remove(_ key: String) -> Entry? {
         let index = position(of: key)
         guard index < entries.count, entries[index].key.hasSameBytes(as: key) else { return nil }
+        unindex(entries[index])
         return entries.remove(at: index)
+    }
+
+    /// Only the objects with the indexed label's value that `selector` requires; else all.
+    func narrowed(by selector: Selector) -> CachedObjects {
+        let wanted = selector.requirements.first {
+            $0.key == indexedLabel && $0.operation == .equals
+        }
+        guard let label = wanted?.values.first else { return self }
+        return byLabel[label] ?? CachedObjects()
+    }
+
+    private func label(of entry: Entry) -> String? {
+        indexedLabel.flatMap { entry.object["metadata"]["labels"][$0].string }
+    }
+
+    private mutating func unindex(_ entry: Entry) {
+        guard let label = label(of: entry) else { return }
+        _ = byLabel[label]?.remove(entry.key)
+        if byLabel[label]?.count == 0 { byLabel[label] = nil }
     }
 
     /// The entries whose keys begin with `prefix`, from `start` on if that lies behind.

@@ -42,24 +42,7 @@ package struct ListSelection: Sendable {
         for reader in readers where !reader.matches(object) { return false }
         guard !labels.isEmpty else { return true }
         let present = object["metadata"]["labels"].object ?? Object()
-        return labels.requirements.allSatisfy { Self.matches($0, present) }
-    }
-
-    /// As `LabelRequirement.matches`, without making a dictionary of the labels.
-    private static func matches(_ requirement: LabelRequirement, _ labels: Object) -> Bool {
-        let label = labels[requirement.key].string
-        switch requirement.operation {
-        case .equals, .doubleEquals, .in:
-            guard let label else { return false }
-            return requirement.values.contains(label)
-        case .notEquals, .notIn:
-            guard let label else { return true }
-            return !requirement.values.contains(label)
-        case .exists: return label != nil
-        case .doesNotExist: return label == nil
-        case .greaterThan, .lessThan:
-            return requirement.matches(label.map { [requirement.key: $0] } ?? [:])
-        }
+        return labels.requirements.allSatisfy { $0.accepts(present[$0.key].string) }
     }
 }
 

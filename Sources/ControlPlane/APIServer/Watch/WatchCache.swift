@@ -1,6 +1,7 @@
 import API
 import Encoding
 import Etcd
+import Kinds
 import Simulation
 
 /// The newest state of one resource and its latest changes, kept beside etcd so that lists and
@@ -41,6 +42,11 @@ final class WatchCache: Sendable {
         state.value.objects.entries(prefix: prefix, from: start)
     }
 
+    /// Entries among which are all that `selection` selects.
+    func entries(for selection: ListSelection) -> ArraySlice<CachedObjects.Entry> {
+        state.value.objects.narrowed(by: selection.labels).entries(prefix: selection.keyPrefix)
+    }
+
     /// All objects, in the order of their keys; for the server's own indexes.
     var objects: [Value] { state.value.objects.entries.map(\.object) }
 
@@ -75,7 +81,7 @@ final class WatchCache: Sendable {
 
     /// Replaces the contents with `entries` as of `revision`; all watchers must list again.
     func reset(_ entries: [CachedObjects.Entry], revision: Int64) {
-        var objects = CachedObjects()
+        var objects = CachedObjects(indexedLabel: resource.traits.indexedLabel)
         for entry in entries { _ = objects.put(entry) }
         let watchers = state.value.watchers
         state.value.objects = objects
