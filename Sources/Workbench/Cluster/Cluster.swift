@@ -56,7 +56,7 @@ package final class Cluster: Sendable {
     package init(
         simulation: Simulation, topology: Topology = .document, storage: ClusterStorage = .memory
     ) throws(ClusterError) {
-        if topology.isLarge { LargeHeap.prepare() }
+        if topology.holdsManyPods { LargeHeap.prepare() }
         self.simulation = simulation
         self.topology = topology
         positions = Dictionary(zip(topology.machines.map(\.name), 0...)) { first, _ in first }

@@ -1,7 +1,7 @@
 import CMalloc
 import Glibc
 
-/// Prepares `malloc` for a large or a served cluster, which then misses the TLB far less often.
+/// Prepares `malloc` for many pods or a served cluster, which then misses the TLB far less often.
 ///
 /// Linux usually gives huge pages only to memory that asks for them, and glibc asks only if an
 /// environment variable says so. So this grows the heap once, asks for that range, and keeps it.
