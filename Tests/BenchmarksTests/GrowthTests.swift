@@ -26,6 +26,19 @@ struct GrowthTests {
         #expect(try work(nodes: 21, pods: 2000) <= 10 * work(nodes: 21, pods: 200))
     }
 
+    @Test("four times as many Deployments, Services and budgets are at most five times the work")
+    func applications() throws {
+        let workload = Workload.applications
+        #expect(try workload.cost(size: 80).examined <= 5 * workload.cost(size: 20).examined)
+    }
+
+    @Test("a NetworkPolicy at most doubles the work for a Deployment's pods")
+    func policy() throws {
+        #expect(
+            try Workload.policy.cost(size: 60).examined <= 2
+                * Workload.plain.cost(size: 60).examined)
+    }
+
     @Test("the revisions of a pod share its spec in memory")
     func sharedSpec() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)
@@ -75,6 +88,34 @@ struct GrowthTests {
             for (name, expected) in [("c1", ["c1"]), ("c", []), ("z", [])] {
                 let list = try await cluster.admin.list(
                     ConfigMap.self, namespace: "default", fieldSelector: "metadata.name=\(name)")
+                #expect(list.items.map(\.metadata.name) == expected)
+            }
+            #expect(cluster.simulation.examined - before < 100)
+        }
+    }
+
+    @Test("a list of a Service's EndpointSlices follows their labels, and looks at no others")
+    func listByIndexedLabel() throws {
+        let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)
+        try cluster.boot()
+        try cluster.simulation.run {
+            let (client, label) = (cluster.admin, "kubernetes.io/service-name")
+            for number in 0..<200 {
+                var slice = EndpointSlice(namespace: "default", name: "s\(number)")
+                (slice.addressType, slice.metadata.labels) = ("IPv4", [label: "s\(number)"])
+                try await client.create(slice)
+            }
+            try await client.patch(
+                EndpointSlice.self, namespace: "default", name: "s2",
+                ["metadata": ["labels": [label: "s1"]]])
+            try await client.delete(EndpointSlice.self, namespace: "default", name: "s3")
+            try await cluster.simulation.sleep(for: .seconds(1))
+            let before = cluster.simulation.examined
+            for (service, expected) in [
+                ("s1", ["s1", "s2"]), ("s2", []), ("s3", []), ("kube-dns", []),
+            ] {
+                let list = try await client.list(
+                    EndpointSlice.self, namespace: "default", labelSelector: "\(label)=\(service)")
                 #expect(list.items.map(\.metadata.name) == expected)
             }
             #expect(cluster.simulation.examined - before < 100)

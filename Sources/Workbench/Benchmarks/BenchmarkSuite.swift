@@ -8,7 +8,8 @@ package enum BenchmarkSuite {
             ClusterBenchmarks.day,
             ClusterBenchmarks.get, ClusterBenchmarks.post, ClusterBenchmarks.deployment,
             ClusterBenchmarks.event,
-        ] + HTTPSBenchmarks.all + MicroBenchmarks.all + EtcdBenchmarks.all + [
+        ] + HTTPSBenchmarks.all + MicroBenchmarks.all + EtcdBenchmarks.all
+        + Workload.all.map(\.benchmark) + [
             ClusterBenchmarks.thousandNodes
         ]
 

@@ -1,0 +1,215 @@
+import API
+import Client
+import Cluster
+import Simulation
+
+/// Something that users do to a cluster, at any size. Its cost should grow no faster than the size.
+///
+/// `make bench` times each at two sizes, and `GrowthTests` counts the objects that some look at.
+struct Workload: Sendable {
+    /// What `size` counts: `pods under a NetworkPolicy`.
+    let name: String
+    /// The larger of the two sizes that `make bench` uses.
+    var size = 800
+    /// Returns when the cluster has done all that was asked of it.
+    let run: @Sendable (KubeClient, _ size: Int) async throws -> Void
+
+    static let all = [
+        plain, policy, applications, spread, foreground, preemption, definitions, keys,
+        lists,
+    ]
+
+    static let plain = Workload(name: "pods of one Deployment") { client, size in
+        try await client.create(deployment("web", size))
+        try await client.waitForReplicas(size)
+    }
+
+    static let policy = Workload(name: "pods under a NetworkPolicy") { client, size in
+        let pods: Value = ["podSelector": selector("web")]
+        try await client.create(
+            NetworkPolicy.named(
+                "web", spec: ["podSelector": selector("web"), "ingress": [["from": [pods]]]]))
+        try await plain.run(client, size)
+    }
+
+    static let applications = Workload(
+        name: "Deployments with a Service and a budget each", size: 400
+    ) {
+        client, size in
+        for name in (0..<size).map({ "app-\($0)" }) {
+            try await client.create(deployment(name, 1))
+            try await client.create(
+                Service.named(name, spec: ["selector": labels(name), "ports": [["port": 80]]]))
+            try await client.create(
+                PodDisruptionBudget.named(
+                    name, spec: ["selector": selector(name), "maxUnavailable": 1]))
+        }
+        try await client.waitForReplicas(size)
+    }
+
+    static let spread = Workload(name: "pods with topology spread and anti-affinity") {
+        client, size in
+        let term: Value = [
+            "topologyKey": "kubernetes.io/hostname", "labelSelector": selector("web"),
+        ]
+        let constraint = MergePatch.apply(
+            ["maxSkew": 1, "whenUnsatisfiable": "ScheduleAnyway"], to: term)
+        let avoided: Value = [
+            "preferredDuringSchedulingIgnoredDuringExecution": [
+                ["weight": 1, "podAffinityTerm": term]
+            ]
+        ]
+        let spec: Value = [
+            "topologySpreadConstraints": [constraint], "affinity": ["podAntiAffinity": avoided],
+        ]
+        try await client.create(deployment("web", size, spec: spec))
+        try await client.waitForReplicas(size)
+    }
+
+    static let foreground = Workload(name: "pods started and deleted in the foreground") {
+        client, size in
+        try await plain.run(client, size)
+        try await client.delete(
+            Deployment.self, namespace: "default", name: "web",
+            options: ["propagationPolicy": "Foreground"])
+        try await client.waitForDeployments(until: \.isEmpty)
+    }
+
+    static let preemption = Workload(name: "pods that preempt others", size: 160) { client, size in
+        _ = try await client.value(
+            "POST", "/apis/scheduling.k8s.io/v1/priorityclasses",
+            body: ["metadata": ["name": "high"], "value": 1])
+        // The first Deployment takes all of this resource that the workers have.
+        let slots: Value = ["example.com/slot": Value(count: size / workers)]
+        for node in try await client.list(Node.self).items {
+            try await client.patch(
+                Node.self, name: node.metadata.name, subresource: "status",
+                ["status": ["capacity": slots, "allocatable": slots]])
+        }
+        let resources: Value = ["limits": ["example.com/slot": 1]]
+        try await client.create(deployment("low", size, resources: resources))
+        try await client.waitForReplicas(size)
+        try await client.create(
+            deployment("high", size, spec: ["priorityClassName": "high"], resources: resources))
+        try await client.waitForDeployments { $0.first?.status.readyReplicas == size }
+    }
+
+    static let definitions = Workload(name: "CustomResourceDefinitions", size: 240) {
+        client, size in
+        let version: Value = [
+            "name": "v1", "served": true, "storage": true,
+            "schema": ["openAPIV3Schema": ["type": "object"]],
+        ]
+        for number in 0..<size {
+            let names: Value = ["kind": .string("K\(number)"), "plural": .string("k\(number)s")]
+            let spec: Value = [
+                "group": "example.com", "scope": "Cluster", "names": names, "versions": [version],
+            ]
+            _ = try await client.value(
+                "POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                body: ["metadata": ["name": .string("k\(number)s.example.com")], "spec": spec])
+            try await client.simulation.sleep(for: .milliseconds(10))
+        }
+    }
+
+    static let keys = Workload(name: "keys patched into a ConfigMap and out again", size: 40_000) {
+        client, size in
+        try await client.create(ConfigMap(namespace: "default", name: "large"))
+        for type in [MediaType.mergePatch, MediaType.strategicMergePatch] {
+            for value in [Value.string("v"), .null] {
+                let data = Object(uniqueMembers: (0..<size).map { ("k\($0)", value) })
+                try await client.patch(
+                    ConfigMap.self, namespace: "default", name: "large", type: type,
+                    ["data": .object(data)])
+            }
+        }
+    }
+
+    static let lists = Workload(
+        name: "ports and files added to a pod template by JSON patch", size: 4000
+    ) { client, size in
+        let volume: Value = [
+            "name": "files", "configMap": ["name": "files", "items": [["key": "k", "path": "p"]]],
+        ]
+        try await client.create(deployment("web", 0, spec: ["volumes": [volume]]))
+        func add(_ value: Value, at path: String) -> Value {
+            ["op": "add", "path": .string("/spec/template/spec/" + path), "value": value]
+        }
+        var operations = [add([], at: "containers/0/ports")]
+        for number in 1...size {
+            operations.append(
+                add(["containerPort": Value(count: number)], at: "containers/0/ports/-"))
+            operations.append(
+                add(["key": "k", "path": .string("p\(number)")], at: "volumes/0/configMap/items/-"))
+        }
+        try await client.patch(
+            Deployment.self, namespace: "default", name: "web", type: MediaType.jsonPatch,
+            .array(operations))
+    }
+
+    // MARK: - Running
+
+    private static let workers = 10
+
+    /// Runs on a new cluster; returns the real time, and how many objects the components looked at.
+    func cost(size: Int) throws -> (time: Duration, examined: Int) {
+        let cluster = try Cluster(
+            simulation: Simulation(seed: 1), topology: Topology(nodeCount: 1 + Self.workers))
+        try cluster.boot()
+        let before = cluster.simulation.examined
+        let time = try Stopwatch.time {
+            try cluster.simulation.run(limit: .hours(1)) { try await run(cluster.admin, size) }
+        }
+        return (time, cluster.simulation.examined - before)
+    }
+
+    /// Linear growth is a ratio of 8.
+    var benchmark: Benchmark {
+        Benchmark("growth: \(size) \(name)", aim: "8 times") {
+            let (small, large) = try (cost(size: size / 8).time, cost(size: size).time)
+            return Measurement(
+                median: large,
+                note: "one run; \((large / small * 10).rounded() / 10) times as long as \(size / 8)"
+            )
+        }
+    }
+}
+
+private func labels(_ name: String) -> Value { ["app": .string(name), "team": "shop"] }
+
+private func selector(_ name: String) -> Value { ["matchLabels": labels(name)] }
+
+/// `spec` has further fields of its pods.
+private func deployment(_ name: String, _ replicas: Int, spec: Value = [:], resources: Value = [:])
+    -> Deployment
+{
+    var spec = spec
+    spec["containers"] = [["name": "main", "image": "nginx", "resources": resources]]
+    let template: Value = ["metadata": ["labels": labels(name)], "spec": spec]
+    return .named(
+        name,
+        spec: [
+            "replicas": Value(count: replicas), "selector": selector(name), "template": template,
+        ])
+}
+
+extension APIObject {
+    fileprivate static func named(_ name: String, spec: Value) -> Self {
+        var object = Self(namespace: "default", name: name)
+        object.value["spec"] = spec
+        return object
+    }
+}
+
+extension KubeClient {
+    fileprivate func waitForDeployments(until isDone: ([Deployment]) -> Bool) async throws {
+        while !isDone(try await list(Deployment.self, namespace: "default").items) {
+            try await simulation.sleep(for: .seconds(5))
+        }
+    }
+
+    /// Waits until all Deployments together have `count` ready pods.
+    fileprivate func waitForReplicas(_ count: Int) async throws {
+        try await waitForDeployments { $0.reduce(0) { $0 + $1.status.readyReplicas } == count }
+    }
+}
