@@ -30,7 +30,7 @@ final class IndexGroups: Sendable {
 
     let store: ObjectStore
     private let filled: Confined<Table>
-    /// Nil once the store calls it.
+    /// Nil after the first read, which hands it to the store.
     private let update: Confined<Update?>
 
     init(_ store: ObjectStore, update: @escaping Update) {

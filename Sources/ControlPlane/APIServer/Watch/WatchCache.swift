@@ -42,7 +42,7 @@ final class WatchCache: Sendable {
         state.value.objects.entries(prefix: prefix, from: start)
     }
 
-    /// Entries among which are all that `selection` selects.
+    /// The entries that `selection` may select; the caller must still match each.
     func entries(for selection: ListSelection) -> ArraySlice<CachedObjects.Entry> {
         state.value.objects.narrowed(by: selection.labels).entries(prefix: selection.keyPrefix)
     }

@@ -5,7 +5,7 @@ import Encoding
 /// The result is the same as with `Object`'s subscript, which walks an unsorted object for each
 /// change. A patch of a ConfigMap can have tens of thousands of changes.
 package struct ObjectEditor {
-    /// Few changes are made here directly; nil if there are many.
+    /// The object itself, if few changes are expected; otherwise nil.
     private var direct: Object?
     /// A removed member leaves nil, so that the others keep their positions.
     private var members: [Object.Member?] = []

@@ -19,7 +19,8 @@ struct ServiceEnvironment: Sendable {
         services.onChange { [known] _ in known.value = [:] }
     }
 
-    /// Those of the services in the pod's namespace, if it wants links, and the API server's always.
+    /// The variables of the `kubernetes` Service and, with `enableServiceLinks`, of all Services in
+    /// the pod's namespace.
     func variables(for pod: Pod) -> Environment {
         let namespace = pod.spec.enableServiceLinks ? pod.metadata.namespace : ""
         if let variables = known.value[namespace] { return variables }
