@@ -1,5 +1,6 @@
 import API
 import Client
+import ContainerRuntime
 import Machine
 import Simulation
 import Testing
@@ -311,6 +312,49 @@ struct VolumeAndEnvironmentTests {
         ]
         for (text, expanded) in cases {
             #expect(VariableExpansion.expand(text) { values[$0] } == expanded, "\(text)")
+        }
+    }
+
+    private func downwardSpec(_ paths: [String]) -> Value {
+        let items = paths.map { path -> Value in
+            ["path": .string(path), "fieldRef": ["fieldPath": "metadata.name"]]
+        }
+        let container: Value = [
+            "name": "main", "image": "busybox", "command": ["sleep", "9999"],
+            "volumeMounts": [["name": "info", "mountPath": "/info"]],
+        ]
+        return [
+            "containers": [container],
+            "volumes": [["name": "info", "downwardAPI": ["items": .array(items)]]],
+        ]
+    }
+
+    @Test("a running pod's volumes, /proc and cgroup are not built until something looks into them")
+    func unusedFiles() throws {
+        let fixture = try KubeletFixture()
+        try fixture.run {
+            try await fixture.create("web", downwardSpec(["name"]))
+            try await fixture.wait(300)
+            let id = try #require(fixture.runtime.containers(ofPod: nil).first?.id)
+            let files = try #require(fixture.runtime.mainProcess(of: id)?.process.machine.files)
+            // These two are the node's, and were built for all of its containers.
+            #expect(files.mounts.filter { !$0.source.isUnused }.map(\.path) == ["/dev", "/sys"])
+            #expect(files.text("/info/name") == "web" && files.text("/etc/hostname") == "web\n")
+            #expect(
+                try files.stat("/info/name").modified.duration(to: fixture.simulation.now)
+                    > .seconds(290))
+        }
+    }
+
+    @Test(
+        "a volume that cannot be written keeps its pod from starting",
+        arguments: [["a", "a/b"], ["."], [String(repeating: "a", count: 256)]])
+    func unwritableVolume(paths: [String]) throws {
+        let fixture = try KubeletFixture()
+        try fixture.run {
+            try await fixture.create("web", downwardSpec(paths))
+            try await fixture.wait(30)
+            #expect(fixture.pod("web")?.status.phase == "Pending")
         }
     }
 }

@@ -111,4 +111,45 @@ struct FileSystemTests {
         try files.write("/l", [65])
         #expect(try files.read("/target") == [65])
     }
+
+    @Test("postponed changes are made in order at the first use, each with the time of its request")
+    func postponed() throws {
+        let (volume, root, start) = (FileSystem(simulation), FileSystem(simulation), simulation.now)
+        try volume.beforeUse(directories: ["/a"]) { files throws(FileError) in
+            try files.makeDirectory("/a")
+        }
+        simulation.advance(to: start.advanced(by: .seconds(5)))
+        try volume.beforeUse(files: ["/a/b"]) { files throws(FileError) in
+            try files.write("/a/b", [0x62])
+        }
+        try root.mount(volume, from: "/a", at: "/mnt/a", device: "tmpfs", type: "tmpfs")
+        try root.mount(volume, from: "/a/b", at: "/mnt/b", device: "tmpfs", type: "tmpfs")
+        #expect(try root.list("/mnt") == ["a", "b"] && volume.isUnused)
+
+        simulation.advance(to: start.advanced(by: .seconds(60)))
+        #expect(try text(root, "/mnt/a/b") == "b" && !volume.isUnused)
+        #expect(try volume.stat("/").modified == start)
+        #expect(try root.stat("/mnt/b").modified == start.advanced(by: .seconds(5)))
+        try volume.beforeUse { files throws(FileError) in try files.write("/c", []) }
+        #expect(try volume.stat("/c").modified == simulation.now)
+    }
+
+    @Test("postponed changes do not pile up without limit")
+    func postponedLimit() throws {
+        let files = FileSystem(simulation)
+        for number in 0..<UInt8(200) {
+            try files.beforeUse { files throws(FileError) in try files.append("/a", [number]) }
+        }
+        #expect(!files.isUnused)
+        #expect(try files.read("/a") == Array(0..<200))
+    }
+
+    @Test("a copy has the files of postponed changes, and gives new files other inodes")
+    func postponedCopy() throws {
+        let files = FileSystem(simulation)
+        try files.beforeUse { files throws(FileError) in try files.write("/a", []) }
+        let copy = FileSystem(copying: files)
+        try copy.write("/b", [])
+        #expect(try copy.stat("/a").inode < copy.stat("/b").inode)
+    }
 }

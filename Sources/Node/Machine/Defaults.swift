@@ -15,6 +15,9 @@ enum Defaults {
     /// What a container uses while it only waits.
     static let restingCPUs = 0.0005
 
+    /// How many changes may wait for the first use of a file system; each restart of a container adds two.
+    static let postponedChangesMax = 64
+
     /// The first PID of a host's services and containers.
     static let firstSystemProcess = 20_001
     /// **Unit**: lines that a host's journal keeps.

@@ -10,16 +10,19 @@ enum ControlGroup {
         _ simulation: Simulation, _ resources: @escaping @Sendable () -> CRI.Resources
     ) throws(FileError) -> FileSystem {
         let files = FileSystem(simulation)
-        let entries: [(String, @Sendable (CRI.Resources) -> String)] = [
-            ("cpu.max", { "\(quota($0.cpuLimitMilli)) \(Defaults.quotaPeriod)" }),
-            ("cpu.weight", { "\(weight($0.cpuRequestMilli))" }),
-            ("memory.max", { $0.memoryLimit == 0 ? "max" : "\($0.memoryLimit)" }),
-        ]
-        for (name, text) in entries {
-            try files.addGenerated("/" + name) { Array("\(text(resources()))\n".utf8) }
+        try files.beforeUse { files throws(FileError) in
+            for (name, text) in entries {
+                try files.addGenerated("/" + name) { Array("\(text(resources()))\n".utf8) }
+            }
         }
         return files
     }
+
+    private static let entries: [(String, @Sendable (CRI.Resources) -> String)] = [
+        ("cpu.max", { "\(quota($0.cpuLimitMilli)) \(Defaults.quotaPeriod)" }),
+        ("cpu.weight", { "\(weight($0.cpuRequestMilli))" }),
+        ("memory.max", { $0.memoryLimit == 0 ? "max" : "\($0.memoryLimit)" }),
+    ]
 
     /// Microseconds of a CPU in each period; the kernel takes no fewer than a thousand.
     ///

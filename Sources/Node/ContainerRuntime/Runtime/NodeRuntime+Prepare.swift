@@ -5,7 +5,7 @@ import Simulation
 
 /// Making a container: its files, mounts, user and environment.
 extension NodeRuntime {
-    func prepare(_ container: inout Container, in sandbox: Sandbox) throws(CRI.Failure) {
+    func prepare(_ container: Container, in sandbox: Sandbox) throws(CRI.Failure) {
         guard let network = sandbox.network else {
             throw CRI.Failure(.unknown, "sandbox container \"\(sandbox.status.id)\" is not running")
         }
@@ -34,14 +34,15 @@ extension NodeRuntime {
         for id in named + config.supplementalGroups where !groups.contains(id) { groups.append(id) }
         user.supplementalGroups = groups
         container.status.user = user
+        let (id, hardware) = (container.status.id, configuration.hardware)
+        let (privileges, usersBegin) = (config.privileges, usersBegin(in: sandbox))
         do {
-            try ProcessFiles.add(
-                to: proc, user: user, config.privileges, usersBegin: usersBegin(in: sandbox),
-                cpus: configuration.hardware.cpus
-            ) { [self, id = container.status.id] in
-                containerStatus(id)?.resources.outOfMemoryScore ?? 0
+            try proc.beforeUse { [self, user, weak files] proc throws(FileError) in
+                try ProcessFiles.add(
+                    to: proc, user: user, privileges, usersBegin: usersBegin, cpus: hardware.cpus
+                ) { self.containerStatus(id)?.resources.outOfMemoryScore ?? 0 }
+                if let files { try ProcessFiles.addMounts(of: files, to: proc) }
             }
-            try ProcessFiles.addMounts(of: files, to: proc)
         } catch {
             throw CRI.Failure(.unknown, "failed to fill /proc: \(error.text)")
         }
@@ -50,7 +51,6 @@ extension NodeRuntime {
         container.environment = environment(
             config, container.image.config, hostname: sandbox.status.config.hostname,
             home: user.home)
-        let (id, hardware) = (container.status.id, configuration.hardware)
         let memory = MemoryGroup(simulation) { [self] in
             let limit = containerStatus(id)?.resources.memoryLimit ?? 0
             return limit == 0 ? hardware.memoryBytes : limit

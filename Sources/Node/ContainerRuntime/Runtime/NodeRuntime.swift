@@ -48,15 +48,23 @@ package final class NodeRuntime: RuntimeService, Sendable {
         var processes: ProcessTable?
     }
 
-    struct Container {
+    /// A class, because the kubelet reads the status often, and a struct would be copied whole.
+    final class Container {
         var status: CRI.ContainerStatus
-        var config: CRI.ContainerConfig
-        var image: Image
-        var console: ContainerConsole
+        let config: CRI.ContainerConfig
+        let image: Image
+        let console: ContainerConsole
         var machine: SimulatedMachine?
         var environment = Environment()
         var workingDirectory = "/"
         var main: RunningProcess?
+
+        init(
+            status: CRI.ContainerStatus, config: CRI.ContainerConfig, image: Image,
+            console: ContainerConsole
+        ) {
+            (self.status, self.config, self.image, self.console) = (status, config, image, console)
+        }
 
         /// An estimate from the image's size. **Unit**: bytes.
         var restingMemory: Int { image.sizeBytes / 24 + (1 << 19) }
@@ -69,8 +77,8 @@ package final class NodeRuntime: RuntimeService, Sendable {
     }
 
     private struct State {
-        var sandboxes: [String: Sandbox] = [:]
-        var containers: [String: Container] = [:]
+        var sandboxes = NameTable<Sandbox>()
+        var containers = NameTable<Container>()
         var pods: [String: PodIndex] = [:]
         var images: [ImageReference: Image] = [:] { didSet { imageList = nil } }
         /// What `images()` answered last; the kubelet asks for each report of the node's status.
@@ -121,8 +129,11 @@ package final class NodeRuntime: RuntimeService, Sendable {
         let network =
             config.usesHostNetwork ? configuration.host : try await setUpNetwork(id, config)
         let files = FileSystem(simulation)
-        try? files.write("/hostname", Array("\(config.hostname)\n".utf8))
-        try? files.write("/resolv.conf", Array(config.resolverConfig.utf8))
+        let (hostname, resolver) = (config.hostname, config.resolverConfig)
+        try? files.beforeUse(files: ["/hostname", "/resolv.conf"]) { files throws(FileError) in
+            try files.put("/hostname", hostname + "\n")
+            try files.put("/resolv.conf", resolver)
+        }
         state.value.sandboxes[id] = Sandbox(
             status: CRI.PodSandboxStatus(
                 id: id, config: config, isReady: true, createdAt: simulation.now,
@@ -162,7 +173,7 @@ package final class NodeRuntime: RuntimeService, Sendable {
             self.container(container.id)?.machine?.processes.killAll()
             end(container.id, exitCode: 255, reason: "Unknown", message: "")
         }
-        for id in state.value.sandboxes.keys { state.value.sandboxes[id]?.status.isReady = false }
+        for id in state.value.sandboxes.names { state.value.sandboxes[id]?.status.isReady = false }
     }
 
     /// The network that a sandbox has; nil if it is gone.
@@ -209,7 +220,7 @@ package final class NodeRuntime: RuntimeService, Sendable {
             throw CRI.Failure(.notFound, "failed to get image \"\(config.image)\": not found")
         }
         let id = newID()
-        var container = Container(
+        let container = Container(
             status: CRI.ContainerStatus(
                 id: id, sandboxID: sandboxID, podUID: sandbox.status.config.uid,
                 name: config.name, attempt: config.attempt, state: .created,
@@ -220,7 +231,7 @@ package final class NodeRuntime: RuntimeService, Sendable {
             console: ContainerConsole(
                 simulation, hasInput: config.hasInput, isInputOnce: config.inputOnce,
                 hasTerminal: config.hasTerminal))
-        try prepare(&container, in: sandbox)
+        try prepare(container, in: sandbox)
         state.value.containers[id] = container
         state.value.pods[container.status.podUID]?.containers.append(id)
         announce(.created, id)
@@ -257,9 +268,9 @@ package final class NodeRuntime: RuntimeService, Sendable {
             program.program, arguments: program.arguments, environment: container.environment,
             workingDirectory: container.workingDirectory,
             streams: container.console.streams(simulation), on: machine, isInBackground: true)
-        state.value.containers[id]?.main = main
-        state.value.containers[id]?.status.state = .running
-        state.value.containers[id]?.status.startedAt = simulation.now
+        container.main = main
+        container.status.state = .running
+        container.status.startedAt = simulation.now
         announce(.started, id)
         simulation.spawn("container \(container.config.name)") { [self] in
             guard let code = try? await main.wait() else { return }
@@ -277,12 +288,12 @@ package final class NodeRuntime: RuntimeService, Sendable {
         }
         container.console.close()
         if let files = container.machine?.files { configuration.hardware.disk?.release(files) }
-        state.value.containers[id]?.main = nil
-        state.value.containers[id]?.status.state = .exited
-        state.value.containers[id]?.status.finishedAt = simulation.now
-        state.value.containers[id]?.status.exitCode = exitCode
-        state.value.containers[id]?.status.reason = reason
-        state.value.containers[id]?.status.message =
+        container.main = nil
+        container.status.state = .exited
+        container.status.finishedAt = simulation.now
+        container.status.exitCode = exitCode
+        container.status.reason = reason
+        container.status.message =
             message.isEmpty ? terminationMessage(container, exitCode: exitCode) : message
         announce(.stopped, id)
     }
@@ -295,7 +306,10 @@ package final class NodeRuntime: RuntimeService, Sendable {
     /// container wants that, the end of the log of one that failed.
     private func terminationMessage(_ container: Container, exitCode: Int) -> String {
         let path = container.config.terminationMessagePath
-        let bytes = path.isEmpty ? nil : try? container.machine?.files.read(path)
+        // Reading the file would build the volumes of a pod that never used them.
+        let isUnused = container.config.mounts.last { $0.containerPath == path }?.source.isUnused
+        let bytes =
+            path.isEmpty || isUnused == true ? nil : try? container.machine?.files.read(path)
         if let bytes, !bytes.isEmpty {
             return String(decoding: bytes.prefix(Defaults.terminationMessageBytes), as: UTF8.self)
         }

@@ -227,12 +227,15 @@ final class ContainerLauncher: Sendable {
                     podIPs: place.podIPs, hostname: name.host, domain: name.domain,
                     aliases: spec.hostAliases)
             }
-            try? files.write("/etc-hosts", Array(text.utf8))
+            try? files.beforeUse(files: ["/etc-hosts"]) { files throws(FileError) in
+                try files.write("/etc-hosts", Array(text.utf8))
+            }
             mounts.append(CRI.Mount("/etc/hosts", source: files, sourcePath: "/etc-hosts"))
         }
         let messages = "/termination/\(container.name)"
-        try? files.makeDirectory("/termination", withParents: true)
-        try? files.write(messages, [], mode: 0o666)
+        try? files.beforeUse(files: [messages]) { files throws(FileError) in
+            try files.put(messages, "", mode: 0o666)
+        }
         mounts.append(
             CRI.Mount(container.terminationMessagePath, source: files, sourcePath: messages))
         return mounts

@@ -21,13 +21,28 @@ struct AtomicWriter {
     /// Files by their path within the volume.
     typealias Payload = [String: File]
 
-    let files: FileSystem
-    /// The volume's directory in `files`.
-    let directory: String
-    let simulation: Simulation
+    private let payload: Payload
+    private let directory: String
+    /// The parts of the new directory's name.
+    private let time: SimulatedInstant
+    private let random: Int
 
-    /// Makes the volume show `payload`.
-    func write(_ payload: Payload) throws(FileError) {
+    /// Prepares one update of the volume at `directory`.
+    init(_ payload: Payload, directory: String, _ simulation: Simulation) {
+        (self.payload, self.directory, time) = (payload, directory, simulation.now)
+        random = simulation.random("atomic writer").int(in: 100_000_000..<4_294_967_296)
+    }
+
+    /// False if all paths are plain file names. Others can collide, as `a` and `a/b` do.
+    var mayFail: Bool {
+        payload.keys.contains {
+            !(1...255).contains($0.utf8.count) || $0.hasPrefix(".")
+                || $0.utf8.contains(UInt8(ascii: "/"))
+        }
+    }
+
+    /// Makes the volume show the payload.
+    func write(to files: FileSystem) throws(FileError) {
         let dataLink = directory + "/..data"
         let old = try? files.readLink(dataLink)
         let version = newVersionName()
@@ -44,12 +59,12 @@ struct AtomicWriter {
         }
         try files.link(directory + "/..data_tmp", to: version)
         try files.rename(directory + "/..data_tmp", to: dataLink)
-        try showUserVisible(payload)
+        try showUserVisible(in: files)
         if let old { try files.removeAll(directory + "/" + old) }
     }
 
     /// Links the first component of each path, and removes stale links.
-    private func showUserVisible(_ payload: Payload) throws(FileError) {
+    private func showUserVisible(in files: FileSystem) throws(FileError) {
         let wanted = Set(payload.keys.map { $0.splitOnce("/")?.0 ?? $0 })
         for name in try files.list(directory) where !name.hasPrefix("..") {
             if !wanted.contains(name) { try files.removeAll(directory + "/" + name) }
@@ -65,10 +80,9 @@ struct AtomicWriter {
 
     /// `..2006_01_02_15_04_05.` in UTC and a random number.
     private func newVersionName() -> String {
-        let time = CivilTime(simulation.now)
+        let time = CivilTime(time)
         let date = "\(padded(time.year, 4))_\(padded(time.month, 2))_\(padded(time.day, 2))"
         let clock = "\(padded(time.hour, 2))_\(padded(time.minute, 2))_\(padded(time.second, 2))"
-        let random = simulation.random("atomic writer").int(in: 100_000_000..<4_294_967_296)
         return "..\(date)_\(clock).\(random)"
     }
 }

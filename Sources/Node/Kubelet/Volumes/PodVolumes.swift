@@ -13,7 +13,7 @@ final class PodVolumes: Sendable {
     private let host: FileSystem
     /// What was found behind the pod's claims, by the volume's name.
     private let claimed: Confined<[String: HostPathVolumeSource]>
-    /// What was last written to each volume with contents from the API. Containers cannot change it.
+    /// What the kubelet last wrote to each volume in `files`; no files for an `emptyDir`.
     private let written: Confined<[String: AtomicWriter.Payload]>
 
     init(_ simulation: Simulation, host: FileSystem) {
@@ -49,20 +49,26 @@ final class PodVolumes: Sendable {
     ) throws(FileError) {
         let directory = "/volumes/" + volume.name
         let group = pod.spec.securityContext.fsGroup
-        if let payload {
-            if written.value[volume.name] == payload { return }
-            if !files.exists(directory) {
-                try files.makeDirectory(directory, withParents: true)
-                try files.setMode(directory, isInMemory(volume) ? 0o1777 : 0o777)
+        let isNew = written.value[volume.name] == nil
+        if payload != nil || volume.emptyDir != nil {
+            if written.value[volume.name] == payload ?? [:] { return }
+            let mode: UInt16 = isInMemory(volume) ? 0o1777 : 0o777
+            let writer = payload.map { AtomicWriter($0, directory: directory, simulation) }
+            let change: FileSystem.Change = { files throws(FileError) in
+                if !files.exists(directory) {
+                    try files.makeDirectory(directory, withParents: true)
+                    try files.setMode(directory, mode)
+                }
+                try writer?.write(to: files)
+                if let group { try files.setGroupOfAll(directory, group: group) }
             }
-            let writer = AtomicWriter(files: files, directory: directory, simulation: simulation)
-            try writer.write(payload)
-            if let group { try files.setGroupOfAll(directory, group: group) }
-            written.value[volume.name] = payload
-        } else if volume.emptyDir != nil, !files.exists(directory) {
-            try files.makeDirectory(directory, withParents: true)
-            try files.setMode(directory, isInMemory(volume) ? 0o1777 : 0o777)
-            if let group { try files.setGroupOfAll(directory, group: group) }
+            // Postponed updates would pile up, and a failure must be reported now.
+            if isNew, writer?.mayFail != true {
+                try files.beforeUse(directories: [directory], change)
+            } else {
+                try change(files)
+            }
+            written.value[volume.name] = payload ?? [:]
         } else if let path = path(of: volume), path.type.hasSuffix("OrCreate"),
             !host.exists(path.path)
         {

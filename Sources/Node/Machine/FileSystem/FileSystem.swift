@@ -14,13 +14,24 @@ package import Simulation
 /// (`Process.allows`).
 package final class FileSystem: Sendable {
     let simulation: Simulation
+    /// Writes to the file system that it is given.
+    package typealias Change = @Sendable (FileSystem) throws(FileError) -> Void
+
+    private struct PostponedChanges {
+        var changes: [(time: SimulatedInstant, change: Change)] = []
+        /// By the paths that the changes will create.
+        var isDirectory = NameTable<Bool>()
+    }
+
     private struct State {
         var root: FileNode
         var nextNumber: UInt64
-        var mounts: [MountPoint] = []
-        /// The indices in `mounts` by the last name of the path, so that a walk seldom needs the rest.
-        var mountsByName = NameTable<[Int]>()
+        var mountTable = MountTable()
         var isRootReadOnly = false
+        /// Nil once the files have been read or written.
+        var postponed: PostponedChanges? = PostponedChanges()
+        /// While a postponed change is made, the time at which it was asked for.
+        var backdate: SimulatedInstant?
     }
     private let state: Confined<State>
 
@@ -34,68 +45,13 @@ package final class FileSystem: Sendable {
     /// A file system with the same files, whose changes are its own; mounts are left out.
     package init(copying other: FileSystem) {
         simulation = other.simulation
-        let nextNumber = other.state.value.nextNumber
-        state = Confined(
-            simulation, State(root: other.state.value.root, nextNumber: nextNumber))
+        let root = other.rootNode
+        state = Confined(simulation, State(root: root, nextNumber: other.state.value.nextNumber))
     }
 
-    /// An entry of the mount table, as `mount` and `df` show it.
-    package struct MountPoint: Sendable {
-        package var path: String
-        package var source: FileSystem
-        /// The directory or file of `source` that is shown.
-        package var sourcePath: String
-        package var device: String
-        package var type: String
-        package var isReadOnly: Bool
-        /// **Unit**: bytes; nil if only the device is a limit.
-        package var sizeBytes: Int?
-    }
-
-    // MARK: - Mounts
-
-    /// Shows `source`, or `sourcePath` of it, at `path`; makes the directory or file to mount on.
-    package func mount(
-        _ source: FileSystem, from sourcePath: String = "/", at path: String, device: String,
-        type: String, isReadOnly: Bool = false, sizeBytes: Int? = nil
-    ) throws(FileError) {
-        let shown = try source.walk(sourcePath)
-        if !exists(path) {
-            if shown.node.entries != nil {
-                try makeDirectory(path, withParents: true)
-            } else {
-                try makeDirectory(
-                    Self.join(Array(Self.components(path).dropLast())), withParents: true)
-                try write(path, [])
-            }
-        }
-        let place = Self.join(try walk(path).visible)
-        let mount = MountPoint(
-            path: place, source: shown.owner, sourcePath: Self.join(shown.path), device: device,
-            type: type, isReadOnly: isReadOnly || shown.isReadOnly,
-            sizeBytes: sizeBytes)
-        add(mount)
-    }
-
-    private func add(_ mount: MountPoint) {
-        let name = Self.components(mount.path).last ?? ""
-        let others = state.value.mountsByName[name] ?? []
-        state.value.mountsByName[name] = others + [state.value.mounts.count]
-        state.value.mounts.append(mount)
-    }
-
-    /// Removes what is mounted at `path`.
-    package func unmount(_ path: String) {
-        let rest = state.value.mounts.filter { $0.path != path }
-        (state.value.mounts, state.value.mountsByName) = ([], NameTable())
-        for mount in rest { add(mount) }
-    }
-
-    /// The file system that has the entry `path`, and its path there. A container that mounts
-    /// something in that place makes it visible to its host, as Bidirectional propagation does.
-    package func origin(of path: String) throws(FileError) -> (files: FileSystem, path: String) {
-        let (parent, name) = try placeForNew(path)
-        return (parent.owner, Self.join(parent.path + [name]))
+    var mountTable: MountTable {
+        get { state.value.mountTable }
+        _modify { yield &state.value.mountTable }
     }
 
     /// Whether the root file system is read-only; mounts are not affected.
@@ -104,19 +60,45 @@ package final class FileSystem: Sendable {
         set { state.value.isRootReadOnly = newValue }
     }
 
-    /// In the order in which they were mounted.
-    package var mounts: [MountPoint] { state.value.mounts }
-
-    /// What is mounted on top at a path without links, whose last name is `name`.
-    func mount(named name: String, at components: @autoclosure () -> [String]) -> MountPoint? {
-        guard let indices = state.value.mountsByName[name] else { return nil }
-        let path = Self.join(components())
-        return indices.last { state.value.mounts[$0].path.hasSameBytes(as: path) }
-            .map { state.value.mounts[$0] }
+    /// The root of the tree, whatever is mounted in it. Every read and write starts here.
+    var rootNode: FileNode {
+        if !isUnused { return state.value.root }
+        for (time, change) in state.value.postponed.take()?.changes ?? [] {
+            state.value.backdate = time
+            do { try change(self) } catch {
+                assertionFailure("a postponed change failed: \(error)")
+            }
+        }
+        state.value.backdate = nil
+        return state.value.root
     }
 
-    /// The root of the tree, whatever is mounted in it.
-    var rootNode: FileNode { state.value.root }
+    private var now: SimulatedInstant { state.value.backdate ?? simulation.now }
+
+    // MARK: - Postponing
+
+    /// Whether nothing has read or written the files yet, directly or through a mount.
+    package var isUnused: Bool { state.value.postponed != nil }
+
+    /// Makes `change` just before the first use of the files, or at once if they are in use.
+    ///
+    /// Most files of most pods are never opened. `change` must not fail on unused files, and must
+    /// not read the clock or draw random numbers. Mounting one of the `directories` or `files` that
+    /// it creates does not count as a use; their paths must contain no links.
+    package func beforeUse(
+        directories: [String] = [], files: [String] = [], _ change: @escaping Change
+    ) throws(FileError) {
+        guard let count = state.value.postponed?.changes.count, count < Defaults.postponedChangesMax
+        else { return try change(self) }
+        state.value.postponed?.changes.append((simulation.now, change))
+        for path in directories { state.value.postponed?.isDirectory[path] = true }
+        for path in files { state.value.postponed?.isDirectory[path] = false }
+    }
+
+    /// Whether `path` of unused files will be a directory; nil if only a walk can tell.
+    func willBeDirectory(_ path: String) -> Bool? {
+        isUnused && path == "/" ? true : state.value.postponed?.isDirectory[path]
+    }
 
     // MARK: - Reading
 
@@ -188,7 +170,7 @@ package final class FileSystem: Sendable {
             edit(&bytes)
             return try add(path, .file(bytes), mode: mode ?? 0o644, followsLast: true)
         }
-        let now = simulation.now
+        let now = now
         try change(target) { node throws(FileError) in
             if replaces, case .zeros = node.kind { node.kind = .file([]) }
             switch node.kind {
@@ -281,7 +263,7 @@ package final class FileSystem: Sendable {
     package func removeAll(_ path: String) throws(FileError) {
         let place = try walk(path, followsLast: false)
         let prefix = Self.join(place.visible) + "/"
-        if state.value.mounts.contains(where: { $0.path.hasPrefix(prefix) }) { throw .busy }
+        if mounts.contains(where: { $0.path.hasPrefix(prefix) }) { throw .busy }
         try detach(place)
     }
 
@@ -370,7 +352,7 @@ package final class FileSystem: Sendable {
         if parent.node[name] != nil { throw .exists }
         if parent.isReadOnly { throw .readOnly }
         let number = parent.owner.takeNumber()
-        var node = FileNode(kind, mode: mode, number: number, modified: simulation.now)
+        var node = FileNode(kind, mode: mode, number: number, modified: now)
         // A new entry in a setgid directory inherits the directory's group.
         if parent.node.mode & 0o2000 != 0 {
             node.group = parent.node.group
@@ -395,7 +377,7 @@ package final class FileSystem: Sendable {
     private func setEntry(
         _ name: String, of directory: Target, to node: FileNode?
     ) throws(FileError) {
-        let now = simulation.now
+        let now = now
         try directory.owner.changeOwn(directory.path) { parent throws(FileError) in
             guard case .directory(var entries) = parent.kind else { throw .notDirectory }
             parent.kind = .null

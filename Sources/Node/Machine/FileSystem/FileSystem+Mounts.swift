@@ -1,0 +1,79 @@
+import Encoding
+
+/// Mounts: showing a part of one file system in another.
+extension FileSystem {
+    /// An entry of the mount table, as `mount` and `df` show it.
+    package struct MountPoint: Sendable {
+        package var path: String
+        package var source: FileSystem
+        /// The directory or file of `source` that is shown.
+        package var sourcePath: String
+        package var device: String
+        package var type: String
+        package var isReadOnly: Bool
+        /// **Unit**: bytes; nil if only the device is a limit.
+        package var sizeBytes: Int?
+    }
+
+    struct MountTable {
+        private(set) var all: [MountPoint] = []
+        /// The indices in `all` by the last name of the path, so that a walk seldom needs the rest.
+        private(set) var byName = NameTable<[Int]>()
+
+        mutating func add(_ mount: MountPoint) {
+            let name = components(mount.path).last ?? ""
+            byName[name] = (byName[name] ?? []) + [all.count]
+            all.append(mount)
+        }
+    }
+
+    /// Shows `source`, or `sourcePath` of it, at `path`; makes the directory or file to mount on.
+    package func mount(
+        _ source: FileSystem, from sourcePath: String = "/", at path: String, device: String,
+        type: String, isReadOnly: Bool = false, sizeBytes: Int? = nil
+    ) throws(FileError) {
+        var mount = MountPoint(
+            path: path, source: source, sourcePath: sourcePath, device: device, type: type,
+            isReadOnly: isReadOnly || source.isRootReadOnly, sizeBytes: sizeBytes)
+        if let isDirectory = source.willBeDirectory(sourcePath) {
+            mount.path = try makeMountPoint(path, isDirectory: isDirectory)
+        } else {
+            let shown = try source.walk(sourcePath)
+            (mount.source, mount.sourcePath) = (shown.owner, Self.join(shown.path))
+            mount.isReadOnly = isReadOnly || shown.isReadOnly
+            mount.path = try makeMountPoint(path, isDirectory: shown.node.entries != nil)
+        }
+        mountTable.add(mount)
+    }
+
+    /// Creates `path` if it is missing, and returns it without links.
+    private func makeMountPoint(_ path: String, isDirectory: Bool) throws(FileError) -> String {
+        if let place = try? realPath(path) { return place }
+        if isDirectory { try makeDirectory(path, withParents: true) } else { try put(path, "") }
+        return try realPath(path)
+    }
+
+    /// Removes what is mounted at `path`.
+    package func unmount(_ path: String) {
+        let rest = mounts.filter { $0.path != path }
+        mountTable = MountTable()
+        for mount in rest { mountTable.add(mount) }
+    }
+
+    /// The file system that has the entry `path`, and its path there. A container that mounts
+    /// something in that place makes it visible to its host, as Bidirectional propagation does.
+    package func origin(of path: String) throws(FileError) -> (files: FileSystem, path: String) {
+        let (parent, name) = try placeForNew(path)
+        return (parent.owner, Self.join(parent.path + [name]))
+    }
+
+    /// In the order in which they were mounted.
+    package var mounts: [MountPoint] { mountTable.all }
+
+    /// What is mounted on top at a path without links, whose last name is `name`.
+    func mount(named name: String, at components: @autoclosure () -> [String]) -> MountPoint? {
+        guard let indices = mountTable.byName[name] else { return nil }
+        let path = Self.join(components())
+        return indices.last { mounts[$0].path.hasSameBytes(as: path) }.map { mounts[$0] }
+    }
+}
