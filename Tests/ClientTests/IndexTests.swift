@@ -34,7 +34,7 @@ struct IndexTests {
         }
         if draw(3) > 0 {
             set.value["metadata"]["ownerReferences"] = [
-                ["kind": "K", "name": .string("o\(draw(2))"), "controller": true]
+                ["name": "any", "uid": .string("o\(draw(2))"), "controller": true]
             ]
         }
         return set
@@ -69,10 +69,12 @@ struct IndexTests {
             #expect(byLabel.selected(by: probe.spec.selector, in: namespace) == selected)
             let selecting = included.filter { $0.spec.selector.matches(probe.metadata.labels) }
             #expect(bySelector.selecting(probe.metadata) == selecting.map(\.namespacedName))
-            let owner = NamespacedName(namespace: namespace, name: "o0")
-            #expect(
-                byController.claimable(by: "K", owner)
-                    == included.filter { $0.metadata.controller?.name != "o1" })
+            var owner = probe
+            owner.value["metadata"]["uid"] = "o0"
+            let claimable = included.filter { set in
+                set.metadata.controller.map { $0.uid == "o0" } ?? selected.contains(set)
+            }
+            #expect(byController.claimable(by: owner, selector: probe.spec.selector) == claimable)
         }
     }
 
@@ -80,16 +82,19 @@ struct IndexTests {
     func sharedLabel(count: Int) {
         for number in 0..<count {
             var set = ReplicaSet(namespace: "default", name: "s\(number)")
+            set.value["metadata"]["uid"] = .string("u\(number)")
             set.metadata.labels = ["area": "shop", "name": "s\(number)"]
             set.spec.selector = LabelSelector(matchLabels: set.metadata.labels)
             _ = sets.store.put(set.value, set.namespacedName)
         }
         let (byLabel, bySelector) = (LabelIndex(sets), SelectorIndex(sets) { $0.spec.selector })
+        let byController = ControllerIndex(sets)
         for set in sets.list() {
             let before = simulation.examined
             #expect(byLabel.selected(by: set.spec.selector, in: "default") == [set])
             #expect(bySelector.selecting(set.metadata) == [set.namespacedName])
-            #expect(simulation.examined - before <= 3)
+            #expect(byController.claimable(by: set, selector: set.spec.selector) == [set])
+            #expect(simulation.examined - before <= 4)
         }
     }
 }

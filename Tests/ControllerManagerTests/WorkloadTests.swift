@@ -305,4 +305,17 @@ struct WorkloadTests {
         }
         #expect(cluster.refusals == [])
     }
+
+    @Test("a ReplicaSet counts a pod whose owner reference has its uid but another name")
+    func ownerByUID() throws {
+        try TestCluster().run { cluster in
+            try await cluster.admin.create(cluster.deployment("web", replicas: 1))
+            try await cluster.simulation.sleep(for: .seconds(10))
+            var pod = try #require(try await cluster.pods().first)
+            pod.metadata.ownerReferences[0].value["name"] = "other"
+            try await cluster.admin.update(pod)
+            try await cluster.simulation.sleep(for: .seconds(10))
+            #expect(try await cluster.pods().map(\.metadata.name) == [pod.metadata.name])
+        }
+    }
 }

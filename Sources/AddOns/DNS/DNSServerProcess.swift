@@ -35,7 +35,7 @@ package final class DNSServerProcess: Sendable {
 
     private let informers: SharedInformers
     private let services: Informer<Service>
-    private let slices: Informer<EndpointSlice>
+    private let slices: LabelIndex<EndpointSlice>
     private let namespaces: Informer<Namespace>
     private let container: Container
     private let simulation: Simulation
@@ -49,7 +49,7 @@ package final class DNSServerProcess: Sendable {
         simulation = client.simulation
         informers = SharedInformers(client)
         services = informers.make()
-        slices = informers.make()
+        slices = LabelIndex(informers.make())
         namespaces = informers.make()
         let text = container.read(Corefile.path) ?? ""
         corefile = Confined(simulation, text)

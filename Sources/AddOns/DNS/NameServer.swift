@@ -9,7 +9,7 @@ struct NameServer: Sendable {
     let blocks: [ServerBlock]
     let network: NetworkNamespace
     let services: Informer<Service>
-    let slices: Informer<EndpointSlice>
+    let slices: LabelIndex<EndpointSlice>
     let namespaces: Informer<Namespace>
     let now: SimulatedInstant
     /// How many questions wait for another server's answer.
@@ -86,9 +86,9 @@ struct NameServer: Sendable {
             domain: domain, serial: UInt32(truncatingIfNeeded: now.secondsSinceEpoch),
             service: { [services] in services.get($0) },
             slices: { [slices] name in
-                slices.list(namespace: name.namespace).filter {
-                    $0.metadata.label("kubernetes.io/service-name") == name.name
-                }
+                slices.selected(
+                    by: LabelSelector(matchLabels: ["kubernetes.io/service-name": name.name]),
+                    in: name.namespace)
             },
             hasNamespace: { [namespaces] in namespaces.get(name: $0) != nil })
         zone.timeToLive = cluster.timeToLive

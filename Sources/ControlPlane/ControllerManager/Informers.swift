@@ -3,7 +3,7 @@ import Client
 import Simulation
 
 /// The informers that all controllers of this process share, and the list of their work queues.
-struct Informers: Sendable {
+final class Informers: Sendable {
     let queues: ControllerQueues
     let all: SharedInformers
     let namespaces: Informer<Namespace>
@@ -39,6 +39,7 @@ struct Informers: Sendable {
     let revisionsByController: ControllerIndex<ControllerRevision>
     let statefulSets: Informer<StatefulSet>
     let replicationControllers: Informer<ReplicationController>
+    let replicationControllersByController: ControllerIndex<ReplicationController>
     let jobs: Informer<Job>
     let jobsByController: ControllerIndex<Job>
     let cronJobs: Informer<CronJob>
@@ -48,6 +49,7 @@ struct Informers: Sendable {
     let certificateRequests: Informer<CertificateSigningRequest>
     let claims: Informer<PersistentVolumeClaim>
     let volumes: Informer<PersistentVolume>
+    let volumesByClaim: VolumeIndex
     let storageClasses: Informer<StorageClass>
     let attributesClasses: Informer<VolumeAttributesClass>
     let autoscalers: Informer<HorizontalPodAutoscaler>
@@ -91,6 +93,7 @@ struct Informers: Sendable {
         revisionsByController = ControllerIndex(controllerRevisions)
         statefulSets = all.make()
         replicationControllers = all.make()
+        replicationControllersByController = ControllerIndex(replicationControllers)
         jobs = all.make()
         jobsByController = ControllerIndex(jobs)
         cronJobs = all.make()
@@ -100,6 +103,7 @@ struct Informers: Sendable {
         certificateRequests = all.make()
         claims = all.make()
         volumes = all.make()
+        volumesByClaim = VolumeIndex(volumes)
         storageClasses = all.make()
         attributesClasses = all.make()
         autoscalers = all.make()

@@ -1,51 +1,55 @@
 package import API
 import Encoding
 
-/// An informer's objects grouped by the kind and name of their controller.
-///
-/// The caller compares uids: an earlier controller may have had the same name.
+/// An informer's objects grouped by the uid of their controller. Lists are in the order of names.
 package struct ControllerIndex<Kind: APIObject>: Sendable {
     private let groups: IndexGroups
+    private let orphansByLabel: LabelIndex<Kind>
 
     /// Leaves out the objects that fail `isIncluded`.
-    package init(
-        _ informer: Informer<Kind>, where isIncluded: (@Sendable (Kind) -> Bool)? = nil
-    ) {
-        @Sendable func controller(of object: Value?) -> OwnerReference? {
+    package init(_ informer: Informer<Kind>, where isIncluded: (@Sendable (Kind) -> Bool)? = nil) {
+        @Sendable func controller(of object: Value?) -> String? {
             guard let object, isIncluded?(Kind(object)) ?? true else { return nil }
-            return ObjectMeta(object["metadata"] ?? .null).controller ?? OwnerReference(.null)
+            return ObjectMeta(object["metadata"] ?? .null).controller?.uid ?? ""
         }
         groups = IndexGroups(informer.store) { table, entry, old, new in
             let (old, new) = (controller(of: old), controller(of: new))
             if old == new { return }
-            if let old { table.remove(entry, at: key(entry.name.namespace, old.kind, old.name)) }
-            if let new { table.insert(entry, at: key(entry.name.namespace, new.kind, new.name)) }
+            if let old { table.remove(entry, at: key(entry.name.namespace, old)) }
+            if let new { table.insert(entry, at: key(entry.name.namespace, new)) }
         }
+        orphansByLabel = LabelIndex(informer) { controller(of: $0.value) == "" }
     }
 
-    /// The objects that the `kind` called `name` controls, in the order of their names.
-    package func controlled(by kind: String, _ name: NamespacedName) -> [Kind] {
-        groups.store.list(entries(kind, name)[...])
+    /// The objects of `namespace` whose controller has `uid`.
+    package func owned(byUID uid: String, in namespace: String) -> [Kind] {
+        groups.store.list(groups.table[key(namespace, uid)][...])
     }
 
-    /// How many objects the `kind` called `name` controls.
-    package func count(controlledBy kind: String, _ name: NamespacedName) -> Int {
-        entries(kind, name).count
+    /// The objects that `owner` controls.
+    package func owned(by owner: some APIObject) -> [Kind] {
+        owned(byUID: owner.metadata.uid, in: owner.metadata.namespace)
     }
 
-    /// As `controlled`, together with the orphans of the namespace.
-    package func claimable(by kind: String, _ name: NamespacedName) -> [Kind] {
-        let (own, orphans) = (entries(kind, name), groups.table[key(name.namespace, "", "")])
-        let all = orphans.isEmpty ? own : (own + orphans).sorted { $0.name < $1.name }
-        return groups.store.list(all[...])
+    /// How many objects `owner` controls.
+    package func count(ownedBy owner: some APIObject) -> Int {
+        groups.table[key(owner.metadata.namespace, owner.metadata.uid)].count
     }
 
-    private func entries(_ kind: String, _ name: NamespacedName) -> [CacheEntry] {
-        groups.table[key(name.namespace, kind, name.name)]
+    /// As `owned`, together with the orphans that `selector` selects.
+    package func claimable(by owner: some APIObject, selector: LabelSelector) -> [Kind] {
+        let (own, namespace) = (owned(by: owner), owner.metadata.namespace)
+        if groups.table[key(namespace, "")].isEmpty { return own }
+        let orphans =
+            selector.matchLabels.isEmpty
+            ? owned(byUID: "", in: namespace).filter { selector.selects($0.metadata) }
+            : orphansByLabel.selected(by: selector, in: namespace)
+        return orphans.isEmpty
+            ? own : (own + orphans).sorted { $0.metadata.name < $1.metadata.name }
     }
 }
 
-/// Orphans have an empty kind and name.
-private func key(_ namespace: String, _ kind: String, _ name: String) -> String {
-    String(joining: [namespace, kind, name], each: UInt8(ascii: "/"))
+/// Orphans have an empty uid.
+private func key(_ namespace: String, _ uid: String) -> String {
+    String(joining: [namespace, "/", uid])
 }

@@ -1,3 +1,4 @@
+import Encoding
 import Simulation
 
 /// Decides how an occurrence is recorded: as a new Event, as a higher count on an existing one,
@@ -22,10 +23,16 @@ struct EventCorrelator {
         var message = ""
         var isCombined = false
 
+        static func == (left: Key, right: Key) -> Bool {
+            left.object.hasSameBytes(as: right.object)
+                && left.message.hasSameBytes(as: right.message)
+                && left.reason.hasSameBytes(as: right.reason) && left.fieldPath == right.fieldPath
+                && left.severity == right.severity && left.isCombined == right.isCombined
+        }
+
         /// Leaves out the fields that seldom tell two Events apart.
         func hash(into hasher: inout Hasher) {
-            hasher.combine(object)
-            hasher.combine(message.isEmpty ? reason : message)
+            hasher.combine(object.byteHash ^ (message.isEmpty ? reason : message).byteHash)
         }
     }
     struct Telling: Sendable {

@@ -237,7 +237,11 @@ struct HorizontalReconciler: Reconciler {
         _ autoscaler: HorizontalPodAutoscaler
     ) throws(Status) -> (replicas: Int, status: Value, name: String) {
         let wanted = try? Selector(parsing: selector)
-        let pods = informers.pods.list(namespace: autoscaler.metadata.namespace).filter {
+        let required = LabelSelector(
+            matchLabels: Dictionary(wanted?.requiredLabels ?? []) { first, _ in first })
+        let pods = informers.livePodsByLabel.selected(
+            by: required, in: autoscaler.metadata.namespace
+        ).filter {
             $0.isActive && wanted?.matches($0.metadata.labels) ?? false
         }
         let calculator = ReplicaCalculator(currentReplicas: current, usage: usage, pods: pods)

@@ -64,7 +64,7 @@ struct DaemonSetReconciler: Reconciler {
         }
         let hash = try await hash(of: set)
         let own = try await Ownership(client: client, owner: set, selector: set.selector)
-            .claimAll(informers.podsByController.claimable(by: DaemonSet.kind, name))
+            .claimAll(informers.podsByController.claimable(by: set, selector: set.selector))
         let nodes = informers.nodes.list()
         var wait: Duration?
         var failure: Status?
@@ -93,9 +93,7 @@ struct DaemonSetReconciler: Reconciler {
     private func hash(of set: DaemonSet) async throws(Status) -> String {
         let label = DaemonPlan.hashLabel
         let live = Set(
-            informers.podsByController.claimable(by: DaemonSet.kind, set.namespacedName)
-                .filter { $0.metadata.controller?.uid == set.metadata.uid }
-                .compactMap { $0.metadata.label(label) })
+            informers.podsByController.owned(by: set).compactMap { $0.metadata.label(label) })
         let revisions = Revisions<DaemonSet>(
             informers: informers, client: client, hashLabel: label)
         let current = try await revisions.current(of: set) {

@@ -46,7 +46,9 @@ struct DeploymentReconciler: Reconciler {
         if deployment.spec.selector.isEmpty { return .done }
         let sets = try await Ownership(
             client: client, owner: deployment, selector: deployment.spec.selector
-        ).claimAll(informers.replicaSetsByController.claimable(by: Deployment.kind, name))
+        ).claimAll(
+            informers.replicaSetsByController.claimable(
+                by: deployment, selector: deployment.spec.selector))
         let history = ReplicaSetHistory(deployment, sets)
         if deployment.metadata.isBeingDeleted {
             return try await report(history, newSet: history.newSet, isRollout: false)

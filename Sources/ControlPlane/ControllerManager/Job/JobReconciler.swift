@@ -15,6 +15,8 @@ struct JobReconciler: Reconciler {
     let failures: JobFailures
     /// Deletes Jobs whose time is over; upstream has a controller of its own for that.
     let ttlClient: KubeClient
+    /// By name, because the pods of a Job that is gone must lose their finalizers.
+    let podsByJob: InformerIndex<Pod>
 
     static func start(
         _ informers: Informers, client: KubeClient, ttlClient: KubeClient,
@@ -30,7 +32,8 @@ struct JobReconciler: Reconciler {
                 informers: informers, client: client,
                 pods: PodControl(client: client, events: events), events: events,
                 expectations: expectations, finalizers: finalizers, failures: failures,
-                ttlClient: ttlClient),
+                ttlClient: ttlClient,
+                podsByJob: InformerIndex(informers.pods) { jobName(of: $0)?.description }),
             queue: WorkQueue(
                 client.simulation, firstRetry: Defaults.jobRetry,
                 retryLimit: Defaults.jobRetryLimit))
@@ -63,9 +66,7 @@ struct JobReconciler: Reconciler {
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         let found = informers.jobs.get(name)
-        let named = informers.podsByController.claimable(by: Job.kind, name).filter {
-            Self.jobName(of: $0) == name
-        }
+        let named = podsByJob[name.description]
         // Nobody will count the pods of a Job that is gone or going.
         guard let job = found, let selector = job.spec.selector, !job.metadata.isBeingDeleted
         else {

@@ -10,6 +10,7 @@ import Client
 /// Upstream: kubernetes pkg/controller/clusterroleaggregation.
 struct ClusterRoleAggregation: Reconciler {
     let roles: Informer<ClusterRole>
+    let rolesByLabel: LabelIndex<ClusterRole>
     let client: KubeClient
 
     static func start(
@@ -19,11 +20,12 @@ struct ClusterRoleAggregation: Reconciler {
         let controller = Controller(
             "clusterrole-aggregation-controller", of: ClusterRole.kind,
             simulation: client.simulation,
-            reconciler: Self(roles: roles, client: client))
+            reconciler: Self(roles: roles, rolesByLabel: LabelIndex(roles), client: client))
         let queue = controller.queue
+        let aggregated = InformerIndex(roles) { $0.aggregationRule == nil ? nil : "" }
         roles.onChange { _ in
             // Any role may be part of any other.
-            for role in roles.list() where role.aggregationRule != nil {
+            for role in aggregated[""] {
                 queue.add(role.namespacedName)
             }
         }
@@ -42,12 +44,11 @@ struct ClusterRoleAggregation: Reconciler {
     /// The rules in the order of the selectors and of the roles' names, each once.
     private func gathered(for role: ClusterRole) -> [Value] {
         let selectors = role.value["aggregationRule"]["clusterRoleSelectors"].array ?? []
-        let others = roles.list().filter { $0.metadata.name != role.metadata.name }
         var rules: [Value] = []
         var known: Set<Value> = []
         for selector in selectors {
-            guard let selector = try? LabelSelector(selector).selector() else { continue }
-            for other in others where selector.matches(other.metadata.labels) {
+            for other in rolesByLabel.selected(by: LabelSelector(selector), in: "")
+            where other.metadata.name != role.metadata.name {
                 for rule in other.value["rules"].array ?? [] where known.insert(rule).inserted {
                     rules.append(rule)
                 }

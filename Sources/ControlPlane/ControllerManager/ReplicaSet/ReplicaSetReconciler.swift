@@ -11,7 +11,6 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     let client: KubeClient
     let pods: PodControl
     let expectations: Expectations
-    let setsByController: ControllerIndex<Owner>
 
     static func start(
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
@@ -22,8 +21,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             Owner.controllerName, of: Owner.kind, simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client,
-                pods: PodControl(client: client, events: events), expectations: expectations,
-                setsByController: ControllerIndex(Owner.informer(in: informers))))
+                pods: PodControl(client: client, events: events), expectations: expectations))
         let queue = controller.queue
         Owner.informer(in: informers).onChange { change in
             if case .deleted(let set) = change { expectations.forget(set.namespacedName) }
@@ -57,12 +55,13 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         guard let set = Owner.informer(in: informers).get(name) else { return .done }
         let isSettled = expectations.areFulfilled(name)
-        let candidates = informers.livePodsByController.claimable(by: Owner.kind, name)
+        let candidates = informers.livePodsByController.claimable(
+            by: set, selector: set.spec.selector)
         let own = try await Ownership(client: client, owner: set, selector: set.spec.selector)
             .claimAll(candidates)
         let active = own.filter(\.isActive)
         record(active, of: set, isSettled: isSettled)
-        let all = informers.podsByController.count(controlledBy: Owner.kind, name)
+        let all = informers.podsByController.count(ownedBy: set)
         slowDown(forEnded: all - own.count)
         var failure: Status?
         if isSettled, !set.metadata.isBeingDeleted {
@@ -106,14 +105,11 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
 
     /// The active pods of this set and of its siblings, which have the same owner.
     private func related(to set: Owner) -> [Pod] {
-        let namespace = set.metadata.namespace
-        let siblings = set.metadata.controller.map { owner in
-            setsByController.controlled(
-                by: owner.kind, NamespacedName(namespace: namespace, name: owner.name)
-            )
-            .filter { $0.metadata.controller?.uid == owner.uid }
+        let siblings = set.metadata.controller.map {
+            Owner.byController(in: informers).owned(byUID: $0.uid, in: set.metadata.namespace)
         }
-        return (siblings ?? [set]).flatMap(informers.livePodsByController.owned).filter(\.isActive)
+        return (siblings ?? [set]).flatMap { informers.livePodsByController.owned(by: $0) }.filter(
+            \.isActive)
     }
 
     /// In batches that double while all goes well, so that a quota is not asked a hundred times.

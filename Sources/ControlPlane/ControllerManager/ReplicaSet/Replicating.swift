@@ -10,12 +10,16 @@ protocol Replicating: APIObject {
     /// Whether its status counts terminating pods.
     static var countsTerminating: Bool { get }
     static func informer(in informers: Informers) -> Informer<Self>
+    static func byController(in informers: Informers) -> ControllerIndex<Self>
 }
 
 extension ReplicaSet: Replicating {
     static let controllerName = "replicaset-controller"
     static let countsTerminating = true
     static func informer(in informers: Informers) -> Informer<Self> { informers.replicaSets }
+    static func byController(in informers: Informers) -> ControllerIndex<Self> {
+        informers.replicaSetsByController
+    }
 }
 
 /// The predecessor of ReplicaSet: its selector is a plain map of labels.
@@ -42,5 +46,8 @@ struct ReplicationController: Replicating {
     }
     static func informer(in informers: Informers) -> Informer<Self> {
         informers.replicationControllers
+    }
+    static func byController(in informers: Informers) -> ControllerIndex<Self> {
+        informers.replicationControllersByController
     }
 }

@@ -25,6 +25,8 @@ struct ResourceClaimReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
     let events: EventRecorder
+    /// By the names of their controller and of the pods that they are reserved for.
+    let claimsByPod: InformerIndex<ResourceClaim>
 
     /// On a claim that was made from a template: what the pod calls it.
     private static let podClaimName = "resource.kubernetes.io/pod-claim-name"
@@ -35,7 +37,9 @@ struct ResourceClaimReconciler: Reconciler {
         let events = EventRecorder(client: client, component: "resource_claim")
         let controller = Controller(
             "resource-claim-controller", of: Pod.kind, simulation: client.simulation,
-            reconciler: Self(informers: informers, client: client, events: events))
+            reconciler: Self(
+                informers: informers, client: client, events: events,
+                claimsByPod: InformerIndex(informers.resourceClaims, keys: podKeys)))
         let queue = controller.queue
         informers.pods.onChange { change in
             if !change.object.resourceClaims.isEmpty { queue.add(change.object.namespacedName) }
@@ -58,6 +62,14 @@ struct ResourceClaimReconciler: Reconciler {
         controller.start(informers, in: &group)
     }
 
+    private static func podKeys(of claim: ResourceClaim) -> [String] {
+        let names =
+            claim.reservedFor.map(\.name) + [claim.metadata.controller?.name].compactMap { $0 }
+        return names.map {
+            NamespacedName(namespace: claim.metadata.namespace, name: $0).description
+        }
+    }
+
     /// `name` is a pod's, which may be gone.
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         let pod = informers.pods.get(name)
@@ -69,7 +81,7 @@ struct ResourceClaimReconciler: Reconciler {
                 throw error
             }
         }
-        for claim in informers.resourceClaims.list(namespace: name.namespace) {
+        for claim in claimsByPod[name.description] {
             try await release(claim, from: name.name, pod)
         }
         return .done
@@ -99,7 +111,7 @@ struct ResourceClaimReconciler: Reconciler {
     ) async throws(Status) -> ResourceClaim {
         let namespace = pod.metadata.namespace
         // Made already, but the pod could not be told.
-        let made = informers.resourceClaims.list(namespace: namespace).first {
+        let made = claimsByPod[pod.namespacedName.description].first {
             $0.metadata.controller?.uid == pod.metadata.uid
                 && $0.metadata.annotation(Self.podClaimName) == name
         }

@@ -36,9 +36,10 @@ struct StatefulSetReconciler: Reconciler {
         guard let set = informers.statefulSets.get(name), !set.metadata.isBeingDeleted else {
             return .done
         }
-        let candidates = informers.podsByController.claimable(by: StatefulSet.kind, name).filter {
-            $0.metadata.controller != nil || set.ordinal(of: $0) != nil
-        }
+        let candidates = informers.podsByController.claimable(by: set, selector: set.selector)
+            .filter {
+                $0.metadata.controller != nil || set.ordinal(of: $0) != nil
+            }
         let own = try await Ownership(client: client, owner: set, selector: set.selector)
             .claimAll(candidates)
         let (current, update) = try await revisions(of: set, own)

@@ -10,12 +10,15 @@ import Simulation
 struct AttachDetach: Reconciler {
     let informers: Informers
     let attachments: Informer<VolumeAttachment>
+    let attachmentsByVolume: InformerIndex<VolumeAttachment>
     let client: KubeClient
     let events: EventRecorder
 
     static func start(_ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>) {
+        let attachments = Informer<VolumeAttachment>(client: client)
         let reconciler = Self(
-            informers: informers, attachments: Informer(client: client), client: client,
+            informers: informers, attachments: attachments,
+            attachmentsByVolume: InformerIndex(attachments) { $0.volumeName }, client: client,
             events: EventRecorder(client: client, component: "attachdetach-controller"))
         let controller = Controller(
             "attachdetach-controller", of: PersistentVolume.kind, simulation: client.simulation,
@@ -50,7 +53,7 @@ struct AttachDetach: Reconciler {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         do { try await attachments.waitUntilSynced() } catch { return .done }
         let pods = users(of: name.name)
-        let existing = attachments.list().filter { $0.volumeName == name.name }
+        let existing = attachmentsByVolume[name.name]
         for attachment in existing
         where !attachment.metadata.isBeingDeleted
             && !pods.contains(where: { $0.spec.nodeName == attachment.nodeName })

@@ -84,7 +84,7 @@ struct ClaimBinder: Reconciler {
         }
         let storage = informers.storageClasses.get(name: claim.storageClassName)
         let waits = storage?.waitsForConsumer ?? false
-        let volumes = informers.volumes.list()
+        let volumes = informers.volumesByClaim.candidates(for: [claim])
         // Until the scheduler has kept a volume for it, or chosen a node, the claim waits.
         let mayChoose = !waits || volumes.contains { $0.isHeld(for: claim) }
         if mayChoose, let volume = claim.choose(from: volumes) {

@@ -69,13 +69,3 @@ struct Ownership<Owner: APIObject>: Sendable {
             type: MediaType.mergePatch, patch)
     }
 }
-
-extension ControllerIndex {
-    /// The objects whose controller has the uid of `owner`, in the order of their names.
-    func owned<Owner: APIObject>(by owner: Owner) -> [Kind] {
-        let uid = owner.metadata.uid
-        return controlled(by: Owner.kind, owner.namespacedName).filter {
-            $0.metadata.controller?.uid == uid
-        }
-    }
-}

@@ -32,12 +32,14 @@ struct VolumeBinder: Sendable {
     let claims: Informer<PersistentVolumeClaim>
     let volumes: Informer<PersistentVolume>
     let classes: Informer<StorageClass>
+    private let volumesByClaim: VolumeIndex
 
     init(client: KubeClient, _ informers: SharedInformers) {
         self.client = client
         claims = informers.make()
         volumes = informers.make()
         classes = informers.make()
+        volumesByClaim = VolumeIndex(volumes)
     }
 
     /// Why the pod cannot be scheduled on any node.
@@ -82,7 +84,9 @@ struct VolumeBinder: Sendable {
                 throw Refusal(text: "pod has unbound immediate PersistentVolumeClaims")
             }
         }
-        if !found.waiting.isEmpty { found.free = volumes.list() }
+        if !found.waiting.isEmpty {
+            found.free = volumesByClaim.candidates(for: found.waiting.map(\.0))
+        }
         return found
     }
 

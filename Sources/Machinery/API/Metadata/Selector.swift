@@ -23,6 +23,14 @@ package struct Selector: Hashable, Sendable, CustomStringConvertible {
             labels.map { LabelRequirement(key: $0.key, operation: .equals, values: [$0.value]) })
     }
 
+    /// The labels of its requirements `key=value`, which every selected object has.
+    package var requiredLabels: [(String, String)] {
+        requirements.compactMap { requirement in
+            guard requirement.operation == .equals else { return nil }
+            return requirement.values.first.map { (requirement.key, $0) }
+        }
+    }
+
     /// **Throws** with upstream's text when `text` is not a valid selector.
     package init(parsing text: String) throws(SelectorError) {
         var parser = SelectorParser(text)
