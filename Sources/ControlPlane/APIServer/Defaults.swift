@@ -51,6 +51,5 @@ enum APIServerDefaults {
     static let tokenExpirationMin = 600
     static let tokenExpirationMax = 1 << 32
     static let tokenExpirationDefault = 3600
-    /// **Unit**: seconds; what a pod's projected token asks for; kubelets renew it hourly.
-    static let boundTokenExpiration = 3607
+
 }

@@ -13,6 +13,8 @@ package final class WarningRecorder: Sendable {
     private static let lengthMax = 4 * 1024
     /// **Unit**: characters, of one warning among too many.
     private static let shortLengthMax = 256
+    /// More than a response can show. A check that warns of pairs stops here.
+    static let countMax = 1024
 
     private let state: Confined<State>
 
@@ -33,7 +35,9 @@ package final class WarningRecorder: Sendable {
     }
 
     /// The values of the `Warning` headers, cut short when there are too many for a client's buffers.
-    package var headers: [String] { shownTexts.map { "299 - \(GoText.quoted($0))" } }
+    package var headers: [String] {
+        texts.isEmpty ? [] : shownTexts.map { "299 - \(GoText.quoted($0))" }
+    }
 
     private var shownTexts: [String] {
         if texts.reduce(0, { $0 + $1.unicodeScalars.count }) <= Self.lengthMax { return texts }

@@ -87,7 +87,7 @@ struct ServiceAccountAdmission: AdmissionPlugin {
         }
         if isUsed, present == nil {
             pod["spec"]["volumes"] = .array(
-                volumes + [["name": .string(volumeName), "projected": Self.projection]])
+                volumes + [["name": .string(volumeName), "projected": TokenProjection.source]])
         }
     }
 
@@ -98,30 +98,4 @@ struct ServiceAccountAdmission: AdmissionPlugin {
             if !taken.contains(name) { return name }
         }
     }
-
-    /// The source of the volume; all pods share it.
-    private static let projection: Value = {
-        let token: Value = [
-            "serviceAccountToken": [
-                "expirationSeconds": .int(Int64(APIServerDefaults.boundTokenExpiration)),
-                "path": "token",
-            ]
-        ]
-        let authority: Value = [
-            "configMap": [
-                "name": "kube-root-ca.crt", "items": [["key": "ca.crt", "path": "ca.crt"]],
-            ]
-        ]
-        let namespace: Value = [
-            "downwardAPI": [
-                "items": [
-                    [
-                        "path": "namespace",
-                        "fieldRef": ["apiVersion": "v1", "fieldPath": "metadata.namespace"],
-                    ]
-                ]
-            ]
-        ]
-        return ["sources": [token, authority, namespace], "defaultMode": 420]
-    }()
 }

@@ -5,14 +5,16 @@ package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
     ExpressibleByStringLiteral
 {
     /// Validation makes a path for each field that it checks, and reads the text of very few.
-    private indirect enum Step: Sendable {
-        case root(String)
-        case child(Step, String)
-        case index(Step, Int)
-        case key(Step, String)
+    private enum Step: Sendable {
+        case empty
+        indirect case root(String)
+        indirect case child(Step, String)
+        indirect case index(Step, Int)
+        indirect case key(Step, String)
 
         var text: String {
             switch self {
+            case .empty: return ""
             case .root(let text): return text
             case .child(let parent, let name):
                 let text = parent.text
@@ -26,8 +28,10 @@ package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
     /// A last member that is not among `steps` yet, which saves the allocation of a step.
     private var member: String?
 
-    package init(_ description: String = "") { steps = .root(description) }
-    package init(stringLiteral text: String) { steps = .root(text) }
+    package init(_ description: String = "") {
+        steps = description.isEmpty ? .empty : .root(description)
+    }
+    package init(stringLiteral text: String) { self.init(text) }
     private init(steps: Step, member: String? = nil) { (self.steps, self.member) = (steps, member) }
 
     private var last: Step { member.map { .child(steps, $0) } ?? steps }
@@ -160,3 +164,17 @@ extension FieldError {
 
 /// All that is wrong with an object: validation reports everything at once.
 package typealias FieldErrorList = [FieldError]
+
+extension [FieldError] {
+    /// Nearly all lists of errors are empty, and `Array`'s own operator allocates even then.
+    package static func += (errors: inout [FieldError], more: [FieldError]) {
+        if !more.isEmpty { errors.append(contentsOf: more) }
+    }
+
+    /// As `+=`.
+    package static func + (errors: [FieldError], more: [FieldError]) -> [FieldError] {
+        var errors = errors
+        errors += more
+        return errors
+    }
+}

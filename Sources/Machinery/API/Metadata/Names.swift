@@ -61,6 +61,7 @@ package enum Names {
 
     /// The key of a label or annotation: `app`, `example.com/app`.
     package static func qualifiedName(_ key: String) -> [String] {
+        if key.utf8.count <= 63, isAlphanumericName(key) { return [] }
         let parts = key.parts(between: "/")
         var problems: [String] = []
         if parts.count > 2 {

@@ -84,7 +84,7 @@ extension StrategicMergePatch {
     func mergeOrderedLists(
         _ original: inout Object, _ patch: inout Object, _ type: TypeSchema?, _ mode: Mode
     ) throws(Status) {
-        for name in patch.names where name.hasPrefix(Directive.orderPrefix) {
+        for (name, _) in patch where name.hasPrefix(Directive.orderPrefix) {
             guard let directive = patch[name] else { continue }
             patch[name] = nil
             if mode == .joining {

@@ -15,8 +15,8 @@ package struct Schema: SchemaLookup {
         })
 
     private var byName = NameTable<SchemaEntry>()
-    /// The group is the label that the name starts with: `core`, `rbac`.
-    private var byKind: [GroupVersionKind: SchemaEntry] = [:]
+    /// By the name of the kind. The group is the label that a type's name starts with: `core`, `rbac`.
+    private var byKind = NameTable<[(place: GroupVersion, entry: SchemaEntry)]>()
 
     /// A schema of these types alone, as tests want it.
     package init(types: [TypeSchema]) {
@@ -34,7 +34,8 @@ package struct Schema: SchemaLookup {
             byName[entry.name] = entry
             let parts = entry.name.parts(between: ".")
             if parts.count == 2 {
-                byKind[GroupVersionKind(apiVersion: parts[0], kind: parts[1])] = entry
+                let place = GroupVersionKind(apiVersion: parts[0], kind: "").groupVersion
+                byKind[parts[1]] = [(place, entry)] + (byKind[parts[1]] ?? [])
             }
         }
     }
@@ -53,10 +54,12 @@ package struct Schema: SchemaLookup {
     /// The type of objects of this kind and what is derived from it.
     func entry(of kind: GroupVersionKind) -> SchemaEntry? {
         guard kind.group.isEmpty || Self.isBuiltIn(kind.group) else { return nil }
-        var labelled = kind
-        labelled.group =
+        let label =
             kind.group.isEmpty ? "core" : String(Substring(kind.group.utf8.prefix { $0 != 0x2e }))
-        if let entry = byKind[labelled] { return entry }
+        for (place, entry) in byKind[kind.kind] ?? []
+        where place.group.hasSameBytes(as: label) && place.version.hasSameBytes(as: kind.version) {
+            return entry
+        }
         return Self.machineryKinds.contains(kind.kind) ? entry(named: "meta/v1.\(kind.kind)") : nil
     }
 
