@@ -139,7 +139,7 @@ package final class APIServerProcess: APITransport {
             simulation: simulation, random: simulation.random("audit"))
         self.writer = writer
         resources = ResourceHandler(
-            registry: registry, writer: writer, simulation: simulation,
+            registry: registry, writer: writer,
             subresources: SubresourceHandler(
                 registry: registry, writer: writer, simulation: simulation, kubelets: kubelets,
                 issuer: issuer, authorizer: authorizer),
@@ -265,7 +265,7 @@ package final class APIServerProcess: APITransport {
             throw .tooLarge("limit is \(APIServerDefaults.maxRequestBodyBytes)")
         }
         context.user = try await authenticator.authenticate(context.request)
-        context.record("authentication", Self.text(context.user))
+        context.recordUser("authentication")
         if let problem = Impersonation.problem(context.request.headers) {
             // Upstream's filters report internal errors as plain text.
             let target = GoText.quoted(context.request.path)
@@ -275,7 +275,7 @@ package final class APIServerProcess: APITransport {
         if let user = try await impersonation.user(context) {
             context.impersonator = context.user
             context.user = user
-            context.record("impersonation", Self.text(user))
+            context.recordUser("impersonation")
         }
         var question = AccessRequest(user: context.user, info: context.info)
         question.fieldSelector = context.request.parameter("fieldSelector") ?? ""
@@ -295,7 +295,10 @@ package final class APIServerProcess: APITransport {
             decision.reason.isEmpty ? "allowed" : decision.reason)
         if let response = try await aggregator.respond(context) { return response }
         guard context.info.isResourceRequest else { return try await paths.handle(context) }
-        if registry.resource(context.info.groupVersionResource) == nil {
+        let resource = registry.resource(context.info.groupVersionResource)
+        // The checks below are for unknown and custom resources.
+        if let resource, resource.custom == nil { return try await resources.handle(context) }
+        if resource == nil {
             // A definition that was established just now is on its way to the caches.
             _ = try? await registry.feed.becomesFresh()
         }
@@ -305,13 +308,6 @@ package final class APIServerProcess: APITransport {
             return writer.text("404 page not found\n", status: 404)
         }
         return try await resources.handle(context)
-    }
-}
-
-extension APIServerProcess {
-    /// `alice (groups: dev, system:authenticated)`, for traces.
-    fileprivate static func text(_ user: UserInfo) -> String {
-        "\(user.username) (groups: \(user.groups.joined(separator: ", ")))"
     }
 }
 

@@ -46,8 +46,12 @@ package final class AdmissionChain: Sendable {
             request.object["metadata"]["namespace"] = .string(request.namespace)
         }
         let plugins = plugins(for: request).filter(\.seesParts)
-        for plugin in plugins { try await plugin.mutate(&request) }
-        for plugin in plugins { try await plugin.validate(&request) }
+        for plugin in plugins where plugin.handles(request, in: .mutating) {
+            try await plugin.mutate(&request)
+        }
+        for plugin in plugins where plugin.handles(request, in: .validating) {
+            try await plugin.validate(&request)
+        }
         return request.object ?? .null
     }
 
@@ -59,11 +63,11 @@ package final class AdmissionChain: Sendable {
         try await run(.validating, on: &request)
     }
 
-    private enum Phase { case mutating, validating }
-
-    private func run(_ phase: Phase, on request: inout AdmissionRequest) async throws(Status) {
+    private func run(_ phase: AdmissionPhase, on request: inout AdmissionRequest)
+        async throws(Status)
+    {
         var observer = Observer(request)
-        for plugin in plugins(for: request) {
+        for plugin in plugins(for: request) where plugin.handles(request, in: phase) {
             do throws(Status) {
                 switch phase {
                 case .mutating: try await plugin.mutate(&request)

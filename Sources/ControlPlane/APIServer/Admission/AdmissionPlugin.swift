@@ -67,6 +67,9 @@ package struct AdmissionRequest: Sendable {
     }
 }
 
+/// The two passes of admission, before and after validation.
+package enum AdmissionPhase: Sendable { case mutating, validating }
+
 /// An admission plugin: it may mutate an object, and later reject it in the validating phase.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission.
@@ -78,6 +81,9 @@ package protocol AdmissionPlugin: Sendable {
     var seesParts: Bool { get }
     /// The names of the only resources that the plugin acts on; nil if it may act on any.
     var resources: [String]? { get }
+    /// False if the plugin has nothing to do, which saves the chain an asynchronous call.
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool
+
     /// Changes the object before it is validated. **Throws** to refuse it.
     func mutate(_ request: inout AdmissionRequest) async throws(Status)
     /// Looks at the object as it will be stored. **Throws** to refuse it.
@@ -87,6 +93,7 @@ package protocol AdmissionPlugin: Sendable {
 extension AdmissionPlugin {
     package var seesParts: Bool { false }
     package var resources: [String]? { nil }
+    package func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool { true }
     package func mutate(_ request: inout AdmissionRequest) async throws(Status) {}
     package func validate(_ request: inout AdmissionRequest) async throws(Status) {}
 }

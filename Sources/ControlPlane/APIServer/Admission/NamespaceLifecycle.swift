@@ -14,8 +14,12 @@ struct NamespaceLifecycle: AdmissionPlugin {
         group: "", version: "v1", resource: "namespaces")
     private static let immortal = ["default", "kube-system", "kube-public"]
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        phase == (request.operation == .delete ? .validating : .mutating)
+    }
+
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
-        guard request.operation != .delete, request.isNamespaced, !request.namespace.isEmpty else {
+        guard request.isNamespaced, !request.namespace.isEmpty else {
             return
         }
         // Asking who may do what works for namespaces that do not exist.
@@ -35,7 +39,7 @@ struct NamespaceLifecycle: AdmissionPlugin {
     }
 
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
-        guard request.operation == .delete, request.isFor("namespaces"),
+        guard request.isFor("namespaces"),
             Self.immortal.contains(request.name)
         else { return }
         throw request.forbidden("this namespace may not be deleted")

@@ -18,6 +18,11 @@ struct NodeRestriction: AdmissionPlugin {
         "failure-domain.beta.kubernetes.io/region",
     ]
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        (phase == .mutating || request.operation == .delete)
+            && NodeAuthorizer.nodeName(request.user) != nil
+    }
+
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         guard let node = NodeAuthorizer.nodeName(request.user) else { return }
         guard request.resource.group.isEmpty else { return try checkOwnName(request, node: node) }

@@ -13,8 +13,12 @@ struct PodTopologyLabels: AdmissionPlugin {
 
     private static let keys = ["topology.kubernetes.io/region", "topology.kubernetes.io/zone"]
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        phase == .mutating && request.operation == .create && Self.node(in: request) != nil
+    }
+
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
-        guard request.operation == .create, let name = Self.node(in: request),
+        guard let name = Self.node(in: request),
             var object = request.object
         else { return }
         let labels = try await registry.node(name)?.metadata.labels ?? [:]

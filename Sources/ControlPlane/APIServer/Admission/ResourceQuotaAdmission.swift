@@ -23,6 +23,10 @@ struct ResourceQuotaAdmission: AdmissionPlugin {
     private static let quotas = GroupVersionResource(
         group: "", version: "v1", resource: "resourcequotas")
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        phase == .validating && registry.hasAny(Self.quotas)
+    }
+
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.isNamespaced, !request.namespace.isEmpty, let object = request.object,
             Self.isCharged(request)

@@ -17,6 +17,17 @@ struct ServiceAllocation: AdmissionPlugin {
     private static let services = GroupVersionResource(
         group: "", version: "v1", resource: "services")
 
+    private let servicesByAddress: CacheIndex
+    private let servicesByNodePort: CacheIndex
+
+    init(registry: Registry, addresses: ServiceAddresses) {
+        (self.registry, self.addresses) = (registry, addresses)
+        servicesByAddress = ClusterIPs.servicesByAddress(in: registry)
+        servicesByNodePort = CacheIndex(Self.services, in: registry) {
+            ServiceAddresses.nodePorts(of: $0).map { String($0) }
+        }
+    }
+
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.isFor("services"), var service = request.object,
             let store = registry.store(Self.services)
@@ -32,20 +43,26 @@ struct ServiceAllocation: AdmissionPlugin {
         guard ["", "None"].contains(asked) || NetworkAddress(lenient: asked) != nil,
             !Self.changesWhatStays(service, request.oldObject)
         else { return }
-        let uid = request.oldObject["metadata"]["uid"]
-        let others = registry.cachedList(Self.services).filter {
-            uid == nil || $0["metadata"]["uid"] != uid
-        }
         var addresses = addresses
         addresses.ranges += ServiceRanges.further(in: registry)
         let errors = addresses.allocate(
-            &service, services: others, reserved: ClusterIPs.reserved(in: registry),
+            &service, taken: taken(besides: request.oldObject["metadata"]["uid"]),
             random: registry.simulation.random("service addresses"))
         if !errors.isEmpty {
             let name = service["metadata"]["name"].string ?? ""
             throw .invalid(GroupVersionKind(apiVersion: "v1", kind: "Service"), name, errors)
         }
         request.object = service
+    }
+
+    private func taken(besides uid: Value?) -> ServiceAddresses.Taken {
+        func isOther(_ service: Value) -> Bool { uid == nil || service["metadata"]["uid"] != uid }
+        return ServiceAddresses.Taken(
+            hasAddress: { number in
+                let address = NetworkAddress(number: number).text
+                return servicesByAddress.contains(address, where: isOther)
+                    || ClusterIPs.isReserved(address, in: registry)
+            }, hasPort: { servicesByNodePort.contains(String($0), where: isOther) })
     }
 
     /// Whether the validation will refuse the update, as it does a new `clusterIP` for an old one.

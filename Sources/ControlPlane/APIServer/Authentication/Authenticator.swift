@@ -60,7 +60,7 @@ final class CertificateAuthenticator: Sendable {
         let bytes: [UInt8]
 
         func hash(into hasher: inout Hasher) {
-            for byte in bytes.suffix(8) { hasher.combine(byte) }
+            hasher.combine(bytes.withUnsafeBufferPointer { $0.word(at: max(0, $0.count - 8)) })
         }
     }
 

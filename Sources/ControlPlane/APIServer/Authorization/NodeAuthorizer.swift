@@ -7,7 +7,8 @@ import Simulation
 ///
 /// Differs: the node authorizer searches the node's pods on each request; upstream keeps a graph.
 struct NodeAuthorizer: Authorizer {
-    private let pods: PodsByNode
+    /// By their node.
+    private let pods: CacheIndex
     private let registry: Registry
 
     private static let claims = GroupVersionResource(
@@ -18,7 +19,9 @@ struct NodeAuthorizer: Authorizer {
         group: "resource.k8s.io", version: "v1", resource: "resourceslices")
 
     init(registry: Registry) {
-        pods = PodsByNode(registry)
+        pods = CacheIndex(Pod.resource, in: registry) {
+            $0["spec"]["nodeName"].string.map { [$0] } ?? []
+        }
         self.registry = registry
     }
 
@@ -44,7 +47,7 @@ struct NodeAuthorizer: Authorizer {
         guard user.groups.contains("system:nodes"), user.username.hasPrefix("system:node:") else {
             return nil
         }
-        return String(user.username.dropFirst("system:node:".count))
+        return String(user.username.utf8.dropFirst("system:node:".utf8.count))
     }
 
     private func related(_ request: AccessRequest, node: String) -> AccessDecision {
@@ -58,7 +61,7 @@ struct NodeAuthorizer: Authorizer {
         guard !request.name.isEmpty else {
             return AccessDecision(.noOpinion, "No Object name found")
         }
-        let isRelated = pods.contains(on: node) {
+        let isRelated = pods.contains(node) {
             $0["metadata"]["namespace"].string == request.namespace
                 && PodReferences.contains($0, request.resource, request.name)
         }
@@ -75,7 +78,7 @@ struct NodeAuthorizer: Authorizer {
 
     /// Whether a volume of a pod of the node is mounted with the help of the secret.
     private func isNeededByVolume(_ request: AccessRequest, node: String) -> Bool {
-        pods.contains(on: node) { pod in
+        pods.contains(node) { pod in
             volumes(of: pod).contains {
                 let claim = $0["spec"]["claimRef"]["namespace"].string ?? ""
                 return VolumeSecrets.contains(
@@ -103,7 +106,7 @@ struct NodeAuthorizer: Authorizer {
             return AccessDecision(
                 .noOpinion, "can only get individual resources of this type")
         }
-        let isRelated = pods.contains(on: node) { pod in
+        let isRelated = pods.contains(node) { pod in
             volumes(of: pod).contains { $0["metadata"]["name"].string == request.name }
         }
         return isRelated ? AccessDecision(.allow) : Self.unrelated(to: node)
@@ -135,7 +138,7 @@ struct NodeAuthorizer: Authorizer {
             return AccessDecision(
                 .noOpinion, "can only create tokens for individual service accounts")
         }
-        let isUsed = pods.contains(on: node) {
+        let isUsed = pods.contains(node) {
             $0["metadata"]["namespace"].string == request.namespace
                 && $0["spec"]["serviceAccountName"].string ?? "default" == request.name
         }
@@ -162,11 +165,10 @@ struct NodeAuthorizer: Authorizer {
         switch (request.subresource, request.verb) {
         case ("", "get"), ("", "list"), ("", "watch"):
             if !request.name.isEmpty {
-                let isHere = pods.contains(on: node) {
-                    $0["metadata"]["name"].string == request.name
-                        && $0["metadata"]["namespace"].string == request.namespace
-                }
-                return isHere ? AccessDecision(.allow) : Self.unrelated(to: node)
+                let pod = registry.cached(
+                    Pod.self, namespace: request.namespace, name: request.name)
+                return pod?.spec.nodeName == node
+                    ? AccessDecision(.allow) : Self.unrelated(to: node)
             }
             return Self.limited(request, to: node, by: "spec.nodeName")
                 ?? AccessDecision(

@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Simulation
 
 /// RBAC: allows a request if a role that is bound to the user has a matching rule.
@@ -12,24 +13,16 @@ struct RBACAuthorizer: Authorizer {
     let index: RBACIndex
 
     func decide(_ request: AccessRequest) -> AccessDecision {
-        // RBAC ignores these, so all pods of a service account share its decisions.
-        var request = request
-        (request.user.uid, request.user.extra, request.fieldSelector) = ("", [:], "")
-        if let known = index.knownDecision(request) { return known }
-        let decision = evaluate(request)
-        index.remember(decision, for: request)
-        return decision
-    }
-
-    private func evaluate(_ request: AccessRequest) -> AccessDecision {
         var missing: [String] = []
         for grant in index.grants(of: request.user, namespace: request.namespace) {
             guard let rules = grant.rules else {
-                if !missing.contains(grant.missingText) { missing.append(grant.missingText) }
+                if !missing.contains(grant.binding.missingText) {
+                    missing.append(grant.binding.missingText)
+                }
                 continue
             }
-            for rule in rules where rule.allows(request) {
-                return AccessDecision(.allow, "RBAC: allowed by \(grant.origin)")
+            if rules.contains(where: { $0.allows(request) }) {
+                return AccessDecision(.allow, grant.binding.reason)
             }
         }
         guard !missing.isEmpty else { return AccessDecision(.noOpinion) }
@@ -61,23 +54,22 @@ struct AccessRule: Sendable {
     }
 
     func allows(_ request: AccessRequest) -> Bool {
-        guard verbs.contains(request.verb) || verbs.contains("*") else { return false }
+        guard Self.lists(verbs, request.verb) else { return false }
         guard request.isResourceRequest else { return allowsPath(request.path) }
-        guard apiGroups.contains(request.group) || apiGroups.contains("*") else { return false }
+        guard Self.lists(apiGroups, request.group) else { return false }
         guard allowsResource(request.resource, request.subresource) else { return false }
         return resourceNames.isEmpty || resourceNames.contains(request.name)
     }
 
+    private static func lists(_ names: [String], _ name: String) -> Bool {
+        names.contains { $0.hasSameBytes(as: name) || $0.hasSameBytes(as: "*") }
+    }
+
     private func allowsResource(_ resource: String, _ subresource: String) -> Bool {
-        let combined = subresource.isEmpty ? resource : "\(resource)/\(subresource)"
-        for named in resources {
-            if named == "*" || named == combined { return true }
-            // `*/scale` stands for that part of every resource.
-            if !subresource.isEmpty, named.hasPrefix("*/"), named.dropFirst(2) == subresource {
-                return true
-            }
-        }
-        return false
+        if subresource.isEmpty { return Self.lists(resources, resource) }
+        // `*/scale` stands for that part of every resource.
+        return Self.lists(resources, resource + "/" + subresource)
+            || resources.contains("*/" + subresource)
     }
 
     private func allowsPath(_ path: String) -> Bool {

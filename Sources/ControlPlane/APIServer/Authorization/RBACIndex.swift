@@ -5,61 +5,88 @@ import Simulation
 /// Bindings by subject and roles by name, kept up to date by the watch cache.
 ///
 /// Built for the first question. After that, a change of a role or a binding updates only its own
-/// entries, and drops the remembered decisions.
+/// entries.
 final class RBACIndex: Sendable {
-    /// What one binding gives.
-    struct Grant: Sendable {
+    /// One subject of a binding.
+    final class Binding: Sendable {
+        /// The binding's key in etcd, by which a subject's bindings are sorted.
+        fileprivate let key: String
+        /// Keys of the index's tables.
+        fileprivate let holder: String
+        fileprivate let role: String
         /// Empty for a ClusterRoleBinding.
-        var namespace: String
-        var binding: String
-        var roleKind: String
-        var role: String
-        var subject: String
-        /// The binding's key in etcd, by which a subject's grants are sorted.
-        fileprivate var key: String
-        /// Nil if the role does not exist.
-        var rules: [AccessRule]?
+        let namespace: String
+        /// Why a request that it allows is allowed.
+        let reason: String
+        /// What is reported if its role does not exist.
+        let missingText: String
 
-        /// For the reason of an allowed request.
-        var origin: String {
+        fileprivate init(_ binding: Value, key: String, _ subject: Subject) {
+            let (namespace, name) = (
+                binding["metadata"]["namespace"].string ?? "",
+                binding["metadata"]["name"].string ?? ""
+            )
+            let (kind, role) = (
+                binding["roleRef"]["kind"].string ?? "", binding["roleRef"]["name"].string ?? ""
+            )
+            (self.key, self.role) = (key, roleKey(kind, role, in: namespace))
+            self.namespace = namespace
+            var shown = subject.name
+            if subject.kind == "ServiceAccount" {
+                let home = subject.namespace.isEmpty ? namespace : subject.namespace
+                holder = tableKey(
+                    "User", "system:serviceaccount:\(home):\(subject.name)", in: namespace)
+                shown += "/" + home
+            } else {
+                holder = tableKey(subject.kind, subject.name, in: namespace)
+            }
             let what =
                 namespace.isEmpty
-                ? "ClusterRoleBinding \"\(binding)\"" : "RoleBinding \"\(binding)/\(namespace)\""
-            return "\(what) of \(roleKind) \"\(role)\" to \(subject)"
-        }
-        var missingText: String {
-            let resource = roleKind == "Role" ? "role" : "clusterrole"
-            return "\(resource).rbac.authorization.k8s.io \"\(role)\" not found"
+                ? "ClusterRoleBinding \"\(name)\"" : "RoleBinding \"\(name)/\(namespace)\""
+            reason =
+                "RBAC: allowed by \(what) of \(kind) \"\(role)\" to \(subject.kind) \"\(shown)\""
+            missingText = "\(kind.lowercased()).\(group) \"\(role)\" not found"
         }
     }
+
+    /// What one binding gives; the rules are nil if its role does not exist.
+    typealias Grant = (binding: Binding, rules: [AccessRule]?)
+
     private struct Tables: Sendable {
-        /// **Shape**: `User alice`, `Group system:masters` to that subject's grants.
-        var grants: [String: [Grant]] = [:]
-        /// The rules of each role; cluster roles have no namespace.
-        var roles: [NamespacedName: [AccessRule]] = [:]
-        /// Components ask the same few things again and again.
-        var decisions: [AccessRequest: AccessDecision] = [:]
+        /// By the user or group that they name, and their own namespace.
+        var bindings = NameTable<[Binding]>()
+        var roles = NameTable<[AccessRule]>()
 
         /// `object` is a role or a binding.
         mutating func add(_ object: Value, key: String) {
             if object["roleRef"] == nil {
-                roles[Role(object).namespacedName] =
+                roles[Self.key(ofRole: object)] =
                     object["rules"].array?.map { AccessRule($0) } ?? []
             }
-            for (subject, grant) in RBACIndex.grants(of: object, key: key) {
-                let place = grants[subject]?.partitioningIndex { key.precedesByBytes($0.key) }
-                grants[subject, default: []].insert(grant, at: place ?? 0)
+            for subject in object["subjects"].array ?? [] {
+                let binding = Binding(object, key: key, Subject(subject))
+                var all = bindings[binding.holder].take() ?? []
+                all.insert(binding, at: all.partitioningIndex { key.precedesByBytes($0.key) })
+                bindings[binding.holder] = all
             }
         }
 
         mutating func remove(_ object: Value, key: String) {
-            if object["roleRef"] == nil { roles[Role(object).namespacedName] = nil }
-            for (subject, _) in RBACIndex.grants(of: object, key: key) {
-                grants[subject]?.removeAll { $0.key.hasSameBytes(as: key) }
-                if grants[subject]?.isEmpty == true { grants[subject] = nil }
+            if object["roleRef"] == nil { roles[Self.key(ofRole: object)] = nil }
+            for subject in object["subjects"].array ?? [] {
+                let holder = Binding(object, key: key, Subject(subject)).holder
+                bindings[holder]?.removeAll { $0.key.hasSameBytes(as: key) }
+                if bindings[holder]?.isEmpty == true { bindings[holder] = nil }
             }
         }
+
+        private static func key(ofRole role: Value) -> String {
+            let name = Role(role).namespacedName
+            return tableKey(
+                name.namespace.isEmpty ? "ClusterRole" : "Role", name.name, in: name.namespace)
+        }
     }
+
     private let registry: Registry
     private let tables: Confined<Tables?>
 
@@ -79,7 +106,6 @@ final class RBACIndex: Sendable {
         for name in Self.resources {
             registry.store(Self.resource(name))?.cache.onChange { [tables] change in
                 guard let change else { return tables.value = nil }
-                tables.value?.decisions = [:]
                 if let old = change.previous { tables.value?.remove(old, key: change.key) }
                 if !change.isDeletion { tables.value?.add(change.object, key: change.key) }
             }
@@ -89,31 +115,25 @@ final class RBACIndex: Sendable {
     /// What `user` has been given cluster-wide and in `namespace`.
     func grants(of user: UserInfo, namespace: String) -> [Grant] {
         let tables = current()
-        var grants = tables.grants["User \(user.username)"] ?? []
-        for group in user.groups { grants += tables.grants["Group \(group)"] ?? [] }
-        grants.removeAll { !$0.namespace.isEmpty && $0.namespace != namespace }
-        return grants.map { grant in
-            var grant = grant
-            grant.rules = rules(kind: grant.roleKind, name: grant.role, namespace: grant.namespace)
-            return grant
+        var grants: [Grant] = []
+        func add(_ kind: String, _ name: String, in namespace: String) {
+            for binding in tables.bindings[tableKey(kind, name, in: namespace)] ?? [] {
+                grants.append((binding, tables.roles[binding.role]))
+            }
         }
+        func add(_ kind: String, _ name: String) {
+            add(kind, name, in: "")
+            if !namespace.isEmpty { add(kind, name, in: namespace) }
+        }
+        add("User", user.username)
+        for group in user.groups { add("Group", group) }
+        registry.simulation.examined += grants.count
+        return grants
     }
 
     /// The rules of a role; nil if there is none.
     func rules(kind: String, name: String, namespace: String) -> [AccessRule]? {
-        if kind == "Role", namespace.isEmpty { return nil }
-        return current().roles[
-            NamespacedName(namespace: kind == "Role" ? namespace : "", name: name)]
-    }
-
-    /// What was answered to the same question since the last change of a role or binding.
-    func knownDecision(_ request: AccessRequest) -> AccessDecision? {
-        tables.value?.decisions[request]
-    }
-
-    func remember(_ decision: AccessDecision, for request: AccessRequest) {
-        if tables.value?.decisions.count ?? 0 >= 4096 { tables.value?.decisions.removeAll() }
-        tables.value?.decisions[request] = decision
+        current().roles[roleKey(kind, name, in: namespace)]
     }
 
     private func current() -> Tables {
@@ -127,28 +147,13 @@ final class RBACIndex: Sendable {
         tables.value = built
         return built
     }
+}
 
-    /// What a binding gives to each of its subjects, without the rules.
-    private static func grants(of binding: Value, key: String) -> [(subject: String, Grant)] {
-        let namespace = binding["metadata"]["namespace"].string ?? ""
-        let kind = binding["roleRef"]["kind"].string ?? ""
-        let role = binding["roleRef"]["name"].string ?? ""
-        return (binding["subjects"].array ?? []).map { subject in
-            let subject = Subject(subject)
-            let holder: String
-            let shown: String
-            if subject.kind == "ServiceAccount" {
-                let home = subject.namespace.isEmpty ? namespace : subject.namespace
-                holder = "User system:serviceaccount:\(home):\(subject.name)"
-                shown = "ServiceAccount \"\(subject.name)/\(home)\""
-            } else {
-                holder = "\(subject.kind) \(subject.name)"
-                shown = "\(subject.kind) \"\(subject.name)\""
-            }
-            let grant = Grant(
-                namespace: namespace, binding: binding["metadata"]["name"].string ?? "",
-                roleKind: kind, role: role, subject: shown, key: key)
-            return (holder, grant)
-        }
-    }
+/// `7/default/User/alice`. It starts with the length, because a review's namespace may have slashes.
+private func tableKey(_ kind: String, _ name: String, in namespace: String) -> String {
+    String(joining: [String(namespace.utf8.count), "/", namespace, "/", kind, "/", name])
+}
+
+private func roleKey(_ kind: String, _ name: String, in namespace: String) -> String {
+    kind == "Role" ? tableKey(kind, name, in: namespace) : tableKey("ClusterRole", name, in: "")
 }

@@ -18,8 +18,17 @@ extension RequestInfo {
 ///        user            decision          (inside the registry's verbs)
 /// ```
 package struct RequestContext: Sendable {
-    package let request: APIRequest
-    package let info: RequestInfo
+    /// A class, because each stage copies the context, and these have some twenty strings and lists.
+    private final class Received: Sendable {
+        let request: APIRequest
+        let info: RequestInfo
+
+        init(_ request: APIRequest) { (self.request, info) = (request, RequestInfo(request)) }
+    }
+
+    private let fixed: Received
+    package var request: APIRequest { _read { yield fixed.request } }
+    package var info: RequestInfo { _read { yield fixed.info } }
     package let received: SimulatedInstant
     package var user = UserInfo.anonymous
     /// The authenticated user, if `user` is impersonated.
@@ -30,14 +39,21 @@ package struct RequestContext: Sendable {
     package let warnings: WarningRecorder
 
     package init(_ request: APIRequest, _ simulation: Simulation) {
-        self.request = request
-        info = RequestInfo(request)
+        fixed = Received(request)
         received = simulation.now
         warnings = WarningRecorder(simulation)
     }
 
     package func record(_ stage: String, _ decision: @autoclosure () -> String) {
         trace?.record(stage, decision())
+    }
+
+    /// Notes the user in the trace: `alice (groups: dev, system:authenticated)`.
+    func recordUser(_ stage: String) {
+        trace?.recordLazily { [name = user.username, groups = user.groups] in
+            RequestTrace.Step(
+                stage: stage, text: "\(name) (groups: \(groups.joined(separator: ", ")))")
+        }
     }
 
     package var userAgent: String { request.headers["User-Agent"] ?? "" }
@@ -48,9 +64,11 @@ package struct RequestContext: Sendable {
     /// What `managedFields` call the client: the query says, else the user agent up to its slash.
     package var fieldManager: String {
         if let manager = request.parameter("fieldManager"), !manager.isEmpty { return manager }
-        let agent = Substring(userAgent.utf8.prefix { $0 != UInt8(ascii: "/") })
+        let agent = userAgent.withBytes { bytes in
+            String(utf8: UnsafeBufferPointer(rebasing: bytes.prefix { $0 != UInt8(ascii: "/") }))
+        }
         return agent.isEmpty
-            ? "unknown" : String(agent.utf8.count > 128 ? agent.prefix(128) : agent)
+            ? "unknown" : agent.utf8.count > 128 ? String(agent.prefix(128)) : agent
     }
 
     /// Validates `timeout`, which long-running requests such as watches ignore.

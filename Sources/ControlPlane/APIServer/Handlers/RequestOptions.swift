@@ -57,6 +57,7 @@ struct RequestOptions: Sendable {
         if manager.utf8.count > MetadataRules.managerBytesMax {
             errors.append(.tooLong("fieldManager", limit: MetadataRules.managerBytesMax))
         }
+        if manager.utf8.allSatisfy({ 0x20...0x7e ~= $0 }) { return errors }
         for (index, scalar) in zip(manager.unicodeScalars.indices, manager.unicodeScalars)
         where !(" "..."~").contains(scalar) && GoText.quoted(String(scalar)).hasPrefix("\"\\") {
             let place = manager.utf8.distance(from: manager.startIndex, to: index)
@@ -77,9 +78,12 @@ struct RequestOptions: Sendable {
 extension APIRequest {
     /// The type of the body, without parameters.
     var bodyType: String {
-        let type = headers["Content-Type"]?.parts(between: ";", omittingEmpty: true).first ?? ""
-        // Changing the case is slow, and hardly any client sends capitals.
-        return type.utf8.contains { $0 >= 0x80 || 0x41...0x5a ~= $0 } ? type.lowercased() : type
+        let header = headers["Content-Type"] ?? ""
+        // Hardly any client sends parameters or capitals.
+        if header.withBytes({ $0.allSatisfy { 0x2b...0x39 ~= $0 || 0x61...0x7a ~= $0 } }) {
+            return header
+        }
+        return header.parts(between: ";", omittingEmpty: true).first?.lowercased() ?? ""
     }
 
     /// Whether the body is a configuration for server-side apply.

@@ -5,12 +5,20 @@ import Simulation
 /// Carries out requests for resources: finds out what the path means, then calls the verb.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/installer.go registerResourceHandlers.
-struct ResourceHandler: Sendable {
+final class ResourceHandler: Sendable {
     let registry: Registry
     let writer: ResponseWriter
     let simulation: Simulation
     let subresources: SubresourceHandler
     let reviews: ReviewHandler
+
+    init(
+        registry: Registry, writer: ResponseWriter, subresources: SubresourceHandler,
+        reviews: ReviewHandler
+    ) {
+        (self.registry, self.writer, simulation) = (registry, writer, registry.simulation)
+        (self.subresources, self.reviews) = (subresources, reviews)
+    }
 
     /// One request for objects of a stored resource, with what the verbs need.
     struct Target: Sendable {
@@ -114,7 +122,7 @@ struct ResourceHandler: Sendable {
         _ method: String, _ info: RequestInfo, _ resource: ServedResource, _ isCollection: Bool,
         _ subresource: String
     ) throws(Status) {
-        if let sub = resource.subresources[subresource], !subresource.isEmpty {
+        if !subresource.isEmpty, let sub = resource.subresources[subresource] {
             // A proxy passes on whatever it is asked.
             guard subresource == "proxy" || method != "HEAD" && sub.verbs.contains(info.verb) else {
                 throw .methodNotAllowed

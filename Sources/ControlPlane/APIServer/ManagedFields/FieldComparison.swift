@@ -29,7 +29,9 @@ struct FieldComparison {
 
     /// The part of an object that can have managers.
     static func managed(_ object: Value?) -> Value {
-        var object = (object?.object ?? Object()).keeping { $0 != "kind" && $0 != "apiVersion" }
+        var object = (object?.object ?? Object()).keeping {
+            !$0.hasSameBytes(as: "kind") && !$0.hasSameBytes(as: "apiVersion")
+        }
         let metadata = object["metadata"].object ?? Object()
         object["metadata"] = .object(metadata.keeping { unmanaged[$0] == nil })
         return .object(object)

@@ -21,9 +21,7 @@ final class ServerMetrics: Sendable {
             "apiserver_request_duration_seconds", .histogram(bounds: latencyBounds),
             labels: ["component"] + requestLabels,
             help: "[STABLE] How long requests took, without watches and other streams.")
-        var inFlight = MetricFamily(
-            "apiserver_current_inflight_requests", .gauge, labels: ["request_kind"],
-            help: "[STABLE] Requests that are being carried out now.")
+        var inFlight = (readOnly: 0, mutating: 0)
         var storageRequests = MetricFamily(
             "etcd_requests_total", .counter, labels: storageLabels,
             help: "[ALPHA] Requests to etcd.")
@@ -62,23 +60,19 @@ final class ServerMetrics: Sendable {
         instant.duration(to: simulation.now) / .seconds(1)
     }
 
-    private static let kinds = (
-        readOnly: MetricFamily.Series(["readOnly"]), mutating: MetricFamily.Series(["mutating"])
-    )
-
-    private static func kind(_ info: RequestInfo) -> MetricFamily.Series {
+    private func addInFlight(_ count: Int, _ info: RequestInfo) {
         switch info.verb {
-        case "get", "list", "watch": kinds.readOnly
-        default: kinds.mutating
+        case "get", "list", "watch": state.value.inFlight.readOnly += count
+        default: state.value.inFlight.mutating += count
         }
     }
 
-    func begin(_ info: RequestInfo) { state.value.inFlight.add(1, to: Self.kind(info)) }
+    func begin(_ info: RequestInfo) { addInFlight(1, info) }
 
     /// `status` is what the request was answered with.
     func end(_ context: RequestContext, status: Int) {
         let info = context.info
-        state.value.inFlight.add(-1, to: Self.kind(info))
+        addInFlight(-1, info)
         let verb = MetricVerb.name(context)
         let isDryRun = context.request.parameter("dryRun") == "All"
         let scope =
@@ -137,9 +131,14 @@ final class ServerMetrics: Sendable {
         let levels = state.durations.renamed(
             "apiserver_request_sli_duration_seconds", without: "dry_run",
             help: "[ALPHA] How long requests took, as objectives for the server count it.")
+        var inFlight = MetricFamily(
+            "apiserver_current_inflight_requests", .gauge, labels: ["request_kind"],
+            help: "[STABLE] Requests that are being carried out now.")
+        inFlight.set(Double(state.inFlight.readOnly), ["readOnly"])
+        inFlight.set(Double(state.inFlight.mutating), ["mutating"])
         let families =
             [
-                state.requests, state.durations, levels, state.inFlight, state.storageRequests,
+                state.requests, state.durations, levels, inFlight, state.storageRequests,
                 state.storageDurations, state.deprecated,
             ] + state.webhooks.families + states(caches) + others
         return MetricFamily.page(families)

@@ -25,17 +25,17 @@ struct AddressRange: Hashable, Sendable {
     private var offset: UInt32 { size < 16 ? 0 : min(256, max(16, size / 16)) }
 
     /// An address that nobody has; nil if the range is full.
-    func free(besides taken: Set<UInt32>, _ random: RandomStream) -> UInt32? {
+    func free(besides isTaken: (UInt32) -> Bool, _ random: RandomStream) -> UInt32? {
         let last = size - 2
         let upper = offset < last ? last - offset : 0
         if upper > 0 {
             let start = UInt32(random.int(in: 0..<Int(upper)))
             for step in 0..<upper {
                 let candidate = network + 1 + offset + (start + step) % upper
-                if !taken.contains(candidate) { return candidate }
+                if !isTaken(candidate) { return candidate }
             }
         }
-        return (1...max(1, offset)).map { network + $0 }.first { !taken.contains($0) }
+        return (1...max(1, offset)).map { network + $0 }.first { !isTaken($0) }
     }
 }
 

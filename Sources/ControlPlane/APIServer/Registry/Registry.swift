@@ -226,9 +226,13 @@ package final class Registry: Sendable {
     /// All objects of a resource as the cache has them, in the order of their keys.
     package func cachedList(_ resource: GroupVersionResource, namespace: String = "") -> [Value] {
         guard let store = store(resource), store.cache.count > 0 else { return [] }
-        return store.cache.entries(prefix: store.resource.keyPrefix(namespace: namespace))
-            .map(\.object)
+        let entries = store.cache.entries(prefix: store.resource.keyPrefix(namespace: namespace))
+        simulation.examined += entries.count
+        return entries.map(\.object)
     }
+
+    /// Whether the cache has an object of `resource`.
+    func hasAny(_ resource: GroupVersionResource) -> Bool { store(resource)?.cache.count ?? 0 > 0 }
 
     /// The newest object, read from etcd; nil if there is none.
     package func newest(

@@ -16,17 +16,18 @@ extension ResourceStore {
         var object = try placed(object, namespace: namespace)
         strategy.setDefaults(&object)
         DuplicateOwners.remove(from: &object, warning: options.warnings)
-        FieldTracking.record(
-            &object, old: nil, options: options, resource: resource, now: timestamp)
+        createdFields.value.record(&object, options: options, resource: resource, now: timestamp)
         var request = AdmissionRequest(
             operation: .create, resource: resource, namespace: namespace,
             name: object["metadata"]["name"].string ?? "", object: object, options: options,
             now: simulation.now)
         try await admission.mutate(&request)
-        object = request.object ?? object
-        strategy.setDefaults(&object)
-        DuplicateOwners.remove(
-            from: &object, when: DuplicateOwners.afterAdmission, warning: options.warnings)
+        if let admitted = request.object, !admitted.isIdentical(to: object) {
+            object = admitted
+            strategy.setDefaults(&object)
+            DuplicateOwners.remove(
+                from: &object, when: DuplicateOwners.afterAdmission, warning: options.warnings)
+        }
         giveSystemFields(&object)
         var context = context(options)
         context.sent = sent

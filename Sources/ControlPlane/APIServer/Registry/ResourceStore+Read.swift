@@ -83,6 +83,7 @@ extension ResourceStore {
         var selection = ListSelection(
             keyPrefix: resource.keyPrefix(namespace: namespace), labels: options.labels,
             fields: options.fields)
+        selection.namespace = resource.isNamespaced ? namespace : ""
         if !resource.isNamespaced || !namespace.isEmpty {
             selection.onlyKey = options.fields.exactValue(of: "metadata.name").map {
                 resource.key(namespace: namespace, name: $0)
@@ -99,16 +100,16 @@ extension ResourceStore {
             throw .listTooOld
         }
         return try await cut(
-            entries[...], selection, limit: options.limit, revision: version,
+            entries, selection, limit: options.limit, revision: version,
             continueRevision: version)
     }
 
     /// The entries as they were at `revision`; nil if that is forgotten.
     private func entries(
-        _ selection: ListSelection, at revision: Int64
-    ) -> [CachedObjects.Entry]? {
+        _ selection: ListSelection, from start: String? = nil, at revision: Int64
+    ) -> ArraySlice<CachedObjects.Entry>? {
         guard revision >= feed.oldestListed else { return nil }
-        return cache.entries(prefix: selection.keyPrefix, atRevision: revision)
+        return cache.entries(prefix: selection.keyPrefix, from: start, atRevision: revision)
     }
 
     /// The next page of a list that began at the token's revision.
@@ -124,12 +125,11 @@ extension ResourceStore {
                 limit: options.limit, revision: feed.revision, continueRevision: feed.revision)
         }
         try await feed.wait(for: token.revision)
-        guard let all = entries(selection, at: token.revision) else {
+        guard let rest = entries(selection, from: start, at: token.revision) else {
             var expired = Status.expired(ContinueToken.expiredText)
             expired.continueToken = ContinueToken(revision: -1, start: token.start).encoded
             throw expired
         }
-        let rest = all.drop { $0.key < start }
         return try await cut(
             rest, selection, limit: options.limit, revision: token.revision,
             continueRevision: token.revision)
@@ -141,13 +141,14 @@ extension ResourceStore {
         revision: Int64, continueRevision: Int64
     ) async throws(Status) -> ListResult {
         let entries = try await converted(selection.candidates(in: entries))
-        simulation.examined += entries.count
+        var left = 0
+        defer { simulation.examined += entries.count - left }
         var items: [Value] = []
         if limit == 0 { items.reserveCapacity(entries.count) }
         for (offset, entry) in entries.enumerated() where selection.matches(entry.object) {
             items.append(conversion.toServed(entry.object))
             guard limit > 0, items.count == limit else { continue }
-            let left = entries.count - offset - 1
+            left = entries.count - offset - 1
             guard left > 0 else { break }
             let next = String(entry.key.dropFirst(selection.keyPrefix.count)) + "\0"
             return ListResult(

@@ -128,8 +128,10 @@ extension ResourceStore {
         }
         guard let trace else { return }
         let verb = object == nil ? "delete" : "put"
-        trace.record("storage", "etcd \(verb) \(key) at revision \(version)")
-        let clients = cache.clients(selecting: [object, old].compactMap { $0 }, key: key)
+        trace.recordLazily {
+            RequestTrace.Step(stage: "storage", text: "etcd \(verb) \(key) at revision \(version)")
+        }
+        let clients = cache.clients(selecting: object, or: old, key: key)
         trace.record(
             "watch", clients.isEmpty ? "nobody watches" : "\(clients.count) told",
             details: clients)

@@ -30,6 +30,7 @@ final class ResourceStore: Sendable {
     let conversion: VersionConversion
     /// Objects that are created one after another, as the pods of a ReplicaSet, are mostly alike.
     let lastCreated: Confined<Value>
+    let createdFields: Confined<CreatedFields>
 
     init(
         resource: ServedResource, strategy: any Strategy, feed: CacheFeed,
@@ -43,6 +44,7 @@ final class ResourceStore: Sendable {
         random = simulation.random("objects of \(resource.groupResource)")
         conversion = VersionConversion(resource)
         lastCreated = Confined(simulation, .null)
+        createdFields = Confined(simulation, CreatedFields())
     }
 
     /// An object as it is now, in the served version, and the revision that it was read at.

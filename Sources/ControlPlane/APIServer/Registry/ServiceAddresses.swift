@@ -24,29 +24,35 @@ struct ServiceAddresses: Sendable {
 
     // MARK: - Giving
 
-    /// Completes a service that is to be created; `services` are all the others, `reserved` the
-    /// addresses that are taken without one.
-    ///
-    /// Returns what is wrong with the addresses that it asks for.
-    func allocate(
-        _ service: inout Value, services: [Value], reserved: [String], random: RandomStream
-    ) -> FieldErrorList {
-        let taken = services.compactMap { $0["spec"]["clusterIP"].string } + reserved
-        var errors = allocateIP(
-            &service, taken: Set(taken.compactMap { NetworkAddress($0)?.number }), random: random)
-        errors += allocatePorts(&service, services: services, random: random)
-        return errors
+    /// Whether an address or a node port belongs to something other than the service at hand.
+    struct Taken {
+        var hasAddress: (UInt32) -> Bool
+        var hasPort: (Int) -> Bool
+    }
+
+    /// Gives a service its addresses and ports; returns what is wrong with those that it asks for.
+    func allocate(_ service: inout Value, taken: Taken, random: RandomStream) -> FieldErrorList {
+        allocateIP(&service, taken: taken, random: random)
+            + allocatePorts(&service, taken: taken, random: random)
+    }
+
+    /// All ports that `service` holds on the nodes.
+    static func nodePorts(of service: Value) -> [Int] {
+        let ports = (service["spec"]["ports"].array ?? []).map { $0["nodePort"] }
+        return (ports + [service["spec"]["healthCheckNodePort"]]).compactMap(\.int)
     }
 
     private func allocateIP(
-        _ service: inout Value, taken: Set<UInt32>, random: RandomStream
+        _ service: inout Value, taken: Taken, random: RandomStream
     ) -> FieldErrorList {
         guard service["spec"]["type"].string ?? "ClusterIP" != "ExternalName" else { return [] }
         let asked = service["spec"]["clusterIP"].string ?? ""
         guard asked != "None" else { return [] }
         let address: String
         if asked.isEmpty {
-            guard let free = ranges.lazy.compactMap({ $0.free(besides: taken, random) }).first
+            guard
+                let free = ranges.lazy.compactMap({ $0.free(besides: taken.hasAddress, random) })
+                    .first
             else {
                 return [
                     .internalError(
@@ -71,14 +77,14 @@ struct ServiceAddresses: Sendable {
         return []
     }
 
-    private func problem(_ asked: String, _ taken: Set<UInt32>) -> String? {
+    private func problem(_ asked: String, _ taken: Taken) -> String? {
         guard let address = NetworkAddress(asked)?.number,
             ranges.contains(where: { $0.contains(address) })
         else {
             return "failed to allocate IP \(asked): "
                 + "the provided network does not match the current range"
         }
-        return taken.contains(address)
+        return taken.hasAddress(address)
             ? "failed to allocate IP \(asked): provided IP is already allocated" : nil
     }
 
@@ -91,21 +97,16 @@ struct ServiceAddresses: Sendable {
     }
 
     private func allocatePorts(
-        _ service: inout Value, services: [Value], random: RandomStream
+        _ service: inout Value, taken: Taken, random: RandomStream
     ) -> FieldErrorList {
         let type = service["spec"]["type"].string ?? "ClusterIP"
         guard type == "NodePort" || type == "LoadBalancer",
             var ports = service["spec"]["ports"].array
         else { return [] }
-        var taken: Set<Int> = []
-        for other in services {
-            for port in other["spec"]["ports"].array ?? [] {
-                if let number = port["nodePort"].int { taken.insert(number) }
-            }
-            if let number = other["spec"]["healthCheckNodePort"].int { taken.insert(number) }
-        }
+        var given: Set<Int> = []
+        func isTaken(_ port: Int) -> Bool { given.contains(port) || taken.hasPort(port) }
         if type == "LoadBalancer" {
-            let problems = allocateHealthCheck(&service, &taken, random)
+            let problems = allocateHealthCheck(&service, taken.hasPort, &given, random)
             if !problems.isEmpty || !ServiceDefaults.hasNodePorts(service["spec"]) {
                 return problems
             }
@@ -123,23 +124,23 @@ struct ServiceAddresses: Sendable {
                         path, .int(Int64(asked)),
                         "provided port is not in the valid range. The range of valid ports is "
                             + "\(nodePorts.lowerBound)-\(nodePorts.upperBound)"))
-            } else if taken.contains(asked) {
+            } else if isTaken(asked) {
                 errors.append(
                     .invalid(path, .int(Int64(asked)), "provided port is already allocated"))
             }
             own[port["port"].int ?? 0] = asked
         }
-        taken.formUnion(own.values)
+        given.formUnion(own.values)
         for index in ports.indices where ports[index]["nodePort"].int ?? 0 == 0 {
             let port = ports[index]["port"].int ?? 0
-            guard let free = own[port] ?? freePort(taken, random) else {
+            guard let free = own[port] ?? freePort(isTaken, random) else {
                 errors.append(
                     .internalError(
                         FieldPath("spec.ports").index(index).child("nodePort"),
                         "failed to allocate a nodePort: range is full"))
                 break
             }
-            taken.insert(free)
+            given.insert(free)
             own[port] = free
             ports[index]["nodePort"] = .int(Int64(free))
         }
@@ -150,32 +151,33 @@ struct ServiceAddresses: Sendable {
     /// Allocates `healthCheckNodePort` if needed: a load balancer probes it for node-local
     /// endpoints.
     private func allocateHealthCheck(
-        _ service: inout Value, _ taken: inout Set<Int>, _ random: RandomStream
+        _ service: inout Value, _ isTaken: (Int) -> Bool, _ given: inout Set<Int>,
+        _ random: RandomStream
     ) -> FieldErrorList {
         guard service["spec"]["externalTrafficPolicy"].string == "Local" else { return [] }
         let asked = service["spec"]["healthCheckNodePort"].int ?? 0
         let path = FieldPath("spec.healthCheckNodePort")
-        if asked != 0, taken.contains(asked) {
+        if asked != 0, isTaken(asked) {
             return [.invalid(path, .int(Int64(asked)), "provided port is already allocated")]
         }
-        guard let port = asked != 0 ? asked : freePort(taken, random) else {
+        guard let port = asked != 0 ? asked : freePort(isTaken, random) else {
             return [.internalError(path, "failed to allocate a nodePort: range is full")]
         }
-        taken.insert(port)
+        given.insert(port)
         service["spec"]["healthCheckNodePort"] = .int(Int64(port))
         return []
     }
 
-    private func freePort(_ taken: Set<Int>, _ random: RandomStream) -> Int? {
+    private func freePort(_ isTaken: (Int) -> Bool, _ random: RandomStream) -> Int? {
         let reserved = min(128, max(16, nodePorts.count / 32))
         let upper = nodePorts.count - reserved
         if upper > 0 {
             let start = random.int(in: 0..<upper)
             for step in 0..<upper {
                 let candidate = nodePorts.lowerBound + reserved + (start + step) % upper
-                if !taken.contains(candidate) { return candidate }
+                if !isTaken(candidate) { return candidate }
             }
         }
-        return nodePorts.prefix(reserved).first { !taken.contains($0) }
+        return nodePorts.prefix(reserved).first { !isTaken($0) }
     }
 }

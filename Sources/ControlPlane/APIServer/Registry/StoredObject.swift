@@ -4,7 +4,7 @@ package import Etcd
 
 /// An object as etcd keeps it: the tree, without resourceVersion, encoded only when somebody asks
 /// for bytes (a disk, or `etcdctl get`).
-struct StoredObject: StoredPayload {
+final class StoredObject: StoredPayload {
     let value: Value
     /// Exact only near etcd's limit on a request, where it matters; else an upper bound. Counted once:
     /// etcd asks for it when it checks a request and again when it keeps the record.

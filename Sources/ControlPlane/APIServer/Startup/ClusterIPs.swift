@@ -11,6 +11,7 @@ import Simulation
 final class ClusterIPs: ServerController {
     private let registry: Registry
     private let follower: Follower
+    private let servicesByAddress: CacheIndex
     /// Addresses that may have come, gone or changed hands since the last look.
     private let pending: Confined<Set<String>>
 
@@ -24,13 +25,18 @@ final class ClusterIPs: ServerController {
     init(_ registry: Registry) {
         self.registry = registry
         follower = Follower(registry.simulation)
+        servicesByAddress = Self.servicesByAddress(in: registry)
         pending = Confined(registry.simulation, [])
     }
 
-    /// Addresses reserved by IPAddress objects that users created.
-    static func reserved(in registry: Registry) -> [String] {
-        registry.cachedList(resource).filter { !isManaged($0) }
-            .compactMap { $0["metadata"]["name"].string }
+    /// A new index of the Services by their cluster IP.
+    static func servicesByAddress(in registry: Registry) -> CacheIndex {
+        CacheIndex(services, in: registry) { address(of: $0).map { [$0] } ?? [] }
+    }
+
+    /// Whether a user has reserved `address` by creating its IPAddress.
+    static func isReserved(_ address: String, in registry: Registry) -> Bool {
+        registry.cached(resource, name: address).map { !isManaged($0) } ?? false
     }
 
     private static func isManaged(_ address: Value) -> Bool {
@@ -89,8 +95,8 @@ final class ClusterIPs: ServerController {
     private func mend(_ due: Set<String>) async throws(Status) {
         if due.isEmpty { return }
         var parents: [String: Value] = [:]
-        for service in registry.cachedList(Self.services) {
-            guard let address = Self.address(of: service), due.contains(address) else { continue }
+        for address in due {
+            guard let service = servicesByAddress.last(address) else { continue }
             parents[address] = [
                 "resource": "services", "namespace": service["metadata"]["namespace"] ?? "",
                 "name": service["metadata"]["name"] ?? "",

@@ -19,23 +19,31 @@ package final class RequestTrace: Sendable {
         package var details: [String] = []
     }
     /// `POST /api/v1/namespaces/default/pods`.
-    package let request: String
+    package var request: String { "\(method) \(path)" }
+    private let method: String
+    private let path: String
     /// When the request came in.
     package let received: SimulatedInstant
     private let state: Confined<State>
 
     private struct State {
-        var steps: [Step] = []
+        var steps: [@Sendable () -> Step] = []
         var status: Int?
     }
 
     init(_ simulation: Simulation, _ request: APIRequest) {
-        self.request = "\(request.method) \(request.path)"
+        (method, path) = (request.method, request.path)
         received = simulation.now
         state = Confined(simulation, State())
     }
 
-    package var steps: [Step] { state.value.steps }
+    package var steps: [Step] {
+        state.value.steps.map { make in
+            var step = make()
+            step.details = Array(step.details.prefix(TraceDefaults.linesMax))
+            return step
+        }
+    }
 
     /// The HTTP status of the answer; nil while there is none.
     package internal(set) var status: Int? {
@@ -44,11 +52,15 @@ package final class RequestTrace: Sendable {
     }
 
     func record(_ stage: String, _ text: String, details: [String] = []) {
+        recordLazily { Step(stage: stage, text: text, details: details) }
+    }
+
+    /// Adds a step whose texts are built only if the trace is shown.
+    func recordLazily(_ step: @escaping @Sendable () -> Step) {
         // An update that is tried again and again must not grow without bounds.
         guard state.value.steps.count < TraceDefaults.stepsMax else { return }
         if state.value.steps.isEmpty { state.value.steps.reserveCapacity(8) }
-        state.value.steps.append(
-            Step(stage: stage, text: text, details: Array(details.prefix(TraceDefaults.linesMax))))
+        state.value.steps.append(step)
     }
 
     func refused(by plugin: String, _ status: Status) {
@@ -59,16 +71,19 @@ package final class RequestTrace: Sendable {
     func passed(_ plugin: String, from old: Value?, to new: Value?, warnings: some Sequence<String>)
     {
         if let old, let new, old != new {
-            record("admission", "\(plugin): changed", details: ValueDiff.lines(old, new))
+            recordLazily {
+                Step(
+                    stage: "admission", text: "\(plugin): changed",
+                    details: ValueDiff.lines(old, new))
+            }
         }
         for warning in warnings { record("admission", "\(plugin): warned: \(warning)") }
     }
 
     /// As `trace` prints it.
     package var lines: [String] {
-        let current = state.value
-        var lines = [request + (current.status.map { "  ->  \($0)" } ?? "")]
-        for step in current.steps {
+        var lines = [request + (status.map { "  ->  \($0)" } ?? "")]
+        for step in steps {
             let gap = String(
                 repeating: " ", count: max(1, TraceDefaults.stageWidth - step.stage.count))
             lines.append("  \(step.stage)\(gap)\(step.text)")

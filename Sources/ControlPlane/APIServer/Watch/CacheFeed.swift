@@ -1,4 +1,5 @@
 import API
+import Encoding
 import Etcd
 import Simulation
 
@@ -29,7 +30,7 @@ final class CacheFeed: Sendable {
         var oldestListed: Int64 = 0
         var isRunning = false
         /// By key prefix, `/registry/pods/`.
-        var caches: [String: WatchCache] = [:]
+        var caches = NameTable<WatchCache>()
         var order: [WatchCache] = []
         /// Whether `progressKey` is being written for some reader.
         var isMarking = false
@@ -78,7 +79,7 @@ final class CacheFeed: Sendable {
 
     /// Forgets a resource that is served no longer; its watches end.
     func dropCache(for resource: ServedResource) {
-        guard let cache = state.value.caches.removeValue(forKey: resource.keyPrefix) else { return }
+        guard let cache = state.value.caches[resource.keyPrefix].take() else { return }
         state.value.order.removeAll { $0 === cache }
         cache.endWatches()
     }
@@ -135,11 +136,10 @@ final class CacheFeed: Sendable {
         var entries: [String: [CachedObjects.Entry]] = [:]
         for keyValue in keyValues {
             let key = keyValue.key.description
-            guard let prefix = prefix(of: key), prefixes.contains(prefix),
-                let resource = state.value.caches[prefix]?.resource,
+            guard let resource = cache(of: key)?.resource, prefixes.contains(resource.keyPrefix),
                 let value = encryption.value(of: keyValue, resource)
             else { continue }
-            entries[prefix, default: []].append(
+            entries[resource.keyPrefix, default: []].append(
                 CachedObjects.Entry(
                     key: key, object: StoredObject.served(value, revision: keyValue.modRevision),
                     revision: keyValue.modRevision))
@@ -150,10 +150,7 @@ final class CacheFeed: Sendable {
     private func apply(_ events: [KeyValueEvent]) {
         for event in events {
             let key = event.keyValue.key.description
-            guard let prefix = prefix(of: key) else { continue }
-            // An observer of the cache may add or remove caches.
-            let cache = state.value.caches[prefix]
-            cache?.apply(event, key: key, encryption)
+            cache(of: key)?.apply(event, key: key, encryption)
         }
         if let last = events.last { reach(last.keyValue.modRevision) }
     }
@@ -166,20 +163,20 @@ final class CacheFeed: Sendable {
         progress.wakeAll()
     }
 
-    /// The prefix of a resource that is served; nil for keys of nobody.
+    /// The cache that `key` belongs in; nil if its resource is not served.
     ///
     /// Tries `/registry/pods/`, then `/registry/services/specs/`.
-    private func prefix(of key: String) -> String? {
-        let utf8 = key.utf8
-        var slashes = 0
-        for index in utf8.indices where utf8[index] == 0x2f {
-            slashes += 1
-            guard slashes >= 3 else { continue }
-            let prefix = String(key[...index])
-            if state.value.caches[prefix] != nil { return prefix }
-            if slashes == 4 { return nil }
+    private func cache(of key: String) -> WatchCache? {
+        key.withBytes { bytes in
+            var slashes = 0
+            for index in bytes.indices where bytes[index] == UInt8(ascii: "/") && slashes < 4 {
+                slashes += 1
+                guard slashes >= 3 else { continue }
+                let prefix = String(utf8: UnsafeBufferPointer(rebasing: bytes[...index]))
+                if let cache = state.value.caches[prefix] { return cache }
+            }
+            return nil
         }
-        return nil
     }
 
     // MARK: - Waiting

@@ -55,10 +55,9 @@ struct CachedObjects: Sendable {
 
     /// Only the objects with the indexed label's value that `selector` requires; else all.
     func narrowed(by selector: Selector) -> CachedObjects {
-        let wanted = selector.requirements.first {
-            $0.key == indexedLabel && $0.operation == .equals
+        guard let (_, label) = selector.requiredLabels.first(where: { $0.0 == indexedLabel }) else {
+            return self
         }
-        guard let label = wanted?.values.first else { return self }
         return byLabel[label] ?? CachedObjects()
     }
 

@@ -11,6 +11,8 @@ package struct ListSelection: Sendable {
     package var fields: FieldSelector
     /// The only key that can match, if the selection names one object.
     var onlyKey: String?
+    /// Empty for all namespaces.
+    var namespace = ""
     private let readers: [FieldReader]
 
     package init(
@@ -33,6 +35,11 @@ package struct ListSelection: Sendable {
         readers.lazy.filter(\.requirement.isEqual).compactMap { reader in
             reader.path.map { ($0, reader.requirement.value) }
         }.first
+    }
+
+    /// As `exactField`, for a label.
+    var exactLabel: (path: [String], value: String)? {
+        labels.requiredLabels.first.map { (["metadata", "labels", $0.0], $0.1) }
     }
 
     package var selectsAll: Bool { labels.isEmpty && readers.isEmpty }

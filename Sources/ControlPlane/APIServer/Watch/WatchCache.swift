@@ -60,8 +60,8 @@ final class WatchCache: Sendable {
     ///
     /// Built by undoing the window's events from the newest back.
     func entries(
-        prefix: String, atRevision revision: Int64
-    ) -> [CachedObjects.Entry]? {
+        prefix: String, from start: String?, atRevision revision: Int64
+    ) -> ArraySlice<CachedObjects.Entry>? {
         guard let later = state.value.window.events(after: revision) else { return nil }
         var objects = state.value.objects
         for event in later.reversed() {
@@ -74,7 +74,7 @@ final class WatchCache: Sendable {
                 _ = objects.remove(event.key)
             }
         }
-        return Array(objects.entries(prefix: prefix))
+        return objects.entries(prefix: prefix, from: start)
     }
 
     // MARK: - Feeding
@@ -118,7 +118,7 @@ final class WatchCache: Sendable {
 
     private func tell(_ change: CacheEvent) {
         var slow: [Watcher] = []
-        let watchers = state.value.index.candidates(for: change)
+        let watchers = state.value.index.candidates(for: change.object, change.previous)
         simulation.examined += watchers.count
         for watcher in watchers where !watcher.offer(change) { slow.append(watcher) }
         for watcher in slow {
@@ -165,12 +165,12 @@ final class WatchCache: Sendable {
         return stream
     }
 
-    /// The clients whose watches select one of `objects` at `key`, once per watch.
-    func clients(selecting objects: [Value], key: String) -> [String] {
-        state.value.watchers.filter { watcher in
+    /// The clients whose watches select `object` or `old` at `key`, once per watch.
+    func clients(selecting object: Value?, or old: Value?, key: String) -> [String] {
+        state.value.index.candidates(for: object, old).filter { watcher in
             key.hasPrefix(watcher.selection.keyPrefix)
                 && (watcher.selection.selectsAll
-                    || objects.contains(where: watcher.selection.matches))
+                    || [object, old].contains { $0.map(watcher.selection.matches) == true })
         }.map(\.client)
     }
 

@@ -36,6 +36,13 @@ final class Watcher: Sendable {
         conversion?.start(for: self)
     }
 
+    /// A string that all stored objects which it selects have, and its path; else both are empty.
+    var indexKey: (path: [String], value: String) {
+        // A conversion webhook may change labels.
+        selection.exactField ?? (conversion == nil ? selection.exactLabel : nil)
+            ?? (selection.namespace.isEmpty ? [] : ["metadata", "namespace"], selection.namespace)
+    }
+
     /// Sends what `event` means to this watcher. False if the watcher is too far behind.
     func offer(_ event: CacheEvent) -> Bool {
         guard event.revision > start, event.key.hasPrefix(selection.keyPrefix) else {

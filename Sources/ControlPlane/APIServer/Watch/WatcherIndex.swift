@@ -1,32 +1,48 @@
 import API
+import Encoding
 
 /// Finds the watchers that a change may concern, so that a pod's event is not offered to every kubelet.
 ///
 /// Upstream: apiserver pkg/storage/cacher `indexedWatchers`.
 struct WatcherIndex {
-    /// **Shape**: the path of a field, then its value. Watchers without an exact field have both empty.
-    private var watchers: [[String]: [String: [Watcher]]] = [:]
+    /// The watchers by their `indexKey`, each list in the order in which they came.
+    private var groups: [(path: [String], byValue: NameTable<[Watcher]>)] = []
 
     mutating func add(_ watcher: Watcher) {
-        let (path, value) = watcher.selection.exactField ?? ([], "")
-        watchers[path, default: [:]][value, default: []].append(watcher)
+        let (path, value) = watcher.indexKey
+        let group = groups.firstIndex { $0.path == path } ?? groups.count
+        if group == groups.count { groups.append((path, NameTable())) }
+        if groups[group].byValue[value] == nil { groups[group].byValue[value] = [] }
+        groups[group].byValue[value]?.append(watcher)
     }
 
     mutating func remove(_ watcher: Watcher) {
-        let (path, value) = watcher.selection.exactField ?? ([], "")
-        watchers[path]?[value]?.removeAll { $0 === watcher }
-        if watchers[path]?[value]?.isEmpty == true { watchers[path]?[value] = nil }
+        let (path, value) = watcher.indexKey
+        guard let group = groups.firstIndex(where: { $0.path == path }) else { return }
+        groups[group].byValue[value]?.removeAll { $0 === watcher }
+        if groups[group].byValue[value]?.isEmpty == true { groups[group].byValue[value] = nil }
+        if groups[group].byValue.isEmpty { groups.remove(at: group) }
     }
 
-    /// **Order**: as they came.
-    func candidates(for change: CacheEvent) -> [Watcher] {
+    /// The watchers that may select an object after or before a change. **Order**: as they came.
+    func candidates(for object: Value?, _ previous: Value?) -> [Watcher] {
         var found: [Watcher] = []
-        for (path, byValue) in watchers {
-            func text(in object: Value?) -> String { path.reduce(object) { $0[$1] }.string ?? "" }
-            let (new, old) = (text(in: change.object), text(in: change.previous ?? change.object))
-            found += byValue[new] ?? []
-            if old != new { found += byValue[old] ?? [] }
+        func add(_ watchers: [Watcher]?) {
+            guard let watchers else { return }
+            found = found.isEmpty ? watchers : (found + watchers).sorted { $0.id < $1.id }
         }
-        return found.sorted { $0.id < $1.id }
+        for (path, byValue) in groups {
+            if path.isEmpty {
+                add(byValue[""])
+                continue
+            }
+            func text(in object: Value) -> String {
+                path.reduce(Optional(object)) { $0[$1] }.string ?? ""
+            }
+            let (new, old) = (object.map(text), previous.map(text))
+            if let new { add(byValue[new]) }
+            if let old, old != new { add(byValue[old]) }
+        }
+        return found
     }
 }

@@ -30,9 +30,12 @@ struct PodSecurityAdmission: AdmissionPlugin {
         "cronjobs.batch": ["spec", "jobTemplate", "spec", "template"],
     ]
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        phase == .validating && (request.operation == .create || request.operation == .update)
+    }
+
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
-        guard request.operation == .create || request.operation == .update,
-            let object = request.object
+        guard let object = request.object
         else { return }
         if request.isFor("namespaces") { return try checkNamespace(object, &request) }
         guard request.isNamespaced else { return }

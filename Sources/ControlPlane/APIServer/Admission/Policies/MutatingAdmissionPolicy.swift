@@ -53,6 +53,10 @@ struct MutatingAdmissionPolicy: AdmissionPlugin {
             registry, "mutatingadmissionpolicies", bindings: "mutatingadmissionpolicybindings")
     }
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        phase == .mutating && directory.hasBindings
+    }
+
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.object != nil, request.operation != .delete else { return }
         let hooks = directory.matching(request)

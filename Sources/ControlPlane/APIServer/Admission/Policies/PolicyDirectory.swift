@@ -36,13 +36,14 @@ final class PolicyDirectory<Rules: PolicyRules>: Sendable {
         compiled = Confined(registry.simulation, [:])
     }
 
+    var hasBindings: Bool { registry.hasAny(bindings) }
+
     /// Each policy that is about such requests, with each binding that wants it here; in the order
     /// of their names.
     func matching(_ request: AdmissionRequest) -> [PolicyHook<Rules>] {
         // Never applied to its own configuration: a broken one could not be removed.
         guard request.resource.group != policies.group else { return [] }
         let bindings = registry.cachedList(bindings)
-        guard !bindings.isEmpty else { return [] }
         let labels = registry.namespaceObject(of: request)["metadata"]["labels"].stringMap ?? [:]
         return all().flatMap { rules -> [PolicyHook<Rules>] in
             let resource = registry.resource(

@@ -51,6 +51,10 @@ final class ValidatingAdmissionPolicy: AdmissionPlugin {
             registry, "validatingadmissionpolicies", bindings: "validatingadmissionpolicybindings")
     }
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        phase == .validating && directory.hasBindings
+    }
+
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         for hook in directory.matching(request) {
             let shown = try await registry.shown(request, as: hook.resource)

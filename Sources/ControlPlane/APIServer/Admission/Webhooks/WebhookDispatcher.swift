@@ -16,14 +16,20 @@ struct WebhookDispatcher: Sendable {
 
     enum Phase: String { case admit, validating }
 
-    /// The webhooks of the configurations of `resource` that want to see `request`, in order.
-    func webhooks(of resource: String, for request: AdmissionRequest) -> [Webhook] {
+    private var resource: GroupVersionResource {
+        GroupVersionResource(
+            group: "admissionregistration.k8s.io", version: "v1",
+            resource: type == .admit
+                ? "mutatingwebhookconfigurations" : "validatingwebhookconfigurations")
+    }
+
+    var hasWebhooks: Bool { registry.hasAny(resource) }
+
+    /// The webhooks that want to see `request`, in order.
+    func webhooks(for request: AdmissionRequest) -> [Webhook] {
         // Never applied to its own configuration: a broken one could not be removed.
         guard request.resource.group != "admissionregistration.k8s.io" else { return [] }
-        let configurations = registry.cachedList(
-            GroupVersionResource(
-                group: "admissionregistration.k8s.io", version: "v1", resource: resource))
-        guard !configurations.isEmpty else { return [] }
+        let configurations = registry.cachedList(resource)
         let labels =
             registry.namespaceObject(of: request)["metadata"]["labels"].stringMap ?? [:]
         return configurations.flatMap { $0["webhooks"].array ?? [] }.compactMap { value in
@@ -116,8 +122,12 @@ struct MutatingAdmissionWebhook: AdmissionPlugin {
     let name = "MutatingAdmissionWebhook"
     let seesParts = true
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        phase == .mutating && dispatcher.hasWebhooks
+    }
+
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
-        let webhooks = dispatcher.webhooks(of: "mutatingwebhookconfigurations", for: request)
+        let webhooks = dispatcher.webhooks(for: request)
         var changed = -1
         for (index, webhook) in webhooks.enumerated()
         where try await isChanged(by: webhook, &request) {
@@ -172,8 +182,12 @@ struct ValidatingAdmissionWebhook: AdmissionPlugin {
 
     private typealias Verdict = Result<Void, Status>
 
+    func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool {
+        phase == .validating && dispatcher.hasWebhooks
+    }
+
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
-        let webhooks = dispatcher.webhooks(of: "validatingwebhookconfigurations", for: request)
+        let webhooks = dispatcher.webhooks(for: request)
         if webhooks.isEmpty { return }
         let asked = request
         var verdicts = [Verdict](repeating: .success(()), count: webhooks.count)

@@ -150,7 +150,9 @@ struct ReviewHandler: Sendable {
         }
         let grants = rules.grants(of: user, namespace: spec["namespace"].string ?? "")
         // What holds everywhere comes first.
-        for grant in grants.filter(\.namespace.isEmpty) + grants.filter({ !$0.namespace.isEmpty }) {
+        for grant in grants.filter(\.binding.namespace.isEmpty)
+            + grants.filter({ !$0.binding.namespace.isEmpty })
+        {
             for rule in grant.rules ?? [] { add(rule) }
         }
         return [

@@ -1,0 +1,54 @@
+import API
+import Encoding
+
+/// Remembers the `managedFields` of the last few new objects of one resource.
+///
+/// The creator owns every field that is set, whatever its text. So objects that differ only in
+/// texts, as Events and the pods of a ReplicaSet do, get the same fields.
+struct CreatedFields {
+    /// The scheduler's Events alternate with those of kubelets and controllers.
+    private static let capacity = 4
+    private var recent: [(object: Value, manager: String, entry: Value?)] = []
+
+    /// The same as `FieldTracking.record` without an old object.
+    mutating func record(
+        _ object: inout Value, options: WriteOptions, resource: ServedResource, now: String
+    ) {
+        let sent = object
+        guard let manager = options.fieldManager, !options.isApply,
+            sent["metadata"]["managedFields"] == nil
+        else {
+            return FieldTracking.record(
+                &object, old: nil, options: options, resource: resource, now: now)
+        }
+        if let index = recent.lastIndex(where: {
+            $0.manager == manager && Self.areAlike($0.object, sent)
+        }) {
+            recent[index].entry?["time"] = .string(now)
+            if let entry = recent[index].entry { object["metadata"]["managedFields"] = [entry] }
+            return
+        }
+        FieldTracking.record(&object, old: nil, options: options, resource: resource, now: now)
+        if recent.count == Self.capacity { recent.removeFirst() }
+        recent.append((sent, manager, object["metadata"]["managedFields"].array?.first))
+    }
+
+    /// Lists must be equal, because the names of their items contain values.
+    private static func areAlike(_ left: Value, _ right: Value) -> Bool {
+        if left.isIdentical(to: right) { return true }
+        switch (left, right) {
+        case (.string(let left), .string(let right)): return !isZero(left) && !isZero(right)
+        case (.object(let left), .object(let right)):
+            return left.count == right.count
+                && left.elementsEqual(right) {
+                    $0.name.hasSameBytes(as: $1.name) && areAlike($0.value, $1.value)
+                }
+        default: return left == right
+        }
+    }
+
+    /// Whether an object without any fields set may have this text; `0` is an unset quantity.
+    private static func isZero(_ text: String) -> Bool {
+        text.isEmpty || text.hasSameBytes(as: "0")
+    }
+}

@@ -1,0 +1,53 @@
+import API
+import Encoding
+import Simulation
+
+/// The objects of a watch cache by a text that they contain, such as pods by their node.
+final class CacheIndex: Sendable {
+    private let cache: WatchCache?
+    private let texts: @Sendable (Value) -> [String]
+    /// The keys of the objects in the cache; an update that keeps the texts changes nothing here.
+    private let keys: Confined<NameTable<Set<String>>>
+
+    /// Each object is found under all of its `texts`. **Order**: after `resource` is registered.
+    init(
+        _ resource: GroupVersionResource, in registry: Registry,
+        by texts: @escaping @Sendable (Value) -> [String]
+    ) {
+        (cache, self.texts) = (registry.store(resource)?.cache, texts)
+        keys = Confined(registry.simulation, NameTable())
+        rebuild()
+        cache?.onChange { [weak self] change in
+            guard let self else { return }
+            guard let change else { return rebuild() }
+            move(change.key, from: change.previous, to: change.isDeletion ? nil : change.object)
+        }
+    }
+
+    /// Whether an object with `text` meets `condition`.
+    func contains(_ text: String, where condition: (Value) -> Bool) -> Bool {
+        keys.value[text]?.contains { object(at: $0).map(condition) ?? false } ?? false
+    }
+
+    /// The object with `text`; of several, the one with the last key.
+    func last(_ text: String) -> Value? { keys.value[text]?.max().flatMap(object) }
+
+    private func object(at key: String) -> Value? { cache?.entry(for: key)?.object }
+
+    private func rebuild() {
+        keys.value = NameTable()
+        for entry in cache?.entries(prefix: "") ?? [] {
+            move(entry.key, from: nil, to: entry.object)
+        }
+    }
+
+    private func move(_ key: String, from old: Value?, to new: Value?) {
+        let (old, new) = (old.map(texts) ?? [], new.map(texts) ?? [])
+        if old == new { return }
+        for text in old {
+            keys.value[text]?.remove(key)
+            if keys.value[text]?.isEmpty == true { keys.value[text] = nil }
+        }
+        for text in new where keys.value[text]?.insert(key) == nil { keys.value[text] = [key] }
+    }
+}
