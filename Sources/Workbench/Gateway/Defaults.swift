@@ -55,4 +55,6 @@ enum Defaults {
     /// How long a watch gathers events after a write: this much for each busy watch, within limits.
     static let watchPause = TimeAmount.milliseconds(10)...TimeAmount.milliseconds(50)
     static let pausePerBusyWatch = TimeAmount.microseconds(500)
+    /// The end of a pause is rounded to a multiple of this.
+    static let watchPauseStep = TimeAmount.milliseconds(5)
 }

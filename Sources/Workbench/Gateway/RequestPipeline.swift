@@ -41,6 +41,8 @@ struct RequestPipeline: Sendable {
         // A server that is down takes no connections.
         guard let handle = handler() else { return channel.abort() }
         let response = await handle(request)
+        // Lets the other waiting requests run first, so that their answers wake the sockets' thread once.
+        await simulation.yield()
         var head = RequestTranslation.head(response, date: date)
         switch response.body {
         case .bytes(let bytes):

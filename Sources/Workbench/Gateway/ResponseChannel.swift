@@ -143,7 +143,12 @@ final class ResponseChannel: Sendable {
         let count = Self.pausedCount.add(1, ordering: .relaxed).newValue
         let time = TimeAmount.nanoseconds(count * Defaults.pausePerBusyWatch.nanoseconds)
         let limits = Defaults.watchPause
-        channel.eventLoop.scheduleTask(in: min(max(time, limits.lowerBound), limits.upperBound)) {
+        let end = (NIODeadline.now() + min(max(time, limits.lowerBound), limits.upperBound))
+            .uptimeNanoseconds
+        // Pauses that end together wake both threads only once.
+        let step = UInt64(Defaults.watchPauseStep.nanoseconds)
+        channel.eventLoop.scheduleTask(deadline: .uptimeNanoseconds((end + step / 2) / step * step))
+        {
             self.endPause()
         }.futureResult.whenComplete { _ in Self.pausedCount.subtract(1, ordering: .relaxed) }
     }
