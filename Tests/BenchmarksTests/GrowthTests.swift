@@ -153,4 +153,12 @@ struct GrowthTests {
             Set(topology.nodes.map(\.podBlock).filter { topology.podNetwork.contains($0.base) })
                 .count == 1000)
     }
+
+    @Test(
+        "ten times the objects are at most twelve times the work",
+        arguments: [Workload.claims, .roles, .orphans].map(\.name))
+    func tenTimes(name: String) throws {
+        let workload = try #require(Workload.all.first { $0.name == name })
+        #expect(try workload.cost(size: 200).examined <= 12 * workload.cost(size: 20).examined)
+    }
 }

@@ -15,8 +15,8 @@ struct Workload: Sendable {
     let run: @Sendable (KubeClient, _ size: Int) async throws -> Void
 
     static let all = [
-        plain, policy, applications, spread, foreground, preemption, definitions, keys,
-        lists,
+        plain, policy, applications, spread, foreground, preemption, definitions, keys, lists,
+        services, claims, roles, orphans,
     ]
 
     static let plain = Workload(name: "pods of one Deployment") { client, size in
@@ -145,6 +145,51 @@ struct Workload: Sendable {
         try await client.patch(
             Deployment.self, namespace: "default", name: "web", type: MediaType.jsonPatch,
             .array(operations))
+    }
+
+    static let services = Workload(name: "Services with a node port", size: 2000) { client, size in
+        for number in 0..<size {
+            try await client.create(
+                Service.named("s\(number)", spec: ["type": "NodePort", "ports": [["port": 80]]]))
+        }
+    }
+
+    static let claims = Workload(name: "claims bound one after another", size: 2000) {
+        client, size in
+        let (storage, modes): (Value, Value) = (["storage": "1Gi"], ["ReadWriteOnce"])
+        for name in (0..<size).map({ "v\($0)" }) {
+            try await client.create(
+                PersistentVolume.named(
+                    name,
+                    spec: ["capacity": storage, "accessModes": modes, "hostPath": ["path": "/v"]]))
+            try await client.simulation.sleep(for: .milliseconds(200))
+            try await client.create(
+                PersistentVolumeClaim.named(
+                    name,
+                    spec: [
+                        "storageClassName": "", "resources": ["requests": storage],
+                        "accessModes": modes,
+                    ]))
+            while try await !client.get(
+                PersistentVolumeClaim.self, namespace: "default", name: name
+            ).isBound {
+                try await client.simulation.sleep(for: .milliseconds(200))
+            }
+        }
+    }
+
+    static let roles = Workload(name: "ClusterRoles", size: 2000) { client, size in
+        for number in 0..<size { try await client.create(ClusterRole(name: "r\(number)")) }
+    }
+
+    static let orphans = Workload(name: "Deployments beside as many pods without an owner") {
+        client, size in
+        let spec: Value = [
+            "schedulerName": "none", "containers": [["name": "main", "image": "nginx"]],
+        ]
+        for number in 0..<size { try await client.create(Pod.named("p\(number)", spec: spec)) }
+        for number in 0..<size { try await client.create(deployment("d\(number)", 0)) }
+        try await client.waitForDeployments { $0.allSatisfy { $0.status.observedGeneration == 1 } }
     }
 
     // MARK: - Running
