@@ -55,7 +55,7 @@ class Server:
         self.connections = []
 
     def reconnect(self):
-        """A server closes the connections that a long row does not use."""
+        """Opens new connections, because a server may have closed idle ones."""
         for connection in self.connections:
             connection.close()
         self.connections = [self.connect() for _ in range(32)]

@@ -93,6 +93,7 @@ struct IndexTests {
             let before = simulation.examined
             #expect(byLabel.selected(by: set.spec.selector, in: "default") == [set])
             #expect(bySelector.selecting(set.metadata) == [set.namespacedName])
+            #expect(simulation.examined - before <= 3)
             #expect(byController.claimable(by: set, selector: set.spec.selector) == [set])
             #expect(simulation.examined - before <= 4)
         }

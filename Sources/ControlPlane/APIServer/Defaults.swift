@@ -51,5 +51,4 @@ enum APIServerDefaults {
     static let tokenExpirationMin = 600
     static let tokenExpirationMax = 1 << 32
     static let tokenExpirationDefault = 3600
-
 }

@@ -18,7 +18,7 @@ extension RequestInfo {
 ///        user            decision          (inside the registry's verbs)
 /// ```
 package struct RequestContext: Sendable {
-    /// A class, because each stage copies the context, and these have some twenty strings and lists.
+    /// A class, so that copying the context does not copy each field of the request.
     private final class Received: Sendable {
         let request: APIRequest
         let info: RequestInfo

@@ -33,7 +33,7 @@ struct CreatedFields {
         recent.append((sent, manager, object["metadata"]["managedFields"].array?.first))
     }
 
-    /// Lists must be equal, because the names of their items contain values.
+    /// Lists must be equal, because `managedFields` contain the keys of their items.
     private static func areAlike(_ left: Value, _ right: Value) -> Bool {
         if left.isIdentical(to: right) { return true }
         switch (left, right) {
@@ -47,7 +47,7 @@ struct CreatedFields {
         }
     }
 
-    /// Whether an object without any fields set may have this text; `0` is an unset quantity.
+    /// Whether `text` is the zero value of a string or a quantity, which may have no manager.
     private static func isZero(_ text: String) -> Bool {
         text.isEmpty || text.hasSameBytes(as: "0")
     }

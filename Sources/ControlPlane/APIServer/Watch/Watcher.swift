@@ -36,7 +36,7 @@ final class Watcher: Sendable {
         conversion?.start(for: self)
     }
 
-    /// A string that all stored objects which it selects have, and its path; else both are empty.
+    /// The field, label or namespace that this watch requires; empty if it requires none.
     var indexKey: (path: [String], value: String) {
         // A conversion webhook may change labels.
         selection.exactField ?? (conversion == nil ? selection.exactLabel : nil)

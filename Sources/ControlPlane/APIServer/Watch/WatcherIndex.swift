@@ -26,23 +26,15 @@ struct WatcherIndex {
 
     /// The watchers that may select an object after or before a change. **Order**: as they came.
     func candidates(for object: Value?, _ previous: Value?) -> [Watcher] {
-        var found: [Watcher] = []
-        func add(_ watchers: [Watcher]?) {
-            guard let watchers else { return }
-            found = found.isEmpty ? watchers : (found + watchers).sorted { $0.id < $1.id }
-        }
+        var lists: [[Watcher]] = []
         for (path, byValue) in groups {
-            if path.isEmpty {
-                add(byValue[""])
-                continue
-            }
             func text(in object: Value) -> String {
                 path.reduce(Optional(object)) { $0[$1] }.string ?? ""
             }
             let (new, old) = (object.map(text), previous.map(text))
-            if let new { add(byValue[new]) }
-            if let old, old != new { add(byValue[old]) }
+            if let new, let watchers = byValue[new] { lists.append(watchers) }
+            if let old, old != new, let watchers = byValue[old] { lists.append(watchers) }
         }
-        return found
+        return lists.count == 1 ? lists[0] : lists.joined().sorted { $0.id < $1.id }
     }
 }

@@ -96,7 +96,7 @@ package enum Findings {
     package static func buildPartialBlock(accumulated: [FieldError], next: [FieldError])
         -> [FieldError]
     {
-        next.isEmpty ? accumulated : accumulated + next
+        accumulated + next
     }
     package static func buildOptional(_ part: [FieldError]?) -> [FieldError] { part ?? [] }
     package static func buildEither(first: [FieldError]) -> [FieldError] { first }

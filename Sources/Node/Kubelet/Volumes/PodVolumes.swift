@@ -62,7 +62,7 @@ final class PodVolumes: Sendable {
                 try writer?.write(to: files)
                 if let group { try files.setGroupOfAll(directory, group: group) }
             }
-            // Postponed updates would pile up, and a failure must be reported now.
+            // Only a first write that cannot fail is postponed: the sync must report a failure.
             if isNew, writer?.mayFail != true {
                 try files.beforeUse(directories: [directory], change)
             } else {
