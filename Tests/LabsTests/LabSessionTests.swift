@@ -203,6 +203,19 @@ struct LabSessionTests {
         #expect(bench.labSession.progress.lab == nil)
     }
 
+    @Test("a change of lab leaves the workspace's files, and the new cluster gets them")
+    func workspaceSurvives() throws {
+        let bench = try Bench()
+        try "t\n".write(
+            toFile: bench.folder.path + "/work/thesis.txt", atomically: true, encoding: .utf8)
+        bench.type("lab 9")
+        #expect(bench.work("thesis.txt") == "t\n")
+        #expect(bench.type("cat thesis.txt", "echo n > notes") == "t\n")
+        bench.type("exit")
+        #expect(bench.type("cat thesis.txt notes") == "t\nn\n")
+        #expect(bench.work("thesis.txt") == "t\n" && bench.work("notes") == "n\n")
+    }
+
     @Test("hints follow the cluster, and undo and reset take it back")
     func learns() throws {
         let bench = try Bench()

@@ -100,6 +100,9 @@ package struct Workspace: Sendable {
         }
     }
 
+    /// Starts over with another session, whose missing files are not files that it removed.
+    package mutating func forgetSession() { (mirrored, refused, isRead) = ([:], [:], false) }
+
     private mutating func say(_ sentence: String) {
         if said.insert(sentence).inserted { notes.append(sentence) }
     }

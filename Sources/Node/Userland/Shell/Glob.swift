@@ -175,32 +175,27 @@ enum CharacterClass {
 
 extension Process {
     /// The paths that match a pattern, sorted; empty if none does.
+    ///
+    /// A part that is followed by a slash matches only directories, also at the end: `*/`.
     package func paths(matching pattern: String) -> [String] {
         let isAbsolute = pattern.hasPrefix("/")
         let parts = pattern.split(separator: "/").map(String.init)
         var found = [isAbsolute ? "/" : ""]
         for (index, part) in parts.enumerated() {
             let glob = Glob(part)
-            let isLast = index == parts.count - 1
-            var next: [String] = []
-            for base in found {
-                if !glob.hasWildcards {
+            let next = found.flatMap { base -> [String] in
+                guard glob.hasWildcards else {
                     let path = base + glob.plainText
-                    if (try? files.linkStat(resolve(path))) != nil { next.append(path) }
-                } else {
-                    let names = (try? files.list(resolve(base.isEmpty ? "." : base))) ?? []
-                    let showsHidden = part.hasPrefix(".")
-                    for name in names
-                    where (showsHidden || !name.hasPrefix(".")) && glob.matches(name) {
-                        let path = base + name
-                        if !isLast, (try? files.stat(resolve(path)))?.kind != .directory {
-                            continue
-                        }
-                        next.append(path)
-                    }
+                    return (try? files.linkStat(resolve(path))) == nil ? [] : [path]
                 }
+                let names = (try? files.list(resolve(base.isEmpty ? "." : base))) ?? []
+                let showsHidden = part.hasPrefix(".")
+                return names.filter { (showsHidden || !$0.hasPrefix(".")) && glob.matches($0) }
+                    .map { base + $0 }
             }
-            found = isLast ? next : next.map { $0 + "/" }
+            let endsInSlash = index < parts.count - 1 || pattern.hasSuffix("/")
+            found =
+                endsInSlash ? next.filter { files.isDirectory(resolve($0)) }.map { $0 + "/" } : next
             if found.count > 10_000 { return [] }
         }
         return found

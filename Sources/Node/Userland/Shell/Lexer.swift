@@ -22,6 +22,8 @@ struct Lexer: Sendable {
     let dialect: ShellDialect
     /// Nothing follows the text: what is unfinished stays so.
     let isFinal: Bool
+    /// Whether the text has ended right after a backslash and a newline.
+    private var endsContinued = false
 
     init(_ input: [UInt8], dialect: ShellDialect, isFinal: Bool) {
         self.input = input
@@ -44,7 +46,10 @@ struct Lexer: Sendable {
 
     mutating func next() throws(SyntaxError) -> Token {
         skipBlanks()
-        guard let byte = peek() else { return .end }
+        guard let byte = peek() else {
+            if endsContinued, !isFinal { throw .incomplete(expecting: nil) }
+            return .end
+        }
         if byte == .newline {
             position += 1
             line += 1
@@ -65,13 +70,19 @@ struct Lexer: Sendable {
                 position += 1
             } else if byte == .backslash, peek(1) == .newline {
                 position += 2
-                line += 1
+                continueLine()
             } else if byte == UInt8(ascii: "#") {
                 while let next = peek(), next != .newline { position += 1 }
             } else {
                 return
             }
         }
+    }
+
+    /// Goes on in the next line, after a backslash and a newline.
+    private mutating func continueLine() {
+        line += 1
+        endsContinued = position == input.count
     }
 
     func starts(with text: [UInt8]) -> Bool {
@@ -119,7 +130,7 @@ struct Lexer: Sendable {
                 return parts.quoted([.backslash])
             }
             position += 2
-            if next == .newline { line += 1 } else { parts.quoted([next]) }
+            if next == .newline { continueLine() } else { parts.quoted([next]) }
         case .singleQuote:
             position += 1
             parts.quoted(try upTo(.singleQuote))

@@ -115,6 +115,7 @@ package final class LabSession {
         let made = try fitting.session(
             seed: recording.seed, pace: recording.pace, spent: recording.spent)
         let before = stay
+        workspace?.forgetSession()
         (workbench, storage, plan) = (fitting, .memory, recording)
         plan.entries = []
         goesOn = !recording.entries.isEmpty
@@ -151,6 +152,7 @@ package final class LabSession {
         (storage, plan, follower) = (stay.storage, stay.plan, stay.follower)
         (outputs, toldEntries, playing) = (stay.outputs, stay.toldEntries, stay.playing)
         (labStart, stepStart) = stay.starts
+        workspace?.forgetSession()
         session.editor.use(editor)
     }
 
