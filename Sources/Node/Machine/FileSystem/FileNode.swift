@@ -27,7 +27,7 @@ struct FileNode: Sendable {
     var mode: UInt16
     var user: Int32 = 0
     var group: Int32 = 0
-    let number: UInt64
+    var number: UInt64
     var modified: SimulatedInstant
 
     init(_ kind: Kind, mode: UInt16, number: UInt64, modified: SimulatedInstant) {
@@ -46,7 +46,7 @@ struct FileNode: Sendable {
     /// The size of all `zeros` files in the tree. **Unit**: bytes.
     var zeroBytes: Int {
         if case .zeros(let count) = kind {
-            count
+            isFromOutside ? 0 : count
         } else {
             entries?.values.reduce(0) { $0 + $1.zeroBytes } ?? 0
         }
@@ -73,6 +73,14 @@ struct FileNode: Sendable {
         kind = .null
         defer { kind = .directory(entries) }
         guard try entries[name]?.change(at: path.dropFirst(), body) != nil else { throw .notFound }
+    }
+
+    /// Sets or removes an entry of a directory.
+    mutating func set(_ name: String, to node: FileNode?) throws(FileError) {
+        guard case .directory(var entries) = kind else { throw .notDirectory }
+        kind = .null
+        entries[name] = node
+        kind = .directory(entries)
     }
 
     /// Makes the whole tree owned and readable by `newGroup`; new files in it inherit that group.
@@ -107,7 +115,8 @@ struct FileNode: Sendable {
             status.size = isInMemory ? 20 * (entries.count + 2) : 4096
             status.diskKiB = isInMemory ? 0 : 4
             status.links = 2
-            for entry in entries.values {
+            // An outside directory that nobody has seen must not show in a number.
+            for entry in entries.values where !entry.isFromOutside {
                 if case .directory = entry.kind { status.links += 1 }
             }
         }

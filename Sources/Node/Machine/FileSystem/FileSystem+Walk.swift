@@ -79,6 +79,7 @@ extension FileSystem {
             names.append(name)
             if keepsTrail { trail.append(step) }
             advance(&step, to: node, named: name, names)
+            if step.node.isFromOutside { step.owner.journal?.noteSeen(step.node.number) }
         }
         if path.utf8.last == UInt8(ascii: "/"), step.node.entries == nil { throw .notDirectory }
         let isAtRoot = step.mountRoot.isEmpty && step.depth == names.count
@@ -132,7 +133,10 @@ extension FileSystem {
             guard let name = parts.popLast(), name != ".", name != ".." else { throw .exists }
             guard name.utf8.count <= 255 else { throw .nameTooLong }
             let parent = try walk(Self.join(parts))
-            guard parent.node.entries != nil else { throw .notDirectory }
+            guard let entries = parent.node.entries else { throw .notDirectory }
+            if let journal = parent.owner.journal, let old = entries[name] {
+                journal.noteSeen(old.number)
+            }
             guard followsLast, case .link(let target)? = parent.node[name]?.kind else {
                 return (parent, name)
             }

@@ -32,6 +32,8 @@ package final class FileSystem: Sendable {
         var postponed: PostponedChanges? = PostponedChanges()
         /// While a postponed change is made, the time at which it was asked for.
         var backdate: SimulatedInstant?
+        var journal: FileJournal?
+        var changeCount = 0
     }
     private let state: Confined<State>
 
@@ -43,10 +45,13 @@ package final class FileSystem: Sendable {
     }
 
     /// A file system with the same files, whose changes are its own; mounts are left out.
+    ///
+    /// It shares the journal: to read a copy is to read the original.
     package init(copying other: FileSystem) {
         simulation = other.simulation
         let root = other.rootNode
         state = Confined(simulation, State(root: root, nextNumber: other.state.value.nextNumber))
+        state.value.journal = other.journal
     }
 
     var mountTable: MountTable {
@@ -59,6 +64,15 @@ package final class FileSystem: Sendable {
         get { state.value.isRootReadOnly }
         set { state.value.isRootReadOnly = newValue }
     }
+
+    /// Where operations on this file system's own files are recorded, also those through a mount.
+    package var journal: FileJournal? {
+        get { state.value.journal }
+        set { state.value.journal = newValue }
+    }
+
+    /// Grows with each change of this file system's own tree.
+    package var changeCount: Int { state.value.changeCount }
 
     /// The root of the tree, whatever is mounted in it. Every read and write starts here.
     var rootNode: FileNode {
@@ -104,7 +118,11 @@ package final class FileSystem: Sendable {
 
     /// The contents of a file.
     package func read(_ path: String) throws(FileError) -> [UInt8] {
-        switch try walk(path).node.kind {
+        let place = try walk(path)
+        if place.node.isFromOutside, place.node.entries == nil {
+            place.owner.journal?.noteRead(place.node)
+        }
+        switch place.node.kind {
         case .file(let bytes): return bytes
         case .generated(let make): return make()
         case .zeros(let count):
@@ -117,7 +135,9 @@ package final class FileSystem: Sendable {
 
     /// The names in a directory, sorted by their bytes; without `.` and `..`.
     package func list(_ path: String) throws(FileError) -> [String] {
-        guard let entries = try walk(path).node.entries else { throw .notDirectory }
+        let place = try walk(path)
+        guard let entries = place.node.entries else { throw .notDirectory }
+        place.owner.journal?.noteListed(place.node)
         return entries.names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
@@ -171,6 +191,9 @@ package final class FileSystem: Sendable {
             return try add(path, .file(bytes), mode: mode ?? 0o644, followsLast: true)
         }
         let now = now
+        if target.isFromOutside { try disown(target, path, keepsContent: !replaces) }
+        var isWritten = false
+        defer { if isWritten { target.owner.journal?.note(.wrote, at: target.path) } }
         try change(target) { node throws(FileError) in
             if replaces, case .zeros = node.kind { node.kind = .file([]) }
             switch node.kind {
@@ -180,7 +203,7 @@ package final class FileSystem: Sendable {
                 let isTooBig = bytes.count > Defaults.fileSizeMaxBytes
                 if isTooBig { bytes.removeLast(bytes.count - Defaults.fileSizeMaxBytes) }
                 node.kind = .file(bytes)
-                node.modified = now
+                (node.modified, isWritten) = (now, true)
                 if let mode { node.mode = mode }
                 if isTooBig { throw .noSpace }
             case .null: break
@@ -190,6 +213,14 @@ package final class FileSystem: Sendable {
             case .link: throw .notFound
             }
         }
+    }
+
+    /// Makes an outside file one of the machine's own, before it is written to: a later read is then
+    /// a read of the outside content only if that is kept.
+    private func disown(_ target: Target, _ path: String, keepsContent: Bool) throws(FileError) {
+        if keepsContent { _ = try read(path) }
+        let number = target.owner.takeNumber()
+        try change(target) { if $0.entries == nil { $0.number = number } }
     }
 
     /// A file whose content is made at each read, as those under `/proc` are.
@@ -215,8 +246,9 @@ package final class FileSystem: Sendable {
     package func copy(_ sourcePath: String, of source: FileSystem, to path: String)
         throws(FileError)
     {
-        let node = try source.walk(sourcePath).node
-        try add(path, node.kind, mode: node.mode)
+        let place = try source.walk(sourcePath)
+        place.owner.journal?.noteRead(place.node)
+        try add(path, place.node.kind, mode: place.node.mode)
     }
 
     /// Replaces a file's content by `count` zeros; returns the file system that has the file.
@@ -255,6 +287,7 @@ package final class FileSystem: Sendable {
     package func remove(_ path: String) throws(FileError) {
         let place = try walk(path, followsLast: false)
         if place.isMountPoint { throw .busy }
+        place.owner.journal?.noteListed(place.node)
         if let entries = place.node.entries, !entries.isEmpty { throw .notEmpty }
         try detach(place)
     }
@@ -274,10 +307,13 @@ package final class FileSystem: Sendable {
         if parent.isReadOnly { throw .readOnly }
         if parent.visible.starts(with: place.visible) { throw .invalid }
         if let old = parent.node[name] {
+            parent.owner.journal?.noteListed(old)
             if let entries = old.entries, !entries.isEmpty { throw .notEmpty }
             if old.number == place.node.number, parent.owner === place.owner { return }
         }
         try detach(place)
+        // Under its new name, the content is no longer the mirror's to bring back.
+        place.owner.journal?.noteRead(place.node)
         try setEntry(name, of: Target(parent), to: place.node)
     }
 
@@ -311,8 +347,10 @@ package final class FileSystem: Sendable {
         var owner: FileSystem
         var path: [String]
         var isReadOnly: Bool
+        var isFromOutside: Bool
 
         init(_ place: Place) {
+            isFromOutside = place.node.isFromOutside
             (owner, path, isReadOnly) = (place.owner, place.path, place.isReadOnly)
         }
     }
@@ -331,9 +369,10 @@ package final class FileSystem: Sendable {
         try target.owner.changeOwn(target.path, body)
     }
 
-    private func changeOwn(
+    func changeOwn(
         _ path: [String], _ body: (inout FileNode) throws(FileError) -> Void
     ) throws(FileError) {
+        state.value.changeCount += 1
         try state.value.root.change(at: path[...], body)
     }
 
@@ -379,11 +418,9 @@ package final class FileSystem: Sendable {
     ) throws(FileError) {
         let now = now
         try directory.owner.changeOwn(directory.path) { parent throws(FileError) in
-            guard case .directory(var entries) = parent.kind else { throw .notDirectory }
-            parent.kind = .null
-            entries[name] = node
-            parent.kind = .directory(entries)
+            try parent.set(name, to: node)
             parent.modified = now
         }
+        directory.owner.journal?.note(node == nil ? .removed : .wrote, at: directory.path + [name])
     }
 }

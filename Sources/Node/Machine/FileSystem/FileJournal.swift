@@ -1,0 +1,93 @@
+package import Simulation
+
+/// Something that a program did to a path.
+package struct FileOperation: Hashable, Sendable {
+    package enum Kind: Hashable, Sendable {
+        /// Made it, changed its content, or moved something there.
+        case wrote
+        /// Removed it with all that was in it, or moved it away.
+        case removed
+    }
+
+    package var kind: Kind
+    /// Relative to the journal's directory, without links: `sub/dow.yaml`.
+    package var name: String
+
+    package init(_ kind: Kind, _ name: String) { (self.kind, self.name) = (kind, name) }
+}
+
+/// What programs have done in one top-level directory of a file system: what they changed, and
+/// which of the `OutsideFile`s there they have seen or read.
+///
+/// An outside file is *seen* once its name or metadata may have reached a program, and *read* once
+/// its content may have. A run is the same without the files that it has not seen, and with zeros in
+/// the place of those that it has not read.
+package final class FileJournal: Sendable {
+    private struct State {
+        var operations: Set<FileOperation> = []
+        var seen: Set<UInt64> = []
+        var read: Set<UInt64> = []
+        var newlyRead: [UInt64] = []
+        var isPaused = false
+    }
+
+    private let directory: String
+    private let state: Confined<State>
+
+    /// `directory` is a name in the root, such as `root`.
+    package init(_ simulation: Simulation, directory: String) {
+        self.directory = directory
+        state = Confined(simulation, State())
+    }
+
+    /// The operations since the last call, each once. **Order**: by name, removals first.
+    package func takeOperations() -> [FileOperation] {
+        defer { state.value.operations = [] }
+        return state.value.operations.sorted {
+            ($0.name, $0.kind == .removed ? 0 : 1) < ($1.name, $1.kind == .removed ? 0 : 1)
+        }
+    }
+
+    /// Whether the outside file with this inode number was seen.
+    package func hasSeen(_ inode: UInt64) -> Bool { state.value.seen.contains(inode) }
+
+    /// Whether the outside file with this inode number was read.
+    package func hasRead(_ inode: UInt64) -> Bool { state.value.read.contains(inode) }
+
+    /// The inode numbers of the outside files that were read for the first time since the last call.
+    package func takeNewlyRead() -> [UInt64] {
+        defer { state.value.newlyRead = [] }
+        return state.value.newlyRead
+    }
+
+    /// Runs `body`, which is not a program of the machine, and records nothing of it.
+    package func unrecorded<Result>(_ body: () -> Result) -> Result {
+        let wasPaused = exchange(&state.value.isPaused, with: true)
+        defer { state.value.isPaused = wasPaused }
+        return body()
+    }
+
+    func note(_ kind: FileOperation.Kind, at path: [String]) {
+        guard path.count > 1, path[0] == directory, !state.value.isPaused else { return }
+        state.value.operations.insert(FileOperation(kind, path.dropFirst().joined(separator: "/")))
+    }
+
+    func noteSeen(_ inode: UInt64) {
+        if inode >= OutsideFile.firstInode, !state.value.isPaused { state.value.seen.insert(inode) }
+    }
+
+    /// Notes that the names in a directory were looked at.
+    func noteListed(_ node: FileNode) {
+        for entry in node.entries?.values ?? [] { noteSeen(entry.number) }
+    }
+
+    /// Notes that a file, or all files of a tree, were read.
+    func noteRead(_ node: FileNode) {
+        guard !state.value.isPaused else { return }
+        noteSeen(node.number)
+        for entry in node.entries?.values ?? [] { noteRead(entry) }
+        if node.isFromOutside, state.value.read.insert(node.number).inserted {
+            state.value.newlyRead.append(node.number)
+        }
+    }
+}
