@@ -193,6 +193,7 @@ let workbench: [Target] =
         testdata: ["testdata"])
     + component(
         "Helm", in: "Workbench", imports: onMachine + ["PublicFiles", "Template"], tests: nil)
+    + component("UserFiles", in: "Workbench")
     + component("Transcript", in: "Workbench", imports: ["Encoding"])
     + component(
         "Cluster", in: "Workbench",
@@ -202,10 +203,13 @@ let workbench: [Target] =
             "Proxy", "Scheduler", "Simulation", "Userland",
             "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
             "CMalloc", "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
+            "UserFiles",
         ], tests: ["ManifestFuzz"])
     + component(
         "Gateway", in: "Workbench",
-        imports: ["API", "APIServer", "Cluster", "Encoding", "PKI", "Simulation", websocket] + nio,
+        imports: [
+            "API", "APIServer", "Cluster", "Encoding", "PKI", "Simulation", "UserFiles", websocket,
+        ] + nio,
         testLibraries: [.product(name: "NIOEmbedded", package: "swift-nio")])
     + component(
         "EtcdGRPC", in: "Workbench",
@@ -222,32 +226,33 @@ let workbench: [Target] =
         imports: [
             "API", "AddOnSupport", "Client", "Cluster", "Encoding", "Etcd", "Etcdctl", "Machine",
             "PKI",
-            "PodNetwork", "Simulation", "Transcript", "Userland",
+            "PodNetwork", "Simulation", "Transcript", "UserFiles", "Userland",
         ], tests: ["TestSupport"], testdata: ["testdata"])
     + component(
         "Labs", in: "Workbench",
         imports: [
             "API", "Cluster", "ContainerRuntime", "Encoding", "Etcdctl", "GoCommandLine", "Kubectl",
-            "Machine", "Session", "Simulation", "Transcript", "Userland",
+            "Machine", "Session", "Simulation", "Transcript", "UserFiles", "Userland",
         ], testdata: ["routes", "testdata"])
     + component(
         "REPL", in: "Workbench",
         imports: [
             "API", "APIServer", "CReadline", "Cluster", "Encoding", "Etcdctl", "Kubectl", "Labs",
             "Machine",
-            "Session", "Simulation", "Userland",
+            "Session", "Simulation", "UserFiles", "Userland",
         ])
     // The labs travel as resources when this package is a dependency of another.
     + component(
         "Commands", in: "Workbench",
         imports: [
             "API", "Cluster", "Encoding", "Labs", "PodNetwork", "REPL", "Session", "Simulation",
-            "Transcript", arguments,
+            "Transcript", "UserFiles", arguments,
         ], tests: nil,
         resources: [.copy("../../../labs"), .copy("../../../transcripts"), .copy("../../../page")])
     + component(
         "Classroom", in: "Workbench",
-        imports: ["API", "Encoding", "Labs", "PKI", "REPL", "Simulation", websocket] + nio)
+        imports: ["API", "Encoding", "Labs", "PKI", "REPL", "Simulation", "UserFiles", websocket]
+            + nio)
     + component(
         "Benchmarks", in: "Workbench",
         imports: [
@@ -267,7 +272,7 @@ let workbench: [Target] =
                 "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
                 "Etcdctl", "Gateway",
                 "Labs", "ManifestFuzz", "PKI", "RaftSimulation", "RequestFuzz", "Session",
-                "Simulation", arguments,
+                "Simulation", "UserFiles", arguments,
             ]),
         .testTarget(
             name: "Material", dependencies: ["Session", "Simulation", "TestSupport"],

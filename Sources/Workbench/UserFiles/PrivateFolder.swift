@@ -1,58 +1,110 @@
 import Foundation
 
-/// A folder for a learner's saved state. Only its owner has access, because typed input may contain
-/// secrets.
+/// A folder of Kubarium's own files. Only its owner has access, because typed input may contain
+/// secrets. A write is whole or absent after a crash.
+///
+/// For a file that the user has made or named, use `FileKeeper`.
 ///
 /// Source: XDG Base Directory Specification, which wants 0700 for folders that are missing.
-struct PrivateFolder {
-    private let path: String
+package struct PrivateFolder: Hashable, Sendable {
+    package let path: String
 
-    init(_ path: String) { self.path = path }
+    /// The folder is made at the first write.
+    package init(_ path: String) { self.path = path }
 
-    /// Replaces a file of the folder, or makes it. A crash leaves the old one.
+    /// A folder inside this one.
+    package func folder(_ name: String) -> PrivateFolder { PrivateFolder("\(path)/\(name)") }
+
+    /// The names in it, sorted, without drafts; none if the folder is missing.
+    package var names: [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [])
+            .filter { !$0.hasPrefix(FilePlace.draftPrefix) }.sorted()
+    }
+
+    /// A file's content; nil if there is no such file.
+    package func read(_ name: String) throws(FileProblem) -> [UInt8]? {
+        do { return try place(name).read()?.contents } catch {
+            if error.isAbsence { return nil }
+            throw error
+        }
+    }
+
+    /// Makes a file, or replaces it without keeping its content: for state that only grows.
+    package func write(_ bytes: [UInt8], to name: String) throws(FileProblem) {
+        try make()
+        try place(name).overwrite(bytes, mode: 0o600)
+    }
+
+    /// Makes a file under the first free `name` of a number from `first` on; returns the number.
     ///
-    /// **Throws** what the system says, as a sentence without the file's name.
-    func write(_ bytes: [UInt8], to name: String) throws(ProgressStore.Failure) {
-        do {
-            try FileManager.default.createDirectory(
-                atPath: path, withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700])
-        } catch { throw ProgressStore.Failure(description: error.localizedDescription) }
-        let temporary = "\(path)/.\(name).\(getpid()).part"
-        unlink(temporary)
-        let file = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw Self.problem() }
-        var rest = bytes[...]
-        while !rest.isEmpty {
-            let count = rest.withUnsafeBytes { Foundation.write(file, $0.baseAddress, $0.count) }
-            if count <= 0 { break }
-            rest = rest.dropFirst(count)
+    /// It never replaces a file, even if another process adds at the same moment.
+    @discardableResult
+    package func add(
+        _ bytes: [UInt8], from first: Int, name: (Int) -> String
+    ) throws(FileProblem) -> Int {
+        try make()
+        var number = first
+        while true {
+            do {
+                try place(name(number)).create(bytes, mode: 0o600)
+                return number
+            } catch {
+                guard error == .system(EEXIST) else { throw error }
+                number += 1
+            }
         }
-        guard rest.isEmpty, close(file) == 0, rename(temporary, "\(path)/\(name)") == 0 else {
-            let problem = Self.problem()
-            unlink(temporary)
-            throw problem
-        }
+    }
+
+    /// Runs `body` while no other process runs one for this folder; at once if it cannot be locked.
+    package func whileLocked<Result>(_ body: () -> Result) -> Result {
+        try? make()
+        let handle = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        guard handle >= 0 else { return body() }
+        // A process that was forked meanwhile shares the lock, so closing would not release it.
+        defer { (_, _) = (flock(handle, LOCK_UN), close(handle)) }
+        while flock(handle, LOCK_EX) != 0, errno == EINTR {}
+        return body()
     }
 
     /// Takes from others what earlier versions of Kubarium let them read.
     ///
-    /// The folder itself is protected only if it holds nothing but `names`: `$KUBARIUM_STATE` may be a
-    /// folder that has other uses.
-    func protect(names: Set<String>) {
-        let present = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        if Set(present).isSubset(of: names) { Self.protect(path, S_IFDIR, 0o700) }
-        for name in present where names.contains(name) {
+    /// The folder itself is protected only if it holds nothing but `own` names: `$KUBARIUM_STATE` may
+    /// be a folder that has other uses.
+    package func protect(names own: Set<String>) {
+        let present = names
+        if own.isSuperset(of: present) { Self.protect(path, S_IFDIR, 0o700) }
+        for name in present where own.contains(name) {
             Self.protect("\(path)/\(name)", S_IFREG, 0o600)
         }
     }
 
     /// The same for a folder that only Kubarium uses.
-    func protectAll() {
-        Self.protect(path, S_IFDIR, 0o700)
-        for name in (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [] {
-            Self.protect("\(path)/\(name)", S_IFREG, 0o600)
-        }
+    package func protectAll() { protect(names: Set(names)) }
+
+    /// The place of a file. **Throws** if the folder cannot be opened.
+    package func place(_ name: String) throws(FileProblem) -> FilePlace {
+        let folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        guard folder >= 0 else { throw .last }
+        return FilePlace(folder: folder, name: name, path: "\(path)/\(name)")
+    }
+
+    /// Whether the folder is there and this user's. Anybody can take a name in `/tmp`.
+    var isOwn: Bool {
+        var status = stat()
+        return lstat(path, &status) == 0 && status.st_uid == geteuid()
+    }
+
+    func size(of name: String) -> Int? {
+        var status = stat()
+        return lstat("\(path)/\(name)", &status) == 0 ? status.st_size : nil
+    }
+
+    /// Makes the folder and those around it.
+    func make() throws(FileProblem) {
+        if mkdir(path, 0o700) == 0 || errno == EEXIST { return }
+        guard errno == ENOENT, !path.isEmpty else { throw .last }
+        try PrivateFolder(URL(fileURLWithPath: path).deletingLastPathComponent().path).make()
+        guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw .last }
     }
 
     private static func protect(_ path: String, _ kind: mode_t, _ mode: mode_t) {
@@ -61,9 +113,5 @@ struct PrivateFolder {
             status.st_uid == geteuid(), status.st_mode & 0o077 != 0
         else { return }
         chmod(path, mode)
-    }
-
-    private static func problem() -> ProgressStore.Failure {
-        ProgressStore.Failure(description: String(cString: strerror(errno)).lowercased())
     }
 }

@@ -1,0 +1,63 @@
+import Foundation
+
+/// The only code that removes or replaces a user's file. Make one for each command.
+///
+/// **Invariants**
+/// 1. A file's content is in the trash before the file changes. If the trash cannot take it, the
+///    file stays as it is.
+/// 2. What one keeper has put into the trash never has to make room for more of its own.
+/// 3. Only regular files are changed, never links, pipes or devices.
+///
+/// The one exception to 1 is `superseding`: a caller that saves the same work again and again
+/// names the bytes that it wrote last, and exactly those bytes are not kept.
+package struct FileKeeper {
+    private var batch: Trash.Batch
+
+    /// `cause` is the command that `kubarium restore` shows beside each content.
+    package init(cause: String, trash: Trash = .standard) {
+        batch = Trash.Batch(trash, cause: cause)
+    }
+
+    /// Makes the file or replaces it. Without a `mode` it keeps its own.
+    package mutating func write(
+        _ bytes: [UInt8], to place: FilePlace, mode: UInt32? = nil, superseding own: [UInt8]? = nil
+    ) throws(FileProblem) {
+        guard let old = try present(at: place) else { return try place.create(bytes, mode: mode) }
+        if old.contents != bytes, old.contents != own { try keep(old, from: place.path) }
+        do { try place.overwrite(bytes, mode: mode) } catch {
+            // The folder takes no new files, or the file is mounted into a container.
+            let isFixed = [EACCES, EPERM, EROFS, EBUSY].contains { error == .system($0) }
+            guard isFixed, place.isNamedByUser else { throw error }
+            try place.overwriteInPlace(bytes, mode: mode)
+        }
+    }
+
+    /// Removes the file, if there is one.
+    package mutating func remove(
+        _ place: FilePlace, superseding own: [UInt8]? = nil
+    ) throws(FileProblem) {
+        guard let old = try present(at: place) else { return }
+        if old.contents != own { try keep(old, from: place.path) }
+        try place.unlink()
+    }
+
+    /// Removes a folder. **Throws** unless it is empty.
+    package func removeEmptyFolder(_ place: FilePlace) throws(FileProblem) {
+        try place.unlink(isFolder: true)
+    }
+
+    /// Puts content into the trash that belongs at `path` and is about to be dropped elsewhere.
+    package mutating func keep(_ contents: [UInt8], from path: String) throws(FileProblem) {
+        try keep(FilePlace.File(contents: contents, mode: 0o644), from: path)
+    }
+
+    private mutating func keep(_ file: FilePlace.File, from path: String) throws(FileProblem) {
+        do { try batch.add(file, from: path) } catch { throw .notKept(error) }
+    }
+
+    private func present(at place: FilePlace) throws(FileProblem) -> FilePlace.File? {
+        do { return try place.read(limit: batch.limits.bytes) } catch {
+            throw error == .tooBig ? .notKept(.tooBig) : error
+        }
+    }
+}

@@ -1,0 +1,73 @@
+import Foundation
+
+/// The system calls that change a file. They keep nothing, so only this module may call them.
+///
+/// A file is written as a draft beside its place and then renamed: a crash leaves the old file or
+/// the new one, and a hard link elsewhere keeps its content.
+extension FilePlace {
+    /// How the names of drafts begin.
+    package static let draftPrefix = ".kubarium-"
+
+    /// Puts `bytes` in the place of whatever file is there, which passes on its owner.
+    ///
+    /// Without a `mode` a file keeps its own, and a new one gets what the umask leaves.
+    func overwrite(_ bytes: [UInt8], mode: UInt32?) throws(FileProblem) {
+        let old = status
+        let draft = try draft(bytes, mode: mode ?? old.map { $0.st_mode & 0o777 })
+        if let old, old.st_uid != geteuid() {
+            _ = fchownat(folder, draft, old.st_uid, old.st_gid, 0)
+        }
+        if renameat(folder, draft, folder, name) == 0 { return }
+        defer { unlinkat(folder, draft, 0) }
+        throw .last
+    }
+
+    /// Makes the file. **Throws** `EEXIST` if the name is taken, even by a link.
+    func create(_ bytes: [UInt8], mode: UInt32?) throws(FileProblem) {
+        let draft = try draft(bytes, mode: mode)
+        defer { unlinkat(folder, draft, 0) }
+        if linkat(folder, draft, folder, name, 0) == 0 { return }
+        guard errno != EEXIST, status == nil else { throw .system(EEXIST) }
+        // FAT and some shared folders have no hard links.
+        guard renameat(folder, draft, folder, name) == 0 else { throw .last }
+    }
+
+    /// Writes into the file that is there, for a folder that takes no draft.
+    func overwriteInPlace(_ bytes: [UInt8], mode: UInt32?) throws(FileProblem) {
+        try fill(name, bytes, flags: O_TRUNC, mode: mode)
+    }
+
+    /// Removes the file, or with `isFolder` the empty folder.
+    func unlink(isFolder: Bool = false) throws(FileProblem) {
+        guard unlinkat(folder, name, isFolder ? AT_REMOVEDIR : 0) == 0 else { throw .last }
+    }
+
+    private func draft(_ bytes: [UInt8], mode: UInt32?) throws(FileProblem) -> String {
+        let draft = "\(Self.draftPrefix)\(getpid())-\(pthread_self()).part"
+        unlinkat(folder, draft, 0)
+        do { try fill(draft, bytes, flags: O_CREAT | O_EXCL, mode: mode) } catch {
+            unlinkat(folder, draft, 0)
+            throw error
+        }
+        return draft
+    }
+
+    private func fill(
+        _ name: String, _ bytes: [UInt8], flags: Int32, mode: UInt32?
+    ) throws(FileProblem) {
+        let handle = openat(folder, name, O_WRONLY | O_NOFOLLOW | O_CLOEXEC | flags, mode ?? 0o666)
+        guard handle >= 0 else { throw .last }
+        defer { close(handle) }
+        // Some file systems have no modes.
+        if let mode { fchmod(handle, mode) }
+        var rest = bytes[...]
+        while !rest.isEmpty {
+            let count = rest.withUnsafeBytes { write(handle, $0.baseAddress, $0.count) }
+            if count < 0, errno == EINTR { continue }
+            guard count > 0 else { throw .last }
+            rest = rest.dropFirst(count)
+        }
+        // Without this, a power cut can leave the new name with an empty file.
+        guard fdatasync(handle) == 0 || errno == EINVAL else { throw .last }
+    }
+}

@@ -1,0 +1,103 @@
+import Foundation
+
+/// A name in an open folder. Whatever happens to the path meanwhile, it stays in that folder.
+///
+/// Only regular files are read; a pipe or a device is never waited for.
+package final class FilePlace: Sendable {
+    /// The absolute path, for messages and the trash.
+    package let path: String
+    let folder: Int32
+    let name: String
+    /// Whether the user named this very file, so that it may be written in place if need be.
+    let isNamedByUser: Bool
+
+    /// A regular file's content and permission bits.
+    package struct File: Hashable, Sendable {
+        package var contents: [UInt8]
+        package var mode: UInt32
+    }
+
+    /// Takes over the descriptor `folder`.
+    init(folder: Int32, name: String, path: String, isNamedByUser: Bool = false) {
+        (self.folder, self.name, self.path) = (folder, name, path)
+        self.isNamedByUser = isNamedByUser
+    }
+
+    /// The place of a path that the user has named; links are followed.
+    ///
+    /// **Throws** if its folder cannot be opened.
+    package convenience init(path: String) throws(FileProblem) {
+        let url = URL(fileURLWithPath: Self.realPath(path) ?? path)
+        guard let parent = Self.realPath(url.deletingLastPathComponent().path) else { throw .last }
+        let folder = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        guard folder >= 0 else { throw .last }
+        let name = url.lastPathComponent
+        self.init(
+            folder: folder, name: name, path: (parent == "/" ? "" : parent) + "/" + name,
+            isNamedByUser: true)
+    }
+
+    deinit { close(folder) }
+
+    /// `path` without links; nil if it leads nowhere.
+    static func realPath(_ path: String) -> String? {
+        guard let real = realpath(path, nil) else { return nil }
+        defer { free(real) }
+        return String(cString: real)
+    }
+
+    /// What is there, the link itself if it is one; nil if nothing is.
+    var status: stat? {
+        var status = stat()
+        return fstatat(folder, name, &status, AT_SYMLINK_NOFOLLOW) == 0 ? status : nil
+    }
+
+    /// Whether a new file can be made beside this one.
+    package var isInWritableFolder: Bool { faccessat(folder, ".", W_OK, 0) == 0 }
+
+    /// Whether a regular file is there that has no other name anywhere (no hard link).
+    package var hasOneName: Bool {
+        status.map { $0.st_mode & S_IFMT == S_IFREG && $0.st_nlink == 1 } ?? false
+    }
+
+    /// The file; nil if there is none. **Throws** `.tooBig` if it has more than `limit` bytes.
+    package func read(limit: Int = .max) throws(FileProblem) -> File? {
+        try withFile { handle, status throws(FileProblem) in
+            guard status.st_size <= limit else { throw .tooBig }
+            let contents = try Self.bytes(of: handle, atMost: limit == .max ? limit : limit + 1)
+            guard contents.count <= limit else { throw .tooBig }
+            return File(contents: contents, mode: status.st_mode & 0o777)
+        }
+    }
+
+    /// The first `count` bytes of the file; nil if there is none.
+    package func head(_ count: Int) throws(FileProblem) -> [UInt8]? {
+        try withFile { handle, _ throws(FileProblem) in try Self.bytes(of: handle, atMost: count) }
+    }
+
+    private func withFile<Result>(
+        _ body: (Int32, stat) throws(FileProblem) -> Result
+    ) throws(FileProblem) -> Result? {
+        let handle = openat(folder, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
+        if handle < 0, errno == ENOENT { return nil }
+        guard handle >= 0 else { throw .last }
+        defer { close(handle) }
+        var status = stat()
+        guard fstat(handle, &status) == 0 else { throw .last }
+        guard status.st_mode & S_IFMT == S_IFREG else { throw .notAFile }
+        return try body(handle, status)
+    }
+
+    private static func bytes(of handle: Int32, atMost limit: Int) throws(FileProblem) -> [UInt8] {
+        var bytes: [UInt8] = []
+        var buffer = [UInt8](repeating: 0, count: min(limit, 1 << 16))
+        while bytes.count < limit {
+            let count = Foundation.read(handle, &buffer, min(buffer.count, limit - bytes.count))
+            if count < 0, errno == EINTR { continue }
+            if count < 0 { throw .last }
+            if count == 0 { break }
+            bytes += buffer.prefix(count)
+        }
+        return bytes
+    }
+}

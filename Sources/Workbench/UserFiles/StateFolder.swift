@@ -1,0 +1,13 @@
+/// The folder in which a learner's progress, attempts, history and trash lie between runs.
+package enum StateFolder {
+    /// `$KUBARIUM_STATE`, `$XDG_STATE_HOME/kubarium`, or `~/.local/state/kubarium`; nil without any.
+    package static func path(environment: [String: String]) -> String? {
+        if let folder = environment["KUBARIUM_STATE"], !folder.isEmpty { return folder }
+        // Relative paths are to be ignored. Source: XDG Base Directory Specification.
+        if let state = environment["XDG_STATE_HOME"], state.hasPrefix("/") {
+            return state + "/kubarium"
+        }
+        guard let home = environment["HOME"], !home.isEmpty else { return nil }
+        return home + "/.local/state/kubarium"
+    }
+}

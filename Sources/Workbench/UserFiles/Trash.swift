@@ -1,0 +1,144 @@
+import Foundation
+
+/// The earlier contents of the files that `FileKeeper` has removed or replaced.
+///
+/// An entry is one private file, named by a number that grows:
+/// ```
+/// kubarium-trash 1 NUL /home/ann/w/notes.txt NUL 644 NUL rm notes.txt NUL the content
+/// ```
+/// Past a limit the oldest entries go. If the first folder cannot be written, the next one is used.
+package struct Trash: Sendable {
+    /// How much a trash holds.
+    package struct Limits: Sendable {
+        /// **Unit**: bytes.
+        package var bytes = 256 << 20
+        package var entries = 10_000
+
+        package init() {}
+    }
+
+    /// One earlier content.
+    package struct Entry: Hashable, Sendable {
+        package let number: Int
+        /// Where the file was; absolute.
+        package let path: String
+        package let mode: UInt32
+        /// The command that removed or replaced it.
+        package let cause: String
+        /// **Unit**: bytes.
+        package let size: Int
+        fileprivate let folder: PrivateFolder
+    }
+
+    private static let magic = "kubarium-trash 1"
+    /// A path has at most 4096 bytes, and a cause is cut at `causeBytes`.
+    private static let (headBytes, causeBytes) = (5000, 200)
+
+    private let folders: [PrivateFolder]
+    private let limits: Limits
+
+    package init(folders: [String], limits: Limits = Limits()) {
+        (self.folders, self.limits) = (folders.map { PrivateFolder($0) }, limits)
+    }
+
+    /// `trash` in the folder of state; where that cannot be written, a folder for temporary files.
+    package static var standard: Trash {
+        let environment = ProcessInfo.processInfo.environment
+        let state = StateFolder.path(environment: environment).map { $0 + "/trash" }
+        let temporary = FileManager.default.temporaryDirectory.path + "/kubarium-trash-\(geteuid())"
+        return Trash(folders: (state.map { [$0] } ?? []) + [temporary])
+    }
+
+    /// **Order**: oldest first.
+    package var entries: [Entry] {
+        folders.filter(\.isOwn).flatMap { folder in
+            Self.numbers(in: folder).compactMap { Self.entry($0, in: folder) }
+        }.sorted { $0.number < $1.number }
+    }
+
+    /// The content that `entry` stands for.
+    package func contents(of entry: Entry) throws(FileProblem) -> [UInt8] {
+        guard let bytes = try entry.folder.read(String(entry.number)) else { throw .system(ENOENT) }
+        return bytes.suffix(entry.size)
+    }
+
+    private static func numbers(in folder: PrivateFolder) -> [Int] {
+        folder.names.compactMap { Int($0) }.sorted()
+    }
+
+    private static func entry(_ number: Int, in folder: PrivateFolder) -> Entry? {
+        guard let place = try? folder.place(String(number)), let status = place.status,
+            let head = try? place.head(headBytes)
+        else { return nil }
+        let parts = head.split(separator: 0, maxSplits: 4, omittingEmptySubsequences: false)
+        let texts = parts.prefix(4).map { String(decoding: $0, as: UTF8.self) }
+        guard parts.count == 5, texts[0] == magic, let mode = UInt32(texts[2], radix: 8) else {
+            return nil
+        }
+        return Entry(
+            number: number, path: texts[1], mode: mode, cause: texts[3],
+            size: status.st_size - parts[4].startIndex, folder: folder)
+    }
+
+    /// The additions of one command. It lists the trash once, however many files it adds.
+    struct Batch {
+        private let trash: Trash
+        private let cause: String
+        private var stocks: [PrivateFolder: Stock] = [:]
+        private lazy var lastNumber = trash.folders.flatMap(Trash.numbers).max() ?? 0
+
+        var limits: Limits { trash.limits }
+
+        init(_ trash: Trash, cause: String) {
+            let shortened = cause.utf8.filter { $0 != 0 }.prefix(Trash.causeBytes)
+            (self.trash, self.cause) = (trash, String(decoding: shortened, as: UTF8.self))
+        }
+
+        /// **Throws** `.tooBig` if only this batch's own entries could make room.
+        mutating func add(_ file: FilePlace.File, from path: String) throws(FileProblem) {
+            let head = [Trash.magic, path, String(file.mode, radix: 8), cause]
+            let bytes = head.flatMap { $0.utf8 + [0] } + file.contents
+            var first: FileProblem?
+            for folder in trash.folders {
+                do { return try add(bytes, to: folder) } catch {
+                    if error == .tooBig { throw error }
+                    first = first ?? error
+                }
+            }
+            throw first ?? .system(ENOENT)
+        }
+
+        private mutating func add(_ bytes: [UInt8], to folder: PrivateFolder) throws(FileProblem) {
+            try folder.make()
+            guard folder.isOwn else { throw .system(EACCES) }
+            var stock = stocks.removeValue(forKey: folder) ?? Stock(folder)
+            defer { stocks[folder] = stock }
+            guard stock.own.bytes + bytes.count <= limits.bytes, stock.own.count < limits.entries
+            else { throw .tooBig }
+            lastNumber = try folder.add(bytes, from: lastNumber + 1) { String($0) }
+            stock.own = (stock.own.count + 1, stock.own.bytes + bytes.count)
+            stock.dropOldest(in: folder, downTo: limits)
+        }
+    }
+
+    /// What one folder holds: the entries of earlier commands, and the sum of the batch's own.
+    private struct Stock {
+        var own = (count: 0, bytes: 0)
+        private var older: ArraySlice<(number: Int, bytes: Int)>
+        private var olderBytes: Int
+
+        init(_ folder: PrivateFolder) {
+            older = Trash.numbers(in: folder).map { ($0, folder.size(of: String($0)) ?? 0) }[...]
+            olderBytes = older.reduce(0) { $0 + $1.bytes }
+        }
+
+        mutating func dropOldest(in folder: PrivateFolder, downTo limits: Limits) {
+            while olderBytes + own.bytes > limits.bytes || older.count + own.count > limits.entries,
+                let oldest = older.popFirst()
+            {
+                try? folder.place(String(oldest.number)).unlink()
+                olderBytes -= oldest.bytes
+            }
+        }
+    }
+}
