@@ -1,3 +1,4 @@
+import Encoding
 package import Simulation
 
 /// Something that a program did to a path.
