@@ -30,6 +30,24 @@ struct ShellLimitTests {
         #expect(start.duration(to: machine.simulation.now) < .milliseconds(100))
     }
 
+    @Test(
+        "a script that runs itself is refused at once",
+        arguments: ["bash b.sh", "exec bash b.sh", "sh -c \"bash b.sh\"", "env bash b.sh"])
+    func endlessScript(line: String) throws {
+        let machine = try ShellMachine()
+        let start = machine.simulation.now
+        let printed = try machine.transcript("echo '\(line)' > b.sh; bash b.sh; echo $?")
+        #expect(printed.contains("nesting level exceeded") || printed.contains("fork"))
+        #expect(!printed.hasSuffix("\n0\n"))
+        #expect(start.duration(to: machine.simulation.now) < .seconds(1))
+    }
+
+    @Test("a script that sleeps may execute itself any number of times")
+    func restartingScript() throws {
+        let script = "sleep 1; [ $1 = 300 ] && exit 7; exec sh b.sh $(($1 + 1))"
+        #expect(try ShellMachine().transcript("echo '\(script)' > b.sh; sh b.sh 1") == "[7]\n")
+    }
+
     @Test("work counts while somebody waits for it, not in the background")
     func workTime() throws {
         let machine = try ShellMachine()

@@ -194,12 +194,18 @@ final class Interpreter: Sendable {
     func replace(
         with executable: Executable, environment: [String: String], _ io: Descriptors
     ) async throws -> Int32 {
-
+        let chain = ExecChain.current.extended(at: process.simulation.now)
+        guard chain.length <= ShellLimits.callDepth else {
+            throw ShellFailure(
+                "\(executable.arguments.first ?? ""): maximum script nesting level exceeded "
+                    + "(\(ShellLimits.callDepth))", status: 1)
+        }
         process.machine.processes.rename(process.id, executable.arguments)
         let same = Process(
             process, executing: executable.arguments,
             environment: Environment(sorting: environment), streams: io.streams)
-        throw Unwind.exit(await same.run(executable.program))
+        throw Unwind.exit(
+            await ExecChain.$current.withValue(chain) { await same.run(executable.program) })
     }
 
     /// Finds the program that a command names.

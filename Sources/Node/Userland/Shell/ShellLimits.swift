@@ -9,8 +9,10 @@ enum ShellLimits {
     static let builtin: Duration = .microseconds(20)
     /// Nesting of commands, substitutions and quotes that the parser follows.
     static let parserDepth = 60
-    /// Functions that call functions, `eval` and `.` included.
+    /// Functions that call functions, `eval` and `.` included; and scripts that end in a script.
     static let callDepth = 200
+    /// A program that has run for this long before it executes another starts a new `ExecChain`.
+    static let execPause: Duration = .milliseconds(100)
     /// Subshells within subshells.
     static let subshellDepth = 50
     /// **Unit**: bytes that one word may expand to.
