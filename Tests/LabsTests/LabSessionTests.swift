@@ -3,6 +3,7 @@ import Session
 import Synchronization
 import Testing
 import Transcript
+import UserFiles
 
 @testable import Labs
 
@@ -90,7 +91,8 @@ private final class Bench {
     ) throws -> LabSession {
         try LabSession(
             LabWorkbench(library: library, texts: Texts(.english)), recording: recording,
-            workspace: Workspace(path: folder.path + "/work"),
+            workspace: Workspace(
+                path: folder.path + "/work", trash: Trash(folders: [folder.path + "/trash"])),
             store: ProgressStore(folder: folder.path + "/state")
         ) { [screen] in screen.show($0) }
     }
@@ -140,7 +142,7 @@ struct LabSessionTests {
             #expect(bench.type(word).contains("no lab is open"), "\(word)")
         }
         #expect(bench.type("undo").contains("no command to take back"))
-        #expect(bench.type("undo x", "reset it").contains("usage: reset [lab]"))
+        #expect(bench.type("undo x", "reset it").contains("usage: reset [lab | cluster]"))
         #expect(bench.type("save").contains("usage: save FILE"))
         #expect(bench.type("lab 77").contains("there is no lab 77"))
         #expect(bench.type("hint a b").contains("one word at most"))
@@ -235,7 +237,7 @@ struct LabSessionTests {
         #expect(bench.work("kept") == "x\n")
         bench.type("kubectl delete cm prices")
         #expect(bench.type("reset").contains("taken back (2): back at the start of step look"))
-        #expect(bench.work("kept") == nil)
+        #expect(bench.work("kept") == "x\n")
         #expect(bench.type("ls; kubectl get cm prices").contains("prices   1"))
         // Of two files only the command's own is taken back, not what came from outside.
         try "mine\n".write(
@@ -300,10 +302,12 @@ struct LabSessionTests {
         #expect(skipped.contains("step price done"))
         // Another day.
         let lab = try bench.library.lab("9")
-        let kept = try bench.store.session(of: lab)
-        #expect(kept == bench.labSession.recording)
-        try bench.open(kept)
-        #expect(bench.labSession.recording == kept)
+        let attempts = bench.store.attempts(at: lab)
+        let kept = try attempts.session(#require(attempts.unfinished))
+        #expect(kept.recording == bench.labSession.recording)
+        try bench.open(kept.recording)
+        bench.labSession.resume(kept)
+        #expect(bench.labSession.recording == kept.recording)
         let report = bench.type("progress")
         #expect(report.contains("with solution 0/4 points"))
         #expect(report.contains("## 0/10 points"))
@@ -312,7 +316,7 @@ struct LabSessionTests {
         #expect(bench.type("skip").contains("lab 09-prices is done"))
         #expect(bench.type("skip").contains("no step is open"))
         #expect(bench.type("progress").contains("* 09-prices"))
-        #expect(!bench.store.hasSession(of: lab))
+        #expect(attempts.unfinished == nil)
         #expect(bench.type("save p/../mine.proof").contains("not a file below"))
         #expect(bench.type("save mine.proof").contains("saved"))
         let proof = try #require(bench.work("mine.proof"))
@@ -393,12 +397,12 @@ struct ProgressStoreTests {
             var book = ProgressBook()
             book.note(.shown, "a", of: "1")
             book.note(.done, "b", of: "1")
-            #expect(store.merge(book) == nil)
+            #expect(try store.merge(book) == nil)
             var other = ProgressBook()
             other.note(.done, "a", of: "1")
             other.note(.shown, "b", of: "1")
             other.note(.shown, "c", of: "2")
-            #expect(store.merge(other) == nil)
+            #expect(try store.merge(other) == nil)
             let all = store.load().book
             #expect(all.labs == ["1": ["a": .done, "b": .done], "2": ["c": .shown]])
             #expect(try ProgressBook(parsing: all.rendered) == all)
@@ -416,7 +420,7 @@ struct ProgressStoreTests {
         ])
     func damaged(_ text: String) throws {
         try withStore { store, file in
-            #expect(store.merge(ProgressBook()) == nil)
+            #expect(try store.merge(ProgressBook()) == nil)
             try FileManager.default.createDirectory(
                 atPath: String(file.dropLast(14)), withIntermediateDirectories: true)
             try text.write(toFile: file, atomically: true, encoding: .utf8)
@@ -451,8 +455,12 @@ struct ProgressStoreTests {
                 "title: T\n\n", file: "lab.md", name: "09-t", transcript: Transcript())
             var book = ProgressBook()
             book.note(.done, "a", of: "1")
-            #expect(store.keep(SessionRecording(seed: 1), for: lab) == nil)
-            #expect(store.merge(book) == nil)
+            _ = try store.attempts(at: lab).save(
+                SessionRecording(seed: 1), Attempts.Summary(), mirror: nil, as: nil)
+            #expect(try ["/attempts", "/attempts/09-t/1.session"].map(mode) == [0o700, 0o600])
+            // Where releases 1 and 2 kept a session.
+            try PrivateFolder(folder + "/sessions").write([], to: "09-t.session")
+            #expect(try store.merge(book) == nil)
             try check()
             try open()
             _ = store.load()
@@ -471,14 +479,18 @@ struct ProgressStoreTests {
     func unwritable() throws {
         var book = ProgressBook()
         book.note(.done, "a", of: "1")
-        let problem = ProgressStore(folder: "/dev/null/state").merge(book)
-        #expect(problem?.contains("/dev/null/state/progress.json cannot be written") == true)
+        let problem = #expect(throws: ProgressStore.Failure.self) {
+            try ProgressStore(folder: "/dev/null/state").merge(book)
+        }
+        #expect(
+            problem?.description.contains("cannot be saved in /dev/null/state: not a directory")
+                == true)
     }
 
     @Test("the environment says where")
     func places() {
         func folder(_ environment: [String: String]) -> String? {
-            ProgressStore.folder(environment: environment)
+            StateFolder.path(environment: environment)
         }
         #expect(folder(["HOME": "/h"]) == "/h/.local/state/kubarium")
         #expect(folder(["HOME": "/h", "XDG_STATE_HOME": "/s"]) == "/s/kubarium")

@@ -2,6 +2,7 @@ import Foundation
 import Machine
 import Simulation
 import Testing
+import UserFiles
 
 @testable import Session
 
@@ -20,28 +21,27 @@ struct WorkspaceTests {
         try "secret".write(toFile: base + "/outside/file", atomically: true, encoding: .utf8)
         let files = FileSystem(Simulation(seed: 1))
         try files.makeDirectory("/root", withParents: true)
+        files.journal = FileJournal(Simulation(seed: 1), directory: "root")
         try body(base + "/work", base + "/outside", files)
         #expect(try String(contentsOfFile: base + "/outside/file", encoding: .utf8) == "secret")
         #expect(try manager.contentsOfDirectory(atPath: base + "/outside") == ["file"])
     }
 
+    private func open(_ folder: String) throws -> Workspace {
+        try Workspace(path: folder, trash: Trash(folders: [folder + "/../trash"]))
+    }
+
+    /// What happens after a command; gives what is said.
+    private func giveOut(_ mirror: inout Mirror, _ files: FileSystem) -> [String] {
+        mirror.carryOut(files.journal?.takeOperations() ?? [], from: files, cause: "")
+        return mirror.takeNotes()
+    }
+
     /// What happens around a typed line: changes go out, then in; gives what is said.
-    private func exchange(
-        _ workspace: inout Workspace, _ files: FileSystem
-    ) throws -> [String] {
-        workspace.exportFiles(from: files)
-        let changes = workspace.takeChanges()
-        for case .file(let path, let contents) in changes {
-            guard let contents else {
-                try? files.remove(path)
-                continue
-            }
-            let folder = path.split(separator: "/").dropLast().joined(separator: "/")
-            try files.makeDirectory("/" + folder, withParents: true)
-            try? files.write(path, contents)
-        }
-        workspace.took(changes, into: files)
-        return workspace.takeNotes()
+    private func exchange(_ mirror: inout Mirror, _ files: FileSystem) throws -> [String] {
+        let notes = giveOut(&mirror, files)
+        mirror.takeIn(to: files) { try? files.take($1, at: $0, inode: OutsideFile.firstInode) }
+        return notes + mirror.takeNotes()
     }
 
     private func put(_ text: String, _ path: String) throws {
@@ -61,15 +61,14 @@ struct WorkspaceTests {
                     FileManager.default.createFile(
                         atPath: "\(folder)/f\(10000 + number)", contents: nil))
             }
-            var workspace = try Workspace(path: folder)
-            let notes = try exchange(&workspace, files)
+            var mirror = Mirror(try open(folder))
+            let notes = try exchange(&mirror, files)
             #expect(notes.count == 1)
             #expect(notes.first?.contains("f12000, f12001 of the workspace") == true, "\(notes)")
             // One sorts first, one last, one has the name of a file that the session does not see.
             for name in ["a", "z", "f12001"] { try files.write("/root/\(name)", [65]) }
-            workspace.exportFiles(from: files)
-            #expect(workspace.takeNotes().map { $0.prefix(21) } == ["f12001 is not written"])
-            #expect(try exchange(&workspace, files).isEmpty)
+            #expect(giveOut(&mirror, files).map { $0.prefix(21) } == ["f12001 is not written"])
+            #expect(try exchange(&mirror, files).isEmpty)
             let names = try FileManager.default.contentsOfDirectory(atPath: folder)
             #expect(names.count == count + 2)
             #expect(text(folder + "/a") == "A" && text(folder + "/z") == "A")
@@ -83,22 +82,22 @@ struct WorkspaceTests {
         try withFolders { folder, _, files in
             let contents = Data(count: Defaults.workspaceFileBytes + 1)
             try contents.write(to: URL(fileURLWithPath: folder + "/backup.db"))
-            var workspace = try Workspace(path: folder)
-            let notes = try exchange(&workspace, files)
+            var mirror = Mirror(try open(folder))
+            let notes = try exchange(&mirror, files)
             #expect(notes.first?.hasPrefix("not in the session: backup.db of") == true, "\(notes)")
             try files.write("/root/backup.db", [65])
-            let problems = try exchange(&workspace, files)
+            let problems = try exchange(&mirror, files)
             #expect(problems.first?.hasPrefix("backup.db is not written") == true, "\(problems)")
-            #expect(try exchange(&workspace, files).isEmpty)
-            #expect(workspace.prepareForEditor("backup.db", [65]) == nil)
+            #expect(try exchange(&mirror, files).isEmpty)
+            #expect(mirror.workspace.prepareForEditor("backup.db", [65]) == nil)
             try files.remove("/root/backup.db")
-            #expect(try exchange(&workspace, files).isEmpty)
+            #expect(try exchange(&mirror, files).isEmpty)
             #expect(FileManager.default.contents(atPath: folder + "/backup.db") == contents)
             // A file of the session that has grown too big leaves the old one in the folder.
             try files.write("/root/log", [65])
-            #expect(try exchange(&workspace, files).isEmpty)
+            #expect(try exchange(&mirror, files).isEmpty)
             try files.write("/root/log", [UInt8](contents))
-            #expect(try exchange(&workspace, files).count == 1)
+            #expect(try exchange(&mirror, files).count == 1)
             #expect(text(folder + "/log") == "A")
         }
     }
@@ -107,19 +106,19 @@ struct WorkspaceTests {
     func bothChanged() throws {
         try withFolders { folder, _, files in
             try put("old", folder + "/dow.yaml")
-            var workspace = try Workspace(path: folder)
-            #expect(try exchange(&workspace, files).isEmpty)
+            var mirror = Mirror(try open(folder))
+            #expect(try exchange(&mirror, files).isEmpty)
             for number in 1...2 {
                 try put("theirs \(number)", folder + "/dow.yaml")
                 try files.write("/root/dow.yaml", Array("ours \(number)".utf8))
-                let notes = try exchange(&workspace, files)
+                let notes = try exchange(&mirror, files)
                 #expect(notes.first?.contains("dow.yaml.from-session") == true, "\(notes)")
             }
             #expect(text(folder + "/dow.yaml") == "theirs 2")
             #expect(text(folder + "/dow.yaml.from-session") == "ours 1")
             #expect(text(folder + "/dow.yaml.from-session-2") == "ours 2")
             #expect(try files.read("/root/dow.yaml") == Array("theirs 2".utf8))
-            #expect(try exchange(&workspace, files).isEmpty)
+            #expect(try exchange(&mirror, files).isEmpty)
         }
     }
 
@@ -127,13 +126,13 @@ struct WorkspaceTests {
     func removedAndChanged() throws {
         try withFolders { folder, _, files in
             for name in ["a", "b"] { try put("old", "\(folder)/\(name)") }
-            var workspace = try Workspace(path: folder)
-            #expect(try exchange(&workspace, files).isEmpty)
+            var mirror = Mirror(try open(folder))
+            #expect(try exchange(&mirror, files).isEmpty)
             try files.remove("/root/a")
             try put("new", folder + "/a")
             try files.write("/root/b", Array("new".utf8))
             try FileManager.default.removeItem(atPath: folder + "/b")
-            #expect(try exchange(&workspace, files).count == 1)
+            #expect(try exchange(&mirror, files).count == 1)
             for name in ["a", "b"] {
                 #expect(text("\(folder)/\(name)") == "new")
                 #expect(try files.read("/root/\(name)") == Array("new".utf8))
@@ -144,12 +143,46 @@ struct WorkspaceTests {
     @Test("what the master could not take is not removed from the folder")
     func notTaken() throws {
         try withFolders { folder, _, files in
-            try files.makeDirectory("/root/notes", withParents: true)
+            try files.put("/root/notes/inner", "the session's")
+            _ = files.journal?.takeOperations()
             try put("mine", folder + "/notes")
-            var workspace = try Workspace(path: folder)
-            _ = try exchange(&workspace, files)
-            _ = try exchange(&workspace, files)
+            var mirror = Mirror(try open(folder))
+            #expect(
+                try exchange(&mirror, files).first?.contains("has a folder of that name") == true)
+            try files.removeAll("/root/notes")
+            _ = try exchange(&mirror, files)
             #expect(text(folder + "/notes") == "mine")
+        }
+    }
+
+    @Test("a file that the session lacks without a command having removed it stays in the folder")
+    func noOperation() throws {
+        try withFolders { folder, _, files in
+            try put("mine", folder + "/thesis")
+            var mirror = Mirror(try open(folder))
+            _ = try exchange(&mirror, files)
+            try files.remove("/root/thesis")
+            _ = files.journal?.takeOperations()
+            #expect(try exchange(&mirror, files).isEmpty && text(folder + "/thesis") == "mine")
+        }
+    }
+
+    @Test("a file and a folder can take each other's place, on either side")
+    func kinds() throws {
+        try withFolders { folder, _, files in
+            try put("file", folder + "/a")
+            var mirror = Mirror(try open(folder))
+            _ = try exchange(&mirror, files)
+            try files.remove("/root/a")
+            try files.put("/root/a/b", "inner")
+            #expect(try exchange(&mirror, files).isEmpty && text(folder + "/a/b") == "inner")
+            try files.rename("/root/a", to: "/root/c")
+            try files.put("/root/a", "again")
+            #expect(try exchange(&mirror, files).isEmpty)
+            #expect(text(folder + "/a") == "again" && text(folder + "/c/b") == "inner")
+            try FileManager.default.removeItem(atPath: folder + "/c")
+            try put("outside", folder + "/c")
+            #expect(try exchange(&mirror, files).isEmpty && files.text("/root/c") == "outside")
         }
     }
 
@@ -157,7 +190,7 @@ struct WorkspaceTests {
     func saves() throws {
         try withFolders { folder, _, _ in
             try put("mine", folder + "/notes")
-            let workspace = try Workspace(path: folder)
+            let workspace = try open(folder)
             let proof = Array((RecordingText.magic + "\nend\n").utf8)
             #expect(workspace.save(proof, as: "notes")?.contains("use another name") == true)
             #expect(workspace.save(proof, as: "my.proof") == nil)
@@ -169,21 +202,15 @@ struct WorkspaceTests {
     @Test("files go both ways")
     func mirrors() throws {
         try withFolders { folder, _, files in
-            var workspace = try Workspace(path: folder)
+            var mirror = Mirror(try open(folder))
             try FileManager.default.createDirectory(
                 atPath: folder + "/sub", withIntermediateDirectories: true)
             try "a".write(toFile: folder + "/sub/a.yaml", atomically: true, encoding: .utf8)
-            let changes = workspace.takeChanges()
-            #expect(changes == [.file(path: "/root/sub/a.yaml", contents: Array("a".utf8))])
-            for folder in ["/root/sub", "/root/new"] {
-                try files.makeDirectory(folder, withParents: true)
-            }
-            try files.write("/root/sub/a.yaml", Array("a".utf8))
-            try files.write("/root/new/b.yaml", Array("b".utf8))
-            workspace.took(changes, into: files)
+            #expect(try exchange(&mirror, files).isEmpty)
+            #expect(try files.read("/root/sub/a.yaml") == Array("a".utf8))
+            try files.put("/root/new/b.yaml", "b")
             try files.remove("/root/sub/a.yaml")
-            workspace.exportFiles(from: files)
-            #expect(workspace.takeNotes().isEmpty)
+            #expect(giveOut(&mirror, files).isEmpty)
             #expect(try String(contentsOfFile: folder + "/new/b.yaml", encoding: .utf8) == "b")
             #expect(!FileManager.default.fileExists(atPath: folder + "/sub/a.yaml"))
         }
@@ -192,28 +219,26 @@ struct WorkspaceTests {
     @Test("nothing is read through a link, written through one, or waited for")
     func links() throws {
         try withFolders { folder, outside, files in
-            var workspace = try Workspace(path: folder)
+            var mirror = Mirror(try open(folder))
             try FileManager.default.createSymbolicLink(
                 atPath: folder + "/file", withDestinationPath: outside + "/file")
             try FileManager.default.createSymbolicLink(
                 atPath: folder + "/dir", withDestinationPath: outside)
             #expect(mkfifo(folder + "/pipe", 0o600) == 0)
-            let changes = workspace.takeChanges()
-            #expect(changes == [])
+            _ = try exchange(&mirror, files)
+            #expect(try files.list("/root") == [])
+            let workspace = mirror.workspace
             for name in ["file", "dir/file", "dir/new"] {
                 try? files.makeDirectory("/root/dir", withParents: true)
                 try files.write("/root/\(name)", Array("evil".utf8))
-                _ = workspace.takeNotes()
-                workspace.exportFiles(from: files)
-                let problem = workspace.takeNotes().joined()
+                let problem = giveOut(&mirror, files).joined()
                 #expect(problem.contains("link"), "\(problem)")
                 #expect(workspace.prepareForEditor(name, Array("evil".utf8)) == nil)
                 #expect(workspace.contents(of: name) == nil)
                 try files.removeAll("/root/\(name)")
             }
             try files.write("/root/pipe", Array("evil".utf8))
-            workspace.exportFiles(from: files)
-            let problem = workspace.takeNotes().joined()
+            let problem = giveOut(&mirror, files).joined()
             #expect(problem.contains("regular"), "\(problem)")
         }
     }
@@ -223,7 +248,7 @@ struct WorkspaceTests {
         arguments: ["../outside/file", "a/../../outside/file", "/etc/passwd", "", "a//b", "."])
     func upwards(_ name: String) throws {
         try withFolders { folder, _, _ in
-            let workspace = try Workspace(path: folder)
+            let workspace = try open(folder)
             #expect(workspace.prepareForEditor(name, Array("evil".utf8)) == nil)
             #expect(workspace.contents(of: name) == nil)
         }
@@ -233,11 +258,11 @@ struct WorkspaceTests {
     func hardLinks() throws {
         try withFolders { folder, outside, files in
             try FileManager.default.linkItem(atPath: outside + "/file", toPath: folder + "/file")
-            let workspace = try Workspace(path: folder)
+            let workspace = try open(folder)
             let file = try #require(workspace.prepareForEditor("file", Array("secret".utf8)))
             try "edited".data(using: .utf8)?.write(to: URL(fileURLWithPath: file), options: [])
             #expect(workspace.contents(of: "file") == Array("edited".utf8))
-            var other = workspace
+            var other = Mirror(workspace)
             #expect(try exchange(&other, files).isEmpty)
             try files.write("/root/file", Array("exported".utf8))
             #expect(try exchange(&other, files).isEmpty)
@@ -248,7 +273,7 @@ struct WorkspaceTests {
     @Test("a link that comes while the editor runs is not followed")
     func race() throws {
         try withFolders { folder, outside, _ in
-            let workspace = try Workspace(path: folder)
+            let workspace = try open(folder)
             let file = try #require(workspace.prepareForEditor("dow.yaml", []))
             #expect(file.hasSuffix("/dow.yaml"))
             try FileManager.default.removeItem(atPath: file)
@@ -261,7 +286,7 @@ struct WorkspaceTests {
     @Test("only the master's home is mirrored, and its dot files are not")
     func names() throws {
         try withFolders { folder, _, _ in
-            let workspace = try Workspace(path: folder)
+            let workspace = try open(folder)
             #expect(workspace.name(of: "/root/sub/dow.yaml") == "sub/dow.yaml")
             #expect(workspace.name(of: "/etc/hosts") == nil)
             #expect(workspace.name(of: "/root/.kube/config") == nil)

@@ -73,6 +73,15 @@ struct TidyTests {
         #expect(findings.isEmpty, "\(findings.joined(separator: "\n"))")
     }
 
+    @Test("the modules that go on after a fork use Locked, not Mutex")
+    func locksAfterFork() throws {
+        let modules = ["Cluster", "Commands", "Labs", "REPL", "Session", "UserFiles"]
+        for source in try Self.sources()
+        where modules.contains(where: { source.path.hasPrefix("Sources/Workbench/\($0)/") }) {
+            #expect(!source.lines.contains { Self.code($0).contains("Mutex") }, "\(source.path)")
+        }
+    }
+
     @Test("Chinese messages have full-width punctuation")
     func punctuation() throws {
         let lines = try Self.sources().flatMap(\.lines).filter { $0.utf8.contains { $0 >= 0xe4 } }

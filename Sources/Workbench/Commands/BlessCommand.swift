@@ -3,6 +3,7 @@ import Encoding
 import Foundation
 import Labs
 import Transcript
+import UserFiles
 
 /// `kubarium bless N`: updates a lab's transcript to match the current output.
 struct BlessCommand: ParsableCommand {
@@ -45,7 +46,8 @@ struct BlessCommand: ParsableCommand {
             print(isColored ? Self.colored(text) : text, terminator: "")
         }
         if write, old != new {
-            try Data(new.utf8).write(to: URL(fileURLWithPath: lab.transcriptFile))
+            try FileKeeper.write(
+                Array(new.utf8), toPath: lab.transcriptFile, cause: "kubarium bless")
         }
     }
 

@@ -81,7 +81,7 @@ struct DemoCommand: ParsableCommand {
             let code = stage.play { file.time = $0.inSeconds }
             return (code, file.text)
         }
-        try output.write(text)
+        try output.write(text, cause: "kubarium demo --cast")
         if code != 0 { throw ExitCode(code) }
     }
 

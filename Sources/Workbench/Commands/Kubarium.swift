@@ -11,7 +11,8 @@ package struct Kubarium: ParsableCommand {
         version: "\(Session.Defaults.release).0.0",
         subcommands: [
             PromptCommand.self, RunCommand.self, LabsCommand.self, ProgressCommand.self,
-            SubmitCommand.self, VerifyCommand.self, DemoCommand.self, GradeCommand.self,
+            AttemptsCommand.self, SubmitCommand.self, RestoreCommand.self, VerifyCommand.self,
+            DemoCommand.self, GradeCommand.self,
             ClassCommand.self, RecordCommand.self,
             LintCommand.self, BlessCommand.self, ServeCommand.self, EtcdctlSubcommand.self,
             EtcdutlSubcommand.self,

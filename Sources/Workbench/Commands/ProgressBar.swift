@@ -1,5 +1,5 @@
 import Foundation
-import Synchronization
+import Session
 
 /// A progress bar for work longer than a second, shown on standard error if that is a terminal.
 ///
@@ -14,7 +14,7 @@ package final class ProgressBar: Sendable {
 
     private let name: String
     private let isShown: Bool
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     private static let width = 30
 

@@ -42,12 +42,14 @@ struct ProgressCommand: ParsableCommand {
         do { book = try ProgressBook(parsing: text) } catch {
             throw Failure("\(path): \(error.description)")
         }
-        if let problem = store.merge(book) { throw Failure(problem, code: 1) }
+        do {
+            if let warning = try store.merge(book) { StandardError.write("kubarium: \(warning)\n") }
+        } catch { throw Failure(error.description, code: 1) }
     }
 
     private func give(_ book: ProgressBook, to path: String) throws(Failure) {
         if path == "-" { return print(book.rendered) }
         try OutputFile(path: path, kind: .progress, texts: language.texts).write(
-            book.rendered + "\n")
+            book.rendered + "\n", cause: "kubarium progress --export")
     }
 }

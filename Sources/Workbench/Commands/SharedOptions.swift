@@ -3,6 +3,7 @@ package import Cluster
 import Foundation
 package import Labs
 import Session
+import UserFiles
 
 /// Options that every command has.
 package struct LanguageOptions: ParsableArguments {
@@ -161,14 +162,20 @@ package struct SessionOptions: ParsableArguments {
 
 /// Whether the learner's state is saved between runs.
 struct StateOptions: ParsableArguments {
-    @Flag(help: "Keep nothing between runs: no progress, no unfinished sessions.")
+    @Flag(help: "Keep no progress, attempts or history between runs.")
     var noState = false
 
     /// Nil if nothing is to be kept, or if there is no place for it.
-    var store: ProgressStore? {
-        if noState { return nil }
-        return ProgressStore.folder(environment: ProcessInfo.processInfo.environment)
-            .map(ProgressStore.init(folder:))
+    var folder: String? {
+        noState ? nil : StateFolder.path(environment: ProcessInfo.processInfo.environment)
+    }
+
+    var store: ProgressStore? { folder.map(ProgressStore.init(folder:)) }
+
+    /// **Throws** if there is no `store`.
+    func requiredStore() throws(Failure) -> ProgressStore {
+        guard let store else { throw Failure("without state (--no-state) nothing is kept") }
+        return store
     }
 }
 

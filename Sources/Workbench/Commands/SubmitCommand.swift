@@ -1,34 +1,61 @@
 import ArgumentParser
 import Foundation
 import Labs
+import Session
 
 /// `kubarium submit N`: what a learner hands in.
 struct SubmitCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "submit", abstract: "Write the proof of your last session of lab N to a file.",
+        commandName: "submit", abstract: "Write the proof of your best attempt at lab N to a file.",
         discussion: """
-            The file says what you typed, and when. `kubarium verify N FILE` shows what it is worth; \
-            your teacher reads it with `kubarium grade`.
+            The file says what you typed, and when. It holds the files of your workspace that a \
+            command has read, and the names and sizes of those that a command has listed or changed. \
+            submit judges it as your teacher's `kubarium grade` will, and prints the points.
             """)
 
     @Argument(help: "The lab's number, or a file that `record` wrote.")
     var lab: String
     @Argument(help: "The file; without it, NN-name.proof here.")
     var file: String?
+    @Option(help: "Choose among the attempts that were made with this seed.")
+    var seed: UInt64?
     @OptionGroup var state: StateOptions
     @OptionGroup var language: LanguageOptions
 
     func run() throws {
-        let found = try language.lab(lab).lab
-        guard let store = state.store else {
-            throw Failure("without state (--no-state) nothing is kept")
-        }
-        guard let proof = store.proof(of: found) else {
+        let (library, found) = try language.lab(lab)
+        let texts = language.texts
+        let output = OutputFile(path: file ?? found.name + ".proof", kind: .proof, texts: texts)
+        let attempts = try state.requiredStore().attempts(at: found)
+        let seeds = attempts.seeds(of: found)
+        let workbench = LabWorkbench(library: library, texts: texts)
+        let judge: HandIn.Judge = { FileJudge($1, workbench).verdict(ofProof: $0) }
+        guard let chosen = seed ?? seeds.first else {
             throw Failure(
                 "no step of lab \(lab) was done here yet; start with: kubarium run \(lab)", code: 1)
         }
-        let path = file ?? found.name + ".proof"
-        try OutputFile(path: path, kind: .proof, texts: language.texts).write(proof)
-        print(language.texts.handIn(path))
+        try output.checkPlace()
+        guard var (best, loss) = attempts.best(of: found, seed: chosen, judge: judge) else {
+            throw Failure("no attempt at lab \(lab) has seed \(chosen); leave out --seed", code: 1)
+        }
+        var notes: [String] = []
+        // The file may come from another computer, or from a folder of state that is gone.
+        if best.points < found.points, let present = output.text, present != best.text,
+            case let other = HandIn(judging: present, of: found, seed: chosen, with: judge),
+            other.points > best.points
+        {
+            (best, loss) = (other, nil)
+            notes.append(texts.fileIsBetter(output.path))
+        } else {
+            try output.write(best.text, cause: "kubarium submit \(lab)")
+        }
+        notes.append(texts.teacherSees(best))
+        if let loss { notes.append(texts.lost(loss)) }
+        if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
+        if chosen != found.seed { notes.append(texts.gradedWithSeed(chosen)) }
+        if seeds.count > 1 { notes.append(texts.otherSeeds(seeds.filter { $0 != chosen })) }
+        print(texts.handIn(output.path))
+        // What goes to a device is read by a program, which expects nothing more than it ever got.
+        for note in notes { output.isStream ? StandardError.write(note + "\n") : print(note) }
     }
 }

@@ -10,6 +10,8 @@ package enum Defaults {
     /// The largest text that is paged; the rest is left out. **Unit**: bytes.
     package static let pagedBytes = 32 << 20
 
+    /// After how long without input the cluster's clock rests. **Unit**: real time.
+    static let restAfter: Duration = .seconds(30 * 60)
     /// The processor time between two snapshots, and so about the longest replay after `undo`.
     static let snapshotInterval: Duration = .seconds(1)
     /// **Unit**: snapshots, each a waiting process; later ones are not taken.

@@ -19,6 +19,7 @@ final class LineEditor {
         Completion(start: cursor, candidates: [])
     }
     private var history: HistoryFile?
+    private var isReading = false
     /// The lines that this run has added to the history.
     private(set) var typed: [String] = []
 
@@ -53,7 +54,8 @@ final class LineEditor {
 
     /// Reads a line behind `prompt`, with editing and history.
     func read(prompt: String) -> Input {
-        Self.wasInterrupted = false
+        (Self.wasInterrupted, isReading) = (false, true)
+        defer { isReading = false }
         guard let text = readline(prompt) else { return .endOfFile }
         defer { free(text) }
         if Self.wasInterrupted { return .interrupt }
@@ -63,11 +65,18 @@ final class LineEditor {
         return .line(line)
     }
 
+    /// How much has been typed that nobody has read yet.
+    static var unreadBytes: Int32 {
+        var count: Int32 = 0
+        return ioctl(STDIN_FILENO, UInt(FIONREAD), &count) == 0 ? count : 0
+    }
+
     /// Ends the `read` that is under way with an empty line.
     func abandonLine() { creadline_abandon_line() }
 
     /// Shows what `body` prints above the line being typed, which is drawn again below it.
     func showAbove(_ body: () -> Void) {
+        guard isReading else { return body() }
         creadline_clear_line()
         body()
         creadline_show_line_again()

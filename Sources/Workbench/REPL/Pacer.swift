@@ -1,24 +1,42 @@
 import Simulation
 
 /// Maps the clock on the wall onto the cluster's clock: both run from a common start.
+///
+/// After `Defaults.restAfter` without input the cluster's clock rests until the next input. Every minute of a
+/// session has to be replayed when it is continued or graded, and a night would take too long.
 struct Pacer {
-    private let clock = ContinuousClock()
+    private let wallClock: () -> ContinuousClock.Instant
     private var wallStart: ContinuousClock.Instant
+    private var lastInput: ContinuousClock.Instant
     private var start: SimulatedInstant
     /// Seconds of the cluster for each of the wall; 0 while the page has paused it. **Order**: `restart` after a change.
     var speed = 1.0
 
-    init(from start: SimulatedInstant) {
-        wallStart = clock.now
-        self.start = start
+    init(
+        from start: SimulatedInstant, wallClock: @escaping () -> ContinuousClock.Instant = { .now }
+    ) {
+        (self.start, self.wallClock) = (start, wallClock)
+        wallStart = wallClock()
+        lastInput = wallStart
     }
 
     /// What the cluster's clock should show now.
-    var now: SimulatedInstant { start.advanced(by: wallStart.duration(to: clock.now) * speed) }
+    var now: SimulatedInstant {
+        let wall = min(wallClock(), lastInput.advanced(by: Defaults.restAfter))
+        return start.advanced(by: max(wallStart.duration(to: wall), .zero) * speed)
+    }
+
+    var isResting: Bool { lastInput.duration(to: wallClock()) >= Defaults.restAfter }
 
     /// Starts again at `instant`: the cluster's clock has jumped, or stood still.
     mutating func restart(at instant: SimulatedInstant) {
-        wallStart = clock.now
+        wallStart = wallClock()
         start = instant
+    }
+
+    /// Notes input. A clock that rests goes on from where it stands.
+    mutating func wake() {
+        if isResting { restart(at: now) }
+        lastInput = wallClock()
     }
 }

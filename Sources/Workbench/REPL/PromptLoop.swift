@@ -2,7 +2,6 @@ import Foundation
 package import Labs
 import Session
 import Simulation
-import Synchronization
 import Userland
 
 /// The prompt: a person types with GNU readline, the cluster runs at the session's pace.
@@ -20,6 +19,8 @@ package final class PromptLoop {
     private let texts: PromptTexts
     /// When the lab was last asked whether its step is done.
     private var lastGlance = ContinuousClock.now
+    /// Whether the learner has been told that the clock rests.
+    private var hasSaidRest = false
     private var editor: LineEditor?
     private let page: PageFeed?
     /// What the page has asked for that replaces the session.
@@ -61,6 +62,7 @@ package final class PromptLoop {
     package func run(lab: Lab? = nil, showsTask: Bool = false) -> Int32 {
         let editor = LineEditor(isPlain: appearance.isPlain, history: history) { [weak self] in
             self?.keepUp()
+            if let note = self?.takeRestNote() { self?.editor?.showAbove { Screen.show(note) } }
             if self?.change != nil { self?.editor?.abandonLine() }
         }
         self.editor = editor
@@ -74,30 +76,36 @@ package final class PromptLoop {
         labSession.useEditor { learnersEditor.edit($0, $1, $2) }
         labSession.ask = Question.isYes
         labSession.columns = { FullScreen.Size.current.columns }
-        if let lab { Screen.show(appearance.paint(labSession.open(lab))) }
+        if let seat = page?.seat {
+            labSession.takeSeat(seat, opening: lab)
+        } else if let lab {
+            Screen.show(appearance.paint(labSession.open(lab)))
+        }
         if showsTask { labSession.showTask() }
-        pacer.restart(at: session.simulation.now)
+        startClock()
         // A class limits the memory and time of one process for each learner, so a seat takes no snapshots.
         let snapshots =
             givesBack || page?.isSeat == true ? nil : SessionSnapshots(labSession, editor: editor)
         while true {
-            let terminal = session.terminal(session.control.terminal)
+            let (terminal, before) = (
+                session.terminal(session.control.terminal), labSession.generation
+            )
             waitForPrompt(terminal)
             if let paged = Screen.takeHeld() {
                 Pager.show(paged, texts) { [weak self] in self?.keepUp() }
+                pacer.wake()
             }
-            let before = ObjectIdentifier(session)
             labSession.finished(at: terminal.name)
             if let change = change.take() {
                 pacer.speed = 1
                 pacer.restart(at: session.simulation.now)
                 change()
-                if before == ObjectIdentifier(session) { continue }
+                if before == labSession.generation { continue }
             }
-            if before != ObjectIdentifier(session) || snapshots?.takeIfDue() == true {
+            if before != labSession.generation || snapshots?.takeIfDue() == true {
                 // `undo` or `reset` has set the clock back.
                 page?.startOver()
-                pacer.restart(at: session.simulation.now)
+                startClock()
                 continue
             }
             // `terminal NAME` has just been typed, or this terminal's shell has ended.
@@ -112,6 +120,19 @@ package final class PromptLoop {
         }
     }
 
+    /// Lets the cluster's clock run on from where it stands.
+    private func startClock() {
+        pacer.wake()
+        pacer.restart(at: session.simulation.now)
+    }
+
+    /// The line that says that the clock rests, once for each rest.
+    private func takeRestNote() -> String? {
+        let rests = pacer.isResting && pacer.speed > 0 && session.control.pace == .real
+        guard exchange(&hasSaidRest, with: rests) != rests, rests else { return nil }
+        return appearance.paint("## \(texts.clockRests)\n")
+    }
+
     private func complete(_ line: String, _ cursor: Int) -> Completion {
         let terminal = session.terminal(session.control.terminal)
         guard let context = SessionCompletion(session, terminal: terminal, labs: labs) else {
@@ -124,14 +145,15 @@ package final class PromptLoop {
     private func readAndFeed(_ terminal: SessionTerminal, _ editor: LineEditor) -> Bool {
         let prompt = terminal.prompt ?? ""
         let input = editor.read(prompt: prompt)
+        pacer.wake()
         if change != nil { return true }
         let isGivingBack =
             input == .line("resume") || (input == .endOfFile && prompt.contains("@"))
         if givesBack, isGivingBack { return false }
+        let before = labSession.generation
+        // A word in a container's shell, such as `undo`, replaces the session at once.
+        defer { if before != labSession.generation { startClock() } }
         switch input {
-        case .line(let line)
-        where page?.isSeat == true && !prompt.isEmpty && line.split(separator: " ") == ["submit"]:
-            page?.submit(labSession)
         case .line(let line):
             if !appearance.isPlain, terminal.shell?.endsInPager(line) == true { Screen.hold() }
             labSession.type(.line(line), at: terminal.name)
@@ -161,19 +183,20 @@ package final class PromptLoop {
         guard let page else { return }
         var isUrgent = false
         while change == nil, let request = page.nextRequest() {
+            pacer.wake()
             switch request {
             case .speed(let speed): pacer.speed = speed
             case .step:
                 pacer.speed = 0
                 session.simulation.advanceToNextWrite(within: Defaults.pageStep)
-            case .submit: page.submit(labSession)
+            case .submit: editor?.showAbove { labSession.submit() }
             case .lab(let number): change = { [labSession] in labSession.open(number) }
             case .rewind(let instant): change = { [labSession] in labSession.rewind(to: instant) }
             }
             pacer.restart(at: session.simulation.now)
             isUrgent = true
         }
-        page.publish(labSession, speed: pacer.speed, isUrgent: isUrgent)
+        page.publish(labSession, speed: pacer.isResting ? 0 : pacer.speed, isUrgent: isUrgent)
     }
 
     /// Says above the line being typed that the open step is done, as soon as it is.
@@ -190,12 +213,21 @@ package final class PromptLoop {
         if session.control.pace != .real || now > pacer.now { pacer.restart(at: now) }
     }
 
+    /// Changes with any input while a command runs: a line that is typed ahead, an editor's text.
+    private var inputSoFar: (unread: Int32, entries: Int) {
+        (LineEditor.unreadBytes, session.inputLog.count)
+    }
+
     private func waitForPrompt(_ terminal: SessionTerminal) {
         let isDone = { terminal.isWaiting || terminal.hasEnded }
         followJump()
         var isNew = true
+        var input = inputSoFar
         while !isDone(), change == nil {
             let isInterrupted = KeyboardSignals.takeInterrupt()
+            let before = exchange(&input, with: inputSoFar)
+            if before != input || isInterrupted { pacer.wake() }
+            if let note = takeRestNote() { Screen.show(note) }
             if isInterrupted { labSession.type(.interrupt, at: terminal.name) }
             if exchange(&isNew, with: false) || isInterrupted, pacer.speed == 0 {
                 session.simulation.advance(
@@ -222,7 +254,7 @@ package final class PromptLoop {
             pacer.restart(at: simulation.now)
         } else if session.control.pace == .real {
             simulation.advance(to: pacer.now, until: isOver)
-            if !isOver() { usleep(4000) }
+            if !isOver() { usleep(pacer.isResting ? 100_000 : 4000) }
         } else {
             simulation.advance(to: simulation.now.advanced(by: .seconds(30)), until: isOver)
         }
@@ -232,7 +264,7 @@ package final class PromptLoop {
 /// The learner's own screen.
 enum Screen {
     /// What programs have shown since `hold`, for the pager.
-    private static let held = Mutex<[UInt8]?>(nil)
+    private static let held = Locked<[UInt8]?>(nil)
 
     static func show(_ bytes: [UInt8]) { FileHandle.standardOutput.write(Data(bytes)) }
 

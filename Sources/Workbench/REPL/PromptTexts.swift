@@ -15,6 +15,13 @@ struct PromptTexts: Sendable {
         choose("\(percent) %; Ctrl-C stops here", "\(percent) %；按 Ctrl-C 停止")
     }
 
+    var clockRests: String {
+        let minutes = Defaults.restAfter.components.seconds / 60
+        return choose(
+            "the cluster's clock rests after \(minutes) minutes without input; Enter wakes it",
+            "\(minutes) 分钟没有输入，集群时钟已暂停；按回车继续")
+    }
+
     // MARK: - Commands from a pipe
 
     var tookTooLong: String {

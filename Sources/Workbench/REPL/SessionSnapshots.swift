@@ -6,7 +6,7 @@ import Simulation
 @MainActor
 final class SessionSnapshots {
     private struct Mark {
-        let session: LearnerSession
+        let generation: Int
         let index: Int
         let instant: SimulatedInstant
     }
@@ -31,19 +31,19 @@ final class SessionSnapshots {
         guard labSession.canRewind, snapshots.isDue else { return false }
         let session = labSession.session
         let mark = Mark(
-            session: session, index: session.inputLog.count, instant: session.simulation.now)
+            generation: labSession.generation, index: session.inputLog.count,
+            instant: session.simulation.now)
         guard let message = snapshots.take(at: mark) else { return false }
         // The snapshot has received each Ctrl-C of the time between.
         _ = KeyboardSignals.takeInterrupt()
         editor.recall(message.typed)
         labSession.complete(message.rewind)
-        labSession.save()
         return true
     }
 
     private func restore(_ rewind: LabSession.Rewind) {
         let latest = snapshots.marks.lastIndex {
-            $0.session === labSession.session && $0.index <= rewind.index
+            $0.generation == labSession.generation && $0.index <= rewind.index
                 && $0.instant <= rewind.instant
         }
         if let latest {

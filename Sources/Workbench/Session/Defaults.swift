@@ -27,7 +27,7 @@ package enum Defaults {
     package static let workspaceFiles = 2000
     /// Counts the releases whose sessions show other texts or are written in another way; the first
     /// line of a recording has it. `docs/releases.md` lists them.
-    package static let release = 2
+    package static let release = 3
     /// How many files are mirrored once the session has added its own.
     package static let mirroredFiles = 4000
     /// How many names of a workspace folder are looked at.

@@ -14,6 +14,8 @@ package final class LearnerSession {
     package let editor: SessionEditor
     /// Where the cluster stood when the learner sat down.
     package let origin: SessionOrigin
+    /// What programs did in the master's home.
+    package let home: HomeRecord
     /// Called for each new terminal before its shell starts.
     package var onTerminal: ((SessionTerminal) -> Void)?
     private let log: SessionLog
@@ -65,6 +67,7 @@ package final class LearnerSession {
         let store = cluster.etcd
         let status = try? simulation.run { try await store.status() }
         origin = SessionOrigin(instant: simulation.now, revision: status?.revision ?? 0)
+        home = HomeRecord(master.files, simulation)
         _ = open("")
         control.holdsReconciles = true
     }
@@ -73,6 +76,9 @@ package final class LearnerSession {
 
     /// Everything that has come in so far.
     package var inputLog: [InputLogEntry] { log.entries }
+
+    /// The same without the workspace's files that no program has read: what is saved and handed in.
+    package var neededInput: [InputLogEntry] { home.leavingOutUnread(log.entries) }
 
     // MARK: - Terminals
 
@@ -121,6 +127,9 @@ package final class LearnerSession {
         case .file(let path, let contents):
             note(input, for: name)
             put(contents, at: path)
+        case .outside(let path, let file):
+            note(input, for: name)
+            home.take(file, at: path, simulation.now)
         case .labFile(let path, let contents):
             note(input, for: name)
             put(contents, at: path)
@@ -139,6 +148,7 @@ package final class LearnerSession {
     /// The driver may have stopped in the middle of an instant; a replay must not.
     private func note(_ input: SessionInput, for name: String) {
         simulation.settle()
+        home.willTakeEntry(log.entries.count)
         log.append(input, terminal: name)
     }
 

@@ -1,5 +1,6 @@
 import Cluster
 import Encoding
+import Machine
 import Simulation
 
 extension RecordingText {
@@ -19,8 +20,8 @@ extension RecordingText {
 
     /// The release that a first line names; nil for other lines, and for releases to come.
     static func release(ofLine line: some Sequence<UInt8>) -> Int? {
-        let line = String(decoding: Array(line.prefix(magic.utf8.count + 4)), as: UTF8.self)
-        guard line.hasPrefix(magic), let release = Int(line.dropFirst(magic.count)),
+        let line = String(decoding: Array(line.prefix(200)), as: UTF8.self)
+        guard line.hasPrefix(magic), let release = Int(line.dropFirst(magic.count).trimmedEnd),
             (1...Defaults.release).contains(release)
         else { return nil }
         return release
@@ -28,10 +29,15 @@ extension RecordingText {
 
     /// The recording in `text` as `rendered` writes it: mail and editors change the ends of lines,
     /// and those of the file.
+    ///
+    /// Before release 3 a typed line could end in a blank. There, blanks are dropped only if the first
+    /// line shows that they were added.
     package static func withOwnLineEnds(_ text: String) -> String {
         var lines = SavedText.lines(text)
         while lines.last?.allSatisfy(\.isWhitespace) == true { lines.removeLast() }
-        return lines.map { $0 + "\n" }.joined()
+        let first = lines.first ?? ""
+        let trims = release(ofLine: first.utf8) ?? 0 > 2 || first.trimmedEnd != first
+        return lines.map { (trims ? $0.trimmedEnd : $0) + "\n" }.joined()
     }
 
     /// Parses a recording. Digests are not checked here: a replay renders them again and compares.
@@ -40,7 +46,7 @@ extension RecordingText {
     package static func parse(_ text: String) throws(SyntaxError) -> SessionRecording {
         var parser = RecordingParser()
         var number = 0
-        for line in SavedText.lines(text) {
+        for line in SavedText.lines(withOwnLineEnds(text)) {
             number += 1
             do throws(RecordingParser.Problem) { try parser.take(String(line)) } catch {
                 throw SyntaxError(line: number, message: error.message)
@@ -158,14 +164,40 @@ private struct RecordingParser {
         case "lab": return .lab(try unescaped(rest))
         case "told": return .told
         case "file", "labfile":
-            let parts = rest.utf8.split(separator: 32, omittingEmptySubsequences: false)
-                .map { String(decoding: $0, as: UTF8.self) }
-            guard parts.count == 2 else { throw Problem(message: "\(word) PATH BASE64") }
-            let (path, contents) = (try path(parts[0]), try bytes(parts[1]))
+            let parts = fields(rest)
+            guard parts.count <= 2 else { throw Problem(message: "\(word) PATH BASE64") }
+            let (path, contents) = (try path(parts[0]), try bytes(parts.count > 1 ? parts[1] : ""))
             return word == "file"
                 ? .file(path: path, contents: contents)
                 : .labFile(path: path, contents: contents)
+        case "outside":
+            let parts = fields(rest)
+            guard (2...3).contains(parts.count) else {
+                throw Problem(message: "outside PATH KIND [CONTENT]")
+            }
+            return .outside(
+                path: try path(parts[0]), try outsideFile(parts[1], parts.count > 2 ? parts[2] : "")
+            )
         default: throw Problem(message: "unknown word \(word)")
+        }
+    }
+
+    private static func fields(_ text: String) -> [String] {
+        text.utf8.split(separator: 32, omittingEmptySubsequences: false)
+            .map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    private static func outsideFile(_ kind: String, _ rest: String) throws(Problem) -> OutsideFile {
+        switch kind {
+        case "folder": return .folder
+        case "absent": return .absent
+        case "file", "program": return .file(try bytes(rest), isExecutable: kind == "program")
+        case "unread-file", "unread-program":
+            guard let size = Int(rest), (0...Defaults.workspaceFileBytes).contains(size) else {
+                throw Problem(message: "no size of a file: \(rest)")
+            }
+            return .unread(size: size, isExecutable: kind == "unread-program")
+        default: throw Problem(message: "unknown word \(kind)")
         }
     }
 
@@ -210,5 +242,14 @@ private struct RecordingParser {
         }
         if escape != nil { throw Problem(message: "an escape has no end") }
         return result
+    }
+}
+
+extension Substring {
+    /// Without the blanks and tabs at its end.
+    package var trimmedEnd: Substring {
+        var bytes = utf8
+        while bytes.last == 32 || bytes.last == 9 { bytes = bytes.dropLast() }
+        return Substring(bytes)
     }
 }

@@ -1,16 +1,19 @@
 import Encoding
+import Machine
 import Simulation
 
 /// A recording as text, for files: one line for each entry.
 ///
 /// ```
-/// kubarium-session 2
+/// kubarium-session 3
 /// seed 3
 /// nodes 3
 /// etcd-members 5
 /// pace real
 /// @1678918201000000000 . lab 03-downward-env
 /// @1678918201000000000 . labfile /root/dow.yaml YXBpVmVyc2lvbjogdjEK
+/// @1678918209000000000 . outside /root/run.sh program ZWNobyBoaQo=
+/// @1678918209000000000 . outside /root/thesis.pdf unread-file 7340032
 /// @1678918209000000000 . line kubectl create -f dow.yaml
 /// @1678918209120000000 . told 5f70...
 /// end 81c3...
@@ -18,6 +21,8 @@ import Simulation
 /// A cluster with one member of etcd has no line about it. The instant is in nanoseconds, then comes the terminal, `.` for the first. In a **proof** `told`
 /// and `end` bear a digest of all lines and all outputs up to there, so that nothing can be changed
 /// without changing all that follows, and none of it can be made up without typing it.
+///
+/// From release 3 on no line ends in a blank, so blanks that an editor adds there can be dropped.
 package struct RecordingText: Sendable {
     package var recording: SessionRecording
     /// What each `told` found shown since the one before, in order; nil for a text without digests.
@@ -25,6 +30,9 @@ package struct RecordingText: Sendable {
 
     /// The first line, up to the release that wrote the text.
     package static let magic = "kubarium-session "
+
+    /// Whether a file with these first bytes is a recording, of whichever release.
+    package static func begins(_ bytes: [UInt8]) -> Bool { bytes.starts(with: magic.utf8) }
 
     package init(_ recording: SessionRecording, outputs: [[UInt8]]? = nil) {
         (self.recording, self.outputs) = (recording, outputs)
@@ -37,7 +45,7 @@ package struct RecordingText: Sendable {
         for line in lines { chain?.add(Array(line.utf8)) }
         var told = 0
         for entry in recording.entries {
-            var line = Self.line(entry)
+            var line = line(entry)
             chain?.add(Array(line.utf8))
             if entry.input == .told, let outputs {
                 chain?.add(told < outputs.count ? outputs[told] : [])
@@ -62,9 +70,30 @@ package struct RecordingText: Sendable {
         return lines
     }
 
-    private static func line(_ entry: InputLogEntry) -> String {
+    private func line(_ entry: InputLogEntry) -> String {
         let terminal = entry.terminal.isEmpty ? "." : entry.terminal
-        return "@\(entry.instant.nanosecondsSinceEpoch) \(terminal) " + words(entry.input)
+        let head = "@\(entry.instant.nanosecondsSinceEpoch) \(terminal) "
+        let words = Self.words(entry.input)
+        guard recording.release > 2, words.utf8.last == 32 else { return head + words }
+        // The blank stands before an empty text, or is the last that was typed.
+        let isTyped =
+            switch entry.input {
+            case .line(let text), .word(let text): !text.isEmpty
+            default: false
+            }
+        return head + String(decoding: words.utf8.dropLast(), as: UTF8.self)
+            + (isTyped ? Self.escaped(" ") : "")
+    }
+
+    private static func words(_ file: OutsideFile) -> String {
+        switch file {
+        case .file(let contents, let isExecutable):
+            (isExecutable ? "program " : "file ") + Base64.encode(contents)
+        case .unread(let size, let isExecutable):
+            (isExecutable ? "unread-program " : "unread-file ") + String(size)
+        case .folder: "folder"
+        case .absent: "absent"
+        }
     }
 
     private static func words(_ input: SessionInput) -> String {
@@ -75,6 +104,7 @@ package struct RecordingText: Sendable {
         case .endOfFile: "eof"
         case .interrupt: "interrupt"
         case .editor(let text): text.map { "editor " + Base64.encode($0) } ?? "noeditor"
+        case .outside(let path, let file): "outside \(escaped(path)) " + words(file)
         case .file(let path, let contents?):
             "file \(escaped(path)) " + Base64.encode(contents)
         case .file(let path, nil): "removed " + escaped(path)

@@ -1,3 +1,4 @@
+package import Machine
 package import Simulation
 
 /// A session as data: what it was made from, and everything that came into it from outside.
@@ -28,6 +29,17 @@ package struct SessionRecording: Sendable, Hashable {
         self.pace = pace
         (self.spent, self.entries) = (spent, entries)
     }
+
+    /// The names of the workspace's files whose content it holds, each once. **Order**: sorted.
+    package var workspaceFiles: [String] {
+        let paths = entries.compactMap { entry -> String? in
+            switch entry.input {
+            case .outside(let path, .file), .file(let path, _?): path
+            default: nil
+            }
+        }
+        return Set(paths.compactMap(Workspace.name(inHome:))).sorted()
+    }
 }
 
 /// Something that came into a session, where and when.
@@ -55,7 +67,9 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case interrupt
     /// What the learner's editor left; nil if it failed. Noted when the editor has ended.
     case editor([UInt8]?)
-    /// A file of the workspace folder came in; without contents, it was removed there.
+    /// Something of the workspace folder came in, or was removed there.
+    case outside(path: String, OutsideFile)
+    /// The same in releases 1 and 2, where it was written like a program's file; nil if removed.
     case file(path: String, contents: [UInt8]?)
     /// A lab was opened from outside: `kubarium run N`.
     case lab(String)
@@ -63,4 +77,12 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case labFile(path: String, contents: [UInt8])
     /// A command has ended, and the lab has checked its output.
     case told
+
+    /// The path that something from the workspace folder came to; nil for other input.
+    package var outsidePath: String? {
+        switch self {
+        case .outside(let path, _), .file(let path, _): path
+        default: nil
+        }
+    }
 }

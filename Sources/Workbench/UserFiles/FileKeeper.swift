@@ -32,6 +32,15 @@ package struct FileKeeper {
         }
     }
 
+    /// Writes a file that the user has named, or sends `bytes` to it if it is a device or a pipe.
+    package static func write(
+        _ bytes: [UInt8], toPath path: String, mode: UInt32? = nil, cause: String
+    ) throws(FileProblem) {
+        if FilePlace.isStream(path) { return try FilePlace.send(bytes, toStream: path) }
+        var keeper = FileKeeper(cause: cause)
+        try keeper.write(bytes, to: FilePlace(path: path), mode: mode)
+    }
+
     /// Removes the file, if there is one.
     package mutating func remove(
         _ place: FilePlace, superseding own: [UInt8]? = nil

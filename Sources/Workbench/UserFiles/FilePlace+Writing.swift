@@ -8,6 +8,14 @@ extension FilePlace {
     /// How the names of drafts begin.
     package static let draftPrefix = ".kubarium-"
 
+    /// Adds `bytes` to a device or a pipe (`isStream`), which loses nothing by that.
+    static func send(_ bytes: [UInt8], toStream path: String) throws(FileProblem) {
+        let handle = open(path, O_WRONLY | O_APPEND | O_CLOEXEC)
+        guard handle >= 0 else { throw .last }
+        defer { close(handle) }
+        try writeAll(bytes, to: handle)
+    }
+
     /// Puts `bytes` in the place of whatever file is there, which passes on its owner.
     ///
     /// Without a `mode` a file keeps its own, and a new one gets what the umask leaves.
@@ -60,6 +68,12 @@ extension FilePlace {
         defer { close(handle) }
         // Some file systems have no modes.
         if let mode { fchmod(handle, mode) }
+        try Self.writeAll(bytes, to: handle)
+        // Without this, a power cut can leave the new name with an empty file.
+        guard fdatasync(handle) == 0 || errno == EINVAL else { throw .last }
+    }
+
+    private static func writeAll(_ bytes: [UInt8], to handle: Int32) throws(FileProblem) {
         var rest = bytes[...]
         while !rest.isEmpty {
             let count = rest.withUnsafeBytes { write(handle, $0.baseAddress, $0.count) }
@@ -67,7 +81,5 @@ extension FilePlace {
             guard count > 0 else { throw .last }
             rest = rest.dropFirst(count)
         }
-        // Without this, a power cut can leave the new name with an empty file.
-        guard fdatasync(handle) == 0 || errno == EINVAL else { throw .last }
     }
 }

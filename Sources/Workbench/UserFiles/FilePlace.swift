@@ -46,6 +46,22 @@ package final class FilePlace: Sendable {
         return String(cString: real)
     }
 
+    /// `path` from the root, without links as far as it exists.
+    package static func absolute(_ path: String) -> String {
+        if let real = realPath(path) { return real }
+        let url = URL(fileURLWithPath: path).absoluteURL.standardized
+        if url.path == "/" { return "/" }
+        let parent = absolute(url.deletingLastPathComponent().path)
+        return (parent == "/" ? "" : parent) + "/" + url.lastPathComponent
+    }
+
+    /// Whether `path` names a device, a pipe or an open descriptor: those cannot be replaced.
+    package static func isStream(_ path: String) -> Bool {
+        var status = stat()
+        return ["/dev/stdout", "/dev/stderr"].contains(path) || path.hasPrefix("/dev/fd/")
+            || stat(path, &status) == 0 && ![S_IFREG, S_IFDIR].contains(status.st_mode & S_IFMT)
+    }
+
     /// What is there, the link itself if it is one; nil if nothing is.
     var status: stat? {
         var status = stat()

@@ -100,7 +100,7 @@ package struct PrivateFolder: Hashable, Sendable {
     }
 
     /// Makes the folder and those around it.
-    func make() throws(FileProblem) {
+    package func make() throws(FileProblem) {
         if mkdir(path, 0o700) == 0 || errno == EEXIST { return }
         guard errno == ENOENT, !path.isEmpty else { throw .last }
         try PrivateFolder(URL(fileURLWithPath: path).deletingLastPathComponent().path).make()

@@ -6,6 +6,7 @@ import Etcdctl
 import Foundation
 import Gateway
 import Simulation
+import UserFiles
 
 extension EtcdctlSubcommand {
     func perform() throws {
@@ -163,13 +164,18 @@ struct RealFiles: EtcdctlFiles {
     }
 
     func write(_ bytes: [UInt8], to path: String) throws(EtcdctlFileError) {
-        let isWritten = FileManager.default.createFile(
-            atPath: path, contents: Data(bytes), attributes: [.posixPermissions: 0o600])
-        if !isWritten { throw reason() }
+        do {
+            try FileKeeper.write(bytes, toPath: path, mode: 0o600, cause: "kubarium etcdctl")
+        } catch {
+            throw EtcdctlFileError(reason: error.description)
+        }
     }
 
     func remove(_ path: String) throws(EtcdctlFileError) {
-        if unlink(path) != 0 { throw reason() }
+        var keeper = FileKeeper(cause: "kubarium etcdctl")
+        do { try keeper.remove(FilePlace(path: path), superseding: []) } catch {
+            throw EtcdctlFileError(reason: error.description)
+        }
     }
 
     private func reason() -> EtcdctlFileError {

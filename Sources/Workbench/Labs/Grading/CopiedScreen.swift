@@ -28,6 +28,9 @@ struct CopiedScreen {
     /// Nil if the text has no prompt of the master. `commands` are those that the lab expects;
     /// `lab` chooses among the labs on the screen.
     init?(_ copied: String, commands: [Transcript.Command] = [], lab: Lab? = nil) {
+        // A carriage return moves the cursor, unless it is the text's only kind of line end.
+        let copied =
+            copied.utf8.contains(10) ? copied : SavedText.lines(copied).joined(separator: "\n")
         let recorded = Self.withoutWraps(Self.withoutEditorScreens(copied))
         lines = SavedText.lines(recorded.withoutTerminalCodes).map(String.init)
         window = Self.brokenWidth(lines)

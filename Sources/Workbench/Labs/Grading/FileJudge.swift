@@ -37,18 +37,33 @@ package struct FileJudge {
         }
         let isProof = RecordingText.isRecording(text)
         let console = isProof ? nil : try workbench.judgingConsole(for: lab)
+        switch inCopy({ work(text, console) }) {
+        case .decided(let verdict): return Outcome(points: verdict.points, note: verdict.reason)
+        case .failed(let finding, _): return Outcome(finding: finding)
+        }
+    }
+
+    /// What `kubarium grade` gives the proof `text`, step by step. **Order**: as for `judge`.
+    package func verdict(ofProof text: String) -> Verdict {
+        let judge = SubmissionJudge(lab, texts: texts)
+        if text.utf8.count > SubmissionReader.mostBytes {
+            return judge.broken(texts.refused(.large(bytes: text.utf8.count)))
+        }
+        return switch inCopy({ .decided(judge.proof(text, workbench)) }) {
+        case .decided(let verdict): verdict
+        case .failed(let finding, _): judge.broken(finding.message)
+        }
+    }
+
+    /// The answer of `work` in a forked process; a finding if that runs out of time or crashes.
+    private func inCopy(_ work: () -> StrictAnswer) -> StrictAnswer {
         var answer = ForkPool.Answer.crashed(0)
         ForkPool(limits: limits, width: 1).run(
-            1, work: { _ in work(text, console).bytes }, finished: { answer = $1 })
-        switch answer {
-        case .late: return failure(texts.tooMuch)
-        case .crashed(let signal): return failure(texts.crashed(signal))
-        case .bytes(let bytes):
-            switch StrictAnswer(bytes) {
-            case .decided(let verdict): return Outcome(points: verdict.points, note: verdict.reason)
-            case .failed(let finding, _): return Outcome(finding: finding)
-            case nil: return failure(texts.crashed(0))
-            }
+            1, work: { _ in work().bytes }, finished: { answer = $1 })
+        return switch answer {
+        case .late: .failed(finding(texts.tooMuch), step: 0)
+        case .crashed(let signal): .failed(finding(texts.crashed(signal)), step: 0)
+        case .bytes(let bytes): StrictAnswer(bytes) ?? .failed(finding(texts.crashed(0)), step: 0)
         }
     }
 

@@ -46,7 +46,7 @@ package struct ProofJudge {
         }
         if let finding = refusal(of: recording) { return Judgement(finding: finding) }
         let labSession = try LabSession(workbench, recording: recording, fresh: fresh, known: lab)
-        let isAsThen = labSession.proof.rendered.utf8.elementsEqual(text.utf8)
+        let isAsThen = labSession.replayedProof.rendered.utf8.elementsEqual(text.utf8)
         if !isAsThen, let finding = Self.departure(of: text, from: labSession, texts) {
             return Judgement(finding: finding)
         }
@@ -75,7 +75,7 @@ package struct ProofJudge {
     }
 
     /// What needs no replay to be told.
-    private func refusal(of recording: SessionRecording) -> Finding? {
+    func refusal(of recording: SessionRecording) -> Finding? {
         guard recording.seed == lab.seed else {
             return Finding(line: 2, message: texts.otherSeed(lab.seed), next: nil)
         }
@@ -110,18 +110,19 @@ package struct ProofJudge {
             let lines = Array(text.utf8).split(separator: 10, omittingEmptySubsequences: false)
             return isOfNow ? lines : lines.map(typed)
         }
-        let (claimed, replayed) = (lines(text), lines(labSession.proof.rendered))
+        let (claimed, replayed) = (lines(text), lines(labSession.replayedProof.rendered))
         let common = zip(claimed, replayed).prefix { $0 == $1 }.count
         if common == claimed.count, common == replayed.count { return nil }
         let entry = common - headLines(of: labSession.recording)
-        let command = labSession.follower.marks.last { $0.index <= entry }?.text
+        let command = labSession.state.follower.marks.last { $0.index <= entry }?.text
         return Finding(
             line: common + 1, message: command.map(texts.departs) ?? texts.headDeparts, next: nil)
     }
 
     /// What a line says of what came in: without its instant, since a cluster of another release
-    /// needs another time to come up, and without its digest.
+    /// needs another time to come up, and without its digest or blanks at its end.
     private static func typed(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+        let line = line.dropLast(line.reversed().prefix { $0 == 32 || $0 == 9 }.count)
         let words = line.split(separator: 32)
         let isEntry = line.first == UInt8(ascii: "@") && words.count > 1
         let hasDigest =

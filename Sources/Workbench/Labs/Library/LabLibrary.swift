@@ -67,6 +67,9 @@ package struct LabLibrary: Sendable {
         return names.filter { $0.first?.isNumber == true }.sorted()
     }
 
+    /// What names `lab` on the command line.
+    func argument(for lab: Lab) -> String { looseFile ?? String(lab.number) }
+
     private static func number(_ name: String) -> Int? { Int(name.prefix { $0.isNumber }) }
 
     /// All labs in order. **Throws** for the first one with a fault.

@@ -38,7 +38,8 @@ struct StepParser {
 
     mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if isInSolution, line.hasPrefix("  ") {
-            step.solution[step.solution.count - 1].input.append(String(line.dropFirst(2)))
+            step.solution[step.solution.count - 1].input.append(
+                String(line.dropFirst(2).trimmedEnd))
             return
         }
         isInSolution = false

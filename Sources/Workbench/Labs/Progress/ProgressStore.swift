@@ -1,111 +1,73 @@
 import Encoding
 import Foundation
-package import Session
+import UserFiles
 
-/// A learner's state between runs: `progress.json` and the unfinished sessions.
+/// A learner's state between runs: `progress.json`, and the attempts at each lab.
 ///
-/// Only their owner can read them (`PrivateFolder`): the sessions hold all that was typed.
+/// Only their owner can read them (`PrivateFolder`): the attempts hold all that was typed.
 package struct ProgressStore: Sendable {
-    private let folder: String
+    let folder: PrivateFolder
 
     /// An error in reading or writing the learner's files, with a message for the user.
     package struct Failure: Error, Sendable, CustomStringConvertible {
         package var description: String
     }
 
-    package init(folder: String) { self.folder = folder }
+    private static let progressFile = "progress.json"
 
-    /// Where the environment says that state is kept: `$KUBARIUM_STATE`,
-    /// `$XDG_STATE_HOME/kubarium`, or `~/.local/state/kubarium`; nil without any of them.
-    package static func folder(environment: [String: String]) -> String? {
-        if let folder = environment["KUBARIUM_STATE"], !folder.isEmpty { return folder }
-        // Relative paths are to be ignored. Source: XDG Base Directory Specification.
-        if let state = environment["XDG_STATE_HOME"], state.hasPrefix("/") {
-            return state + "/kubarium"
-        }
-        guard let home = environment["HOME"], !home.isEmpty else { return nil }
-        return home + "/.local/state/kubarium"
-    }
-
-    private var progressFile: String { folder + "/progress.json" }
+    package init(folder: String) { self.folder = PrivateFolder(folder) }
 
     /// What is known of the learner. A damaged file is set aside, and `warning` says so.
     package func load() -> (book: ProgressBook, warning: String?) {
-        PrivateFolder(folder).protect(
-            names: ["progress.json", "progress.json.damaged", "history", "sessions"])
-        PrivateFolder(folder + "/sessions").protectAll()
-        guard let data = FileManager.default.contents(atPath: progressFile) else {
-            return (ProgressBook(), nil)
-        }
-        do { return (try ProgressBook(parsing: SavedText.text(Array(data))), nil) } catch {
-            let aside = progressFile + ".damaged"
-            try? FileManager.default.removeItem(atPath: aside)
-            let isMoved =
-                (try? FileManager.default.moveItem(atPath: progressFile, toPath: aside)) != nil
-            let place = isMoved ? "; it is now \(aside)" : ""
-            return (ProgressBook(), "\(progressFile): \(error.description)\(place)")
+        folder.protect(
+            names: [Self.progressFile, "progress.json.damaged", "history", "sessions", "attempts"])
+        folder.folder("sessions").protectAll()
+        guard let bytes = try? folder.read(Self.progressFile) else { return (ProgressBook(), nil) }
+        do { return (try ProgressBook(parsing: SavedText.text(bytes)), nil) } catch {
+            let place = setAside(bytes).map { "; it is now \($0)" } ?? ""
+            return (ProgressBook(), "\(folder.path)/\(Self.progressFile): \(error)\(place)")
         }
     }
 
-    /// Adds what `book` has to what is kept. Gives a sentence if it cannot.
-    package func merge(_ book: ProgressBook) -> String? {
-        var (all, warning) = load()
-        let before = all
-        all.merge(book)
-        if all == before { return warning }
-        return write(all.rendered + "\n", to: progressFile) ?? warning
+    /// Moves the damaged progress file, which holds `bytes`; returns its new path.
+    private func setAside(_ bytes: [UInt8]) -> String? {
+        let trash = Trash(folders: [folder.folder("trash").path])
+        var keeper = FileKeeper(cause: "a damaged \(Self.progressFile)", trash: trash)
+        do {
+            let aside = try folder.place(Self.progressFile + ".damaged")
+            try keeper.write(bytes, to: aside, mode: 0o600)
+            try keeper.remove(folder.place(Self.progressFile), superseding: bytes)
+            return aside.path
+        } catch { return nil }
     }
 
-    // MARK: - Unfinished sessions
-
-    private func sessionFile(_ lab: Lab) -> String { folder + "/sessions/\(lab.name).session" }
-
-    /// Keeps a session that is not finished. Gives a sentence if it cannot.
-    package func keep(_ recording: SessionRecording, for lab: Lab) -> String? {
-        write(RecordingText(recording).rendered, to: sessionFile(lab))
+    /// Adds what `book` has to what is kept; returns the warning of `load`.
+    @discardableResult
+    package func merge(_ book: ProgressBook) throws(Failure) -> String? {
+        if book.isEmpty { return nil }
+        // Another window may merge at the same moment.
+        return try folder.whileLocked {
+            Result { () throws(Failure) in
+                var (all, warning) = load()
+                let before = all
+                all.merge(book)
+                if all != before { try write(all.rendered + "\n", to: Self.progressFile) }
+                return warning
+            }
+        }.get()
     }
 
-    /// Keeps the proof of a lab's last session, finished or not, for `submit`. Gives a sentence if it
-    /// cannot.
-    package func keepProof(_ proof: RecordingText, of lab: Lab) -> String? {
-        write(proof.rendered, to: proofFile(lab))
+    /// The attempts at `lab`; without a lab, the sessions of a seat's own cluster.
+    package func attempts(at lab: Lab?) -> Attempts { Attempts(name: lab?.name ?? "own", in: self) }
+
+    func write(_ text: String, to name: String) throws(Failure) {
+        do { try folder.write(Array(text.utf8), to: name) } catch { throw failure(error) }
     }
 
-    private func proofFile(_ lab: Lab) -> String { folder + "/sessions/\(lab.name).proof" }
-
-    /// The proof of the last session in which something of the lab was done; nil if there is none.
-    package func proof(of lab: Lab) -> String? {
-        FileManager.default.contents(atPath: proofFile(lab)).map {
-            String(decoding: $0, as: UTF8.self)
-        }
-    }
-
-    package func forget(_ lab: Lab) {
-        try? FileManager.default.removeItem(atPath: sessionFile(lab))
-    }
-
-    package func hasSession(of lab: Lab) -> Bool {
-        FileManager.default.fileExists(atPath: sessionFile(lab))
-    }
-
-    /// The session to go on with.
-    ///
-    /// **Throws** a sentence if there is none, or if it cannot be read.
-    package func session(of lab: Lab) throws(Failure) -> SessionRecording {
-        guard let data = FileManager.default.contents(atPath: sessionFile(lab)) else {
-            throw Failure(description: "there is no unfinished session of lab \(lab.number)")
-        }
-        do { return try RecordingText.parse(SavedText.text(Array(data))) } catch {
-            throw Failure(description: "\(sessionFile(lab)): \(error)")
-        }
-    }
-
-    private func write(_ text: String, to file: String) -> String? {
-        let url = URL(fileURLWithPath: file)
-        let folder = PrivateFolder(url.deletingLastPathComponent().path)
-        do { try folder.write(Array(text.utf8), to: url.lastPathComponent) } catch {
-            return "\(file) cannot be written: \(error)"
-        }
-        return nil
+    /// The same sentence for every file of the folder, so that it needs to be said only once.
+    func failure(_ problem: FileProblem) -> Failure {
+        Failure(
+            description: "your progress cannot be saved in \(folder.path): \(problem); "
+                + "set KUBARIUM_STATE to a folder that you can write to")
     }
 }

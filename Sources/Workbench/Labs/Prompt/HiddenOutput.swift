@@ -1,10 +1,10 @@
-import Synchronization
+import Session
 
 /// What background jobs printed in terminals that the learner is not looking at.
 final class HiddenOutput: Sendable {
     /// **Unit**: bytes that are kept for one terminal; older ones are dropped.
     private static let bytesMax = 16 << 10
-    private let kept = Mutex<[String: [UInt8]]>([:])
+    private let kept = Locked<[String: [UInt8]]>([:])
 
     func add(_ bytes: [UInt8], at terminal: String) {
         kept.withLock {

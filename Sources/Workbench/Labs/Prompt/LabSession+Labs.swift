@@ -10,7 +10,7 @@ import Simulation
 ///      └──────────────── exit ────────────────┘
 /// ```
 extension LabSession {
-    /// Opens the lab that `word` names. A session of it that was kept goes on if the learner says so.
+    /// Opens the lab that `word` names. An unfinished attempt at it goes on if the learner says so.
     package func open(_ word: String) {
         guard let library = workbench.library else { return say("## \(texts.noLab)\n") }
         let lab: Lab
@@ -18,37 +18,81 @@ extension LabSession {
             return say("## lab: \(error)\n")
         }
         // In the first release a lab was opened in the cluster at hand.
-        if isReplaying { return plan.release == 1 ? begin(lab) : () }
+        if isReplaying { return state.plan.release == 1 ? begin(lab) : () }
         if lab.name == progress.lab?.name, progress.step != nil { return showTask() }
-        let isFree = aside == nil && progress.lab == nil
-        do throws(ClusterError) {
-            let before = try sitDown(at: recording(for: lab))
-            if isFree { aside = before }
-        } catch { return say("## \(texts.cannotRebuild(error.description))\n") }
-        if goesOn {
-            say("## \(texts.wentOn(commands.count))\n")
+        save()
+        if let number = store?.attempts(at: lab).unfinished, ask?(texts.goOn) ?? false,
+            goOn(with: number, at: lab)
+        {
             showTask()
-        } else {
+        } else if switchSession(
+            to: SessionRecording(
+                seed: learnersSeed ?? lab.seed, etcdMembers: lab.etcdMembers,
+                pace: session.control.pace))
+        {
+            if learnersSeed != nil { noteLearnersSeed() }
+            attachWorkspace(remembering: nil)
             say(open(lab))
+        }
+        notePlace()
+    }
+
+    /// Switches to attempt `number` at `lab`, or at a seat's own cluster. Says why if it cannot.
+    @discardableResult
+    func goOn(with number: Int, at lab: Lab?) -> Bool {
+        guard let store else { return false }
+        let attempt: Attempts.Kept
+        do { attempt = try store.attempts(at: lab).session(number) } catch {
+            say("## \(error)\n")
+            return false
+        }
+        guard switchSession(to: attempt.recording, isOwn: lab == nil) else { return false }
+        if lab != nil { say("## \(texts.wentOn(commands.count))\n") }
+        resume(attempt)
+        return true
+    }
+
+    /// Carries on `attempt`, whose recording this session has just replayed, as a new attempt.
+    package func resume(_ attempt: Attempts.Kept) {
+        // Releases from 2 on replay alike, and the digests that are written now are this one's.
+        if state.plan.release > 1 { state.plan.release = Session.Defaults.release }
+        if attempt.hasLearnersSeed { noteLearnersSeed() }
+        resumeWorkspace(remembering: attempt.mirror)
+        guard let lab = progress.lab, let attempts = store?.attempts(at: lab) else { return }
+        let others = attempts.numbers.compactMap { number in
+            attempts.summary(of: number).flatMap { $0.isFinished ? nil : (number, $0.steps) }
+        }
+        if let (number, steps) = others.max(by: { ($0.1, $0.0) < ($1.1, $1.0) }),
+            steps > progress.book.doneSteps(of: lab), seat == nil
+        {
+            say("## \(texts.furtherAttempt(number, steps: steps, of: lab, workbench.library))\n")
         }
     }
 
-    /// The kept session of a lab, if the learner wants to go on with it; else a new one.
-    private func recording(for lab: Lab) -> SessionRecording {
-        if let store, store.hasSession(of: lab), let kept = try? store.session(of: lab),
-            ask?(texts.goOn) ?? false
-        {
-            return kept
+    /// Makes a new session in memory the open one. The learner's own cluster is set aside unless the
+    /// new one `isOwn`. Returns false, and says why, if the cluster cannot be made.
+    private func switchSession(to recording: SessionRecording, isOwn: Bool = false) -> Bool {
+        let previous = state
+        do { state = try makeState(for: recording) } catch {
+            say("## \(texts.cannotRebuild(error.description))\n")
+            return false
         }
-        return SessionRecording(
-            seed: lab.seed, etcdMembers: lab.etcdMembers, pace: session.control.pace)
+        if !isOwn, aside == nil, previous.progress.lab == nil {
+            aside = previous
+        } else {
+            dropped.append(previous.session)
+        }
+        replay(recording.entries, until: nil)
+        return true
     }
 
     /// The session that was set aside comes back when the lab's shell has ended.
     func comeBack() {
-        guard let stay = aside else { return }
-        aside = nil
-        goBack(to: stay)
+        guard let own = aside.take() else { return }
+        dropped.append(session)
+        state = own
+        attach()
+        notePlace()
         say("## \(texts.ownClusterAgain)\n")
     }
 
@@ -58,13 +102,12 @@ extension LabSession {
         say(progress.taskText(texts, in: SessionConsole(session)))
     }
 
-    /// What to say when a lab is done: where to go from here.
-    var nextLab: String {
-        let labs = isReplaying ? [] : (try? workbench.library?.labs()) ?? []
-        let next = labs.first { $0.number > progress.lab?.number ?? .max }
-        var text = next.map { "## \(texts.nextLab($0))\n" } ?? ""
-        if aside != nil { text += "## \(texts.exitBringsBack)\n" }
-        return text
+    /// What to say when a lab is done: how to hand it in, and where to go from here.
+    var endOfLab: String {
+        guard !isReplaying, let lab = progress.lab else { return "" }
+        let next = readableLabs.first { $0.number > lab.number }
+        return [howToHandIn(lab), next.map(texts.nextLab), aside.map { _ in texts.exitBringsBack }]
+            .compactMap { $0.map { "## \($0)\n" } }.joined()
     }
 
     /// Opens the lab behind the open one; without one, the first that is not done.

@@ -1,4 +1,5 @@
 import Cluster
+import Machine
 import Session
 package import Simulation
 import Transcript
@@ -13,17 +14,33 @@ extension LabSession {
         /// Those entries, and then the files that came from outside since.
         let entries: [InputLogEntry]
         let spent: [String]
-        let workspace: Workspace.Memory?
         let message: String
+        let files: Files
+        let attempt: SessionState.Attempt
+        let kept: Kept
     }
+
+    /// What a rewind means for the workspace folder.
+    struct Files: Codable {
+        let mirror: Mirror.Memory?
+        /// The names that the commands which are taken back have written or removed.
+        let changed: [String]
+        /// The names that were changed from outside since the first of those commands.
+        let spared: Set<String>
+        /// The command that `undo` takes back in the folder, too; nil if the folder keeps its files.
+        let undone: String?
+    }
+
+    /// Whether the session can be taken back; one with a stored cluster cannot.
+    package var canRewind: Bool { !state.storage.isKept }
 
     /// Takes back the last command that changed something.
     ///
     /// A stay in a container counts as one command once it is over, so that the learner stands at the
     /// master's prompt afterwards as before.
     func undo() {
-        let first = labStart?.index ?? 0
-        let commands = follower.marks.filter { !$0.isOwn && $0.index >= first }
+        let first = state.labStart?.index ?? 0
+        let commands = state.follower.marks.filter { !$0.isOwn && $0.index >= first }
         // Looks change nothing; they go with the command before them.
         guard var last = commands.last(where: { !Look.isTyped($0.text) }) else {
             return say("## \(texts.nothingToUndo)\n")
@@ -36,12 +53,12 @@ extension LabSession {
             last = opener
         }
         let instant = session.inputLog[last.index].instant
-        rewind(to: last.index, instant, saying: last.text)
+        rewind(to: last.index, instant, saying: last.text, isUndo: true)
     }
 
     /// Goes back to the start of the open step, or of the lab.
     func reset(toLab: Bool) {
-        guard let start = toLab ? labStart : stepStart, let lab = progress.lab else {
+        guard let start = toLab ? state.labStart : state.stepStart, let lab = progress.lab else {
             return say("## \(texts.noLab)\n")
         }
         let isStep = !toLab && start.step < lab.steps.count
@@ -50,39 +67,99 @@ extension LabSession {
         rewind(to: start.index, start.instant, saying: place)
     }
 
+    /// Goes back to a cluster in which nothing was typed; in a lab, to the lab's start.
+    func resetCluster() {
+        guard progress.lab == nil else { return reset(toLab: true) }
+        rewind(to: 0, session.origin.instant, saying: texts.backAtFreshCluster)
+    }
+
     /// Goes back to `instant`, at the earliest to the start of the open lab, and forgets what came after.
     package func rewind(to instant: SimulatedInstant) {
         let instant = min(
-            max(instant, labStart?.instant ?? session.origin.instant), session.simulation.now)
+            max(instant, state.labStart?.instant ?? session.origin.instant), session.simulation.now)
         let time = CivilTime(instant, secondsFromUTC: session.cluster.topology.hostSecondsFromUTC)
             .rfc3339
         rewind(to: session.inputLog.prefix { $0.instant <= instant }.count, instant, saying: time)
     }
 
     /// Makes the session again as it was before entry `index`, at `instant`.
-    private func rewind(to index: Int, _ instant: SimulatedInstant, saying what: String) {
+    ///
+    /// `undo` stays in its attempt and takes the command back in the workspace, too. Any other rewind
+    /// begins a new attempt, and neither removes nor replaces a file there.
+    private func rewind(
+        to index: Int, _ instant: SimulatedInstant, saying what: String, isUndo: Bool = false
+    ) {
         guard canRewind else { return say("## \(texts.keptOnDisk)\n") }
+        save()
+        takeFilesIn()
         let log = session.inputLog
-        let count = follower.marks.count { $0.index >= index && !$0.isOwn && $0.isLine }
+        let outside = Self.filesFromOutside(log[index...], at: instant)
+        let count = state.follower.marks.count { $0.index >= index && !$0.isOwn && $0.isLine }
+        var attempt = state.attempt
+        if !isUndo { (attempt.number, attempt.goesOn) = (nil, true) }
         let rewind = Rewind(
-            index: index, instant: instant,
-            entries: Array(log[..<index]) + Self.filesFromOutside(log[index...], at: instant),
-            spent: progress.spent, workspace: workspace?.memory,
-            message: "## " + texts.tookBack(count, what) + "\n")
+            index: index, instant: instant, entries: Array(log[..<index]) + outside,
+            spent: progress.spent, message: "## " + texts.tookBack(count, what) + "\n",
+            files: Files(
+                mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
+                spared: Set(outside.compactMap { $0.input.outsidePath.flatMap(Workspace.name) }),
+                undone: isUndo ? what : nil),
+            attempt: attempt, kept: kept)
         returnToSnapshot?(rewind)
-        do throws(ClusterError) { try rebuild(rewind) } catch {
-            say("## " + texts.cannotRebuild(error.description) + "\n")
+        let previous = session
+        do { state = try makeState(for: state.plan) } catch {
+            return say("## " + texts.cannotRebuild(error.description) + "\n")
         }
+        dropped.append(previous)
+        complete(rewind)
     }
 
-    /// The learner's own files stay as they are: no word of ours takes back what an editor outside
-    /// has written.
+    /// Replays the entries of `rewind` that this session has not had yet, without showing them.
+    package func complete(_ rewind: Rewind) {
+        (state.plan.spent, progress.spent) = (rewind.spent, rewind.spent)
+        (state.attempt, kept) = (rewind.attempt, rewind.kept)
+        for terminal in session.openTerminals { terminal.onShown { _ in } }
+        session.onTerminal = nil
+        replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
+        state.attempt.provedSteps = progress.lab.map(progress.book.doneSteps) ?? 0
+        say(rewind.message)
+        rewindWorkspace(rewind.files)
+        save()
+    }
+
+    private func rewindWorkspace(_ files: Files) {
+        attachWorkspace(remembering: files.mirror)
+        // A session that was saved and continued lacks the content of files that it never read.
+        let unknown = Set(session.home.pathsWithoutContent.compactMap(Workspace.name))
+        dropPlaceholders()
+        let (changed, spared) = (Set(files.changed), files.spared.union(unknown))
+        let home = session.master.files
+        var left: [String] = []
+        withMirror { mirror in
+            if let undone = files.undone {
+                mirror.takeBack(
+                    files.changed, sparing: spared, from: home, cause: "undo: \(undone)")
+            } else {
+                left = mirror.offer(files.changed.filter { !spared.contains($0) }, from: home)
+            }
+        }
+        let lost = unknown.subtracting(files.spared).filter {
+            Mirror.lineage(of: $0).contains(where: changed.contains)
+        }
+        if !lost.isEmpty { say("## \(texts.onlyInTrash(Mirror.list(lost.sorted())))\n") }
+        if !left.isEmpty { say("## \(texts.workspaceKeeps(Mirror.list(left)))\n") }
+        takeFilesIn()
+        if files.undone == nil, progress.stepIndex == 0 { layOutLabFiles(missingToo: true) }
+    }
+
+    /// The last of the entries for each path that came from outside: no word of ours takes back what
+    /// the learner has done there.
     private static func filesFromOutside(
         _ entries: ArraySlice<InputLogEntry>, at instant: SimulatedInstant
     ) -> [InputLogEntry] {
-        entries.compactMap { entry in
-            guard case .file = entry.input else { return nil }
-            return InputLogEntry(instant: instant, input: entry.input)
-        }
+        var paths: Set<String> = []
+        return entries.reversed()
+            .filter { $0.input.outsidePath.map { paths.insert($0).inserted } ?? false }
+            .reversed().map { InputLogEntry(instant: instant, input: $0.input) }
     }
 }

@@ -77,7 +77,7 @@ extension LabSession {
             feed(.interrupt, to: name)
             session.advance(until: isDone, limit: Session.Defaults.interruptLimit)
         }
-        if follower.isDue(at: terminal) { feed(.told, to: name) }
+        if state.follower.isDue(at: terminal) { feed(.told, to: name) }
     }
 }
 

@@ -33,6 +33,7 @@ extension LabSession {
         case ("undo", nil): if !isReplaying { undo() }
         case ("reset", nil): if !isReplaying { reset(toLab: false) }
         case ("reset", "lab"): if !isReplaying { reset(toLab: true) }
+        case ("reset", "cluster"): if !isReplaying { resetCluster() }
         case ("save", let file?): if !isReplaying { save(file) }
         default: say("## " + texts.usage(Self.usage[request.word] ?? request.word) + "\n")
         }
@@ -53,7 +54,7 @@ extension LabSession {
     }
 
     private static let usage = [
-        "check": "check [hint]", "reset": "reset [lab]", "save": "save FILE",
+        "check": "check [hint]", "reset": "reset [lab | cluster]", "save": "save FILE",
     ]
 
     /// What has been done, in this session and before.
@@ -63,7 +64,8 @@ extension LabSession {
         return book
     }
 
-    private var labs: [Lab] { isReplaying ? [] : workbench.library?.readableLabs().labs ?? [] }
+    /// None in a replay, which shows nothing.
+    var readableLabs: [Lab] { isReplaying ? [] : workbench.library?.readableLabs().labs ?? [] }
 
     private var labList: String {
         guard !isReplaying, let all = workbench.library?.readableLabs() else { return "" }
@@ -72,7 +74,7 @@ extension LabSession {
     }
 
     private var progressText: String {
-        let report = ProgressReport(labs, book: book, texts: texts)
+        let report = ProgressReport(readableLabs, book: book, texts: texts)
         return report.lines(open: progress.lab, spent: progress.spent)
             .map { "## \($0)\n" }.joined()
     }

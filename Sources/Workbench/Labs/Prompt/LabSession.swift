@@ -19,28 +19,25 @@ import Transcript
 /// 1. Session and progress are a function of the recording: the lab's checks run in the replay too,
 ///    at the recorded instants (`SessionInput.told`).
 /// 2. What the learner did outside (files of the workspace folder) is never taken back.
+/// 3. A cluster that is replaced is shut down, once no caller can still hold one of its terminals.
 package final class LabSession {
-    package internal(set) var session: LearnerSession
-    package internal(set) var progress: LabProgress
+    var state: SessionState
+    /// The session that waits while a lab has a cluster of its own (`LabSession+Labs`).
+    var aside: SessionState?
+    /// The sessions that have been replaced since the last input.
+    var dropped: [LearnerSession] = []
+    var kept = Kept()
+    /// Set if the learner sits in a class.
+    var seat: ClassSeat?
+    private(set) var learnersSeed: UInt64?
     package let texts: Texts
-    private(set) var workbench: LabWorkbench
-    private(set) var storage: ClusterStorage
+    package let workspace: Workspace?
     let store: ProgressStore?
     private let known: Lab?
-    package internal(set) var workspace: Workspace?
-    /// What the session was made from; its entries are those of the session's own log.
-    var plan: SessionRecording
-    var follower = CommandFollower()
-    /// What each `told` found shown.
-    var outputs: [[UInt8]] = []
-    /// How many entries of the recording the lab has been told about.
-    private var toldEntries = 0
+    /// How many clusters have been made.
+    private var generations = 1
     /// Images that no registry has, as the learner was told.
     private var missedImages: Set<String> = []
-    /// The session that waits while a lab has a cluster of its own (`LabSession+Labs`).
-    var aside: Stay?
-    /// Whether a kept session of the open lab is the one that goes on here.
-    var goesOn = false
     /// Asks the learner a question with yes or no; nil where nobody can answer.
     package var ask: ((String) -> Bool)?
     /// Continues in a snapshot that `Rewind` can start from; returns only if there is none.
@@ -48,13 +45,15 @@ package final class LabSession {
     private var hidden = HiddenOutput()
     /// How many columns Kubarium's own lines may have.
     package var columns: () -> Int = { 100 }
-    /// Where the open lab and the open step began.
-    var labStart: Start?
-    var stepStart: Start?
     var isReplaying = false
     private var onShown: @Sendable (Shown) -> Void
-    private var playing: Confined<Bool>
     private var editor: SessionEditor.Edit?
+
+    package var session: LearnerSession { state.session }
+    package var progress: LabProgress { state.progress }
+    /// Changes whenever `session` is another one.
+    package var generation: Int { state.generation }
+    var workbench: LabWorkbench { state.workbench }
 
     /// A piece of output for the session's screen.
     package enum Shown: Sendable {
@@ -64,15 +63,6 @@ package final class LabSession {
         case echo(String, isPlayed: Bool)
         /// Whole lines of Kubarium's own.
         case own(String)
-    }
-
-    /// A place in the recording.
-    struct Start {
-        /// How many entries were before it.
-        var index: Int
-        var instant: SimulatedInstant
-        var lab: String
-        var step: Int
     }
 
     /// Makes the session, and replays what `recording` has.
@@ -87,134 +77,69 @@ package final class LabSession {
         fresh: LabWorkbench.FreshSession? = nil, known: Lab? = nil,
         onShown: @escaping @Sendable (Shown) -> Void = { _ in }
     ) throws(ClusterError) {
-        (self.workbench, texts, self.storage) = (
-            workbench.fitting(recording), workbench.texts, storage
-        )
+        let workbench = workbench.fitting(recording)
+        (texts, self.known) = (workbench.texts, known)
         (self.workspace, self.store, self.onShown) = (workspace, store, onShown)
-        (plan, self.known) = (recording, known)
-        plan.entries = []
-        goesOn = !recording.entries.isEmpty
+        let made: LabWorkbench.FreshSession
         if let fresh {
             fresh.session.control.pace = recording.pace
             fresh.progress.spent = recording.spent
-            (session, progress) = fresh
+            made = fresh
         } else {
-            (session, progress) = try self.workbench.session(
+            made = try workbench.session(
                 seed: recording.seed, pace: recording.pace, storage: storage,
                 spent: recording.spent)
         }
-        playing = Confined(session.simulation, false)
+        state = SessionState(made, workbench, for: recording, storage: storage, generation: 0)
         replay(recording.entries, until: nil)
+        attachWorkspace(remembering: nil)
     }
 
-    /// Switches to a new session in memory; returns the previous one.
+    /// Boots a cluster in memory for `recording`.
     ///
-    /// **Throws** a sentence if the cluster cannot be made; then nothing has changed.
-    func sitDown(at recording: SessionRecording) throws(ClusterError) -> Stay {
-        let fitting = workbench.fitting(recording)
-        let made = try fitting.session(
+    /// **Throws** a sentence if the cluster cannot be made.
+    func makeState(for recording: SessionRecording) throws(ClusterError) -> SessionState {
+        let workbench = workbench.fitting(recording)
+        let made = try workbench.session(
             seed: recording.seed, pace: recording.pace, spent: recording.spent)
-        let before = stay
-        workspace?.forgetSession()
-        (workbench, storage, plan) = (fitting, .memory, recording)
-        plan.entries = []
-        goesOn = !recording.entries.isEmpty
-        (session, progress) = made
-        startOver()
-        replay(recording.entries, until: nil)
-        return before
+        generations += 1
+        return SessionState(made, workbench, for: recording, generation: generations)
     }
 
-    /// Everything that belongs to one session.
-    struct Stay {
-        fileprivate var session: LearnerSession
-        fileprivate var progress: LabProgress
-        fileprivate var workbench: LabWorkbench
-        fileprivate var storage: ClusterStorage
-        fileprivate var plan: SessionRecording
-        fileprivate var follower: CommandFollower
-        fileprivate var outputs: [[UInt8]]
-        fileprivate var toldEntries: Int
-        fileprivate var starts: (lab: Start?, step: Start?)
-        fileprivate var playing: Confined<Bool>
+    /// The session so far, as data, without the workspace's files that it has not read.
+    package var recording: SessionRecording { recording(of: session.neededInput) }
+
+    /// The session so far, with a digest over all that it showed.
+    package var proof: RecordingText { RecordingText(recording, outputs: state.outputs) }
+
+    /// The same with every entry that was given to the session, to be compared with a replayed proof.
+    var replayedProof: RecordingText {
+        RecordingText(recording(of: session.inputLog), outputs: state.outputs)
     }
 
-    private var stay: Stay {
-        Stay(
-            session: session, progress: progress, workbench: workbench, storage: storage,
-            plan: plan, follower: follower, outputs: outputs, toldEntries: toldEntries,
-            starts: (labStart, stepStart), playing: playing)
-    }
-
-    /// Goes back to a session that was set aside, as it was then.
-    func goBack(to stay: Stay) {
-        (session, progress, workbench) = (stay.session, stay.progress, stay.workbench)
-        (storage, plan, follower) = (stay.storage, stay.plan, stay.follower)
-        (outputs, toldEntries, playing) = (stay.outputs, stay.toldEntries, stay.playing)
-        (labStart, stepStart) = stay.starts
-        workspace?.forgetSession()
-        session.editor.use(editor)
-    }
-
-    /// The session so far, as data.
-    package var recording: SessionRecording {
-        var recording = plan
-        recording.entries = session.inputLog
+    private func recording(of entries: [InputLogEntry]) -> SessionRecording {
+        var recording = state.plan
+        recording.entries = entries
         return recording
     }
 
-    /// The session so far, with a digest over all that it showed.
-    package var proof: RecordingText { RecordingText(recording, outputs: outputs) }
-
     /// What was typed so far, command by command.
-    package var commands: [String] { follower.marks.map(\.text) }
+    package var commands: [String] { state.follower.marks.map(\.text) }
 
-    // MARK: - Making it again
-
-    /// Rebuilds the session and the progress from their initial settings.
-    func rebuild(_ rewind: Rewind) throws(ClusterError) {
-        (session, progress) = try workbench.session(seed: plan.seed, pace: plan.pace)
-        startOver()
-        complete(rewind)
+    /// Says that the seed comes from `--learner` and `--class`: later labs get it, too, and `submit`
+    /// prefers it.
+    package func noteLearnersSeed() {
+        (learnersSeed, state.attempt.hasLearnersSeed) = (state.plan.seed, true)
     }
 
-    /// Replays the entries of `rewind` that this session has not had yet, without showing them.
-    package func complete(_ rewind: Rewind) {
-        (plan.spent, progress.spent) = (rewind.spent, rewind.spent)
-        if let memory = rewind.workspace { workspace?.memory = memory }
-        for terminal in session.openTerminals { terminal.onShown { _ in } }
-        session.onTerminal = nil
-        replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
-        say(rewind.message)
-    }
-
-    /// Writes the files and the progress of a command that has ended.
-    package func save() {
-        workspace?.exportFiles(from: session.master.files)
-        sayNotesOfWorkspace()
-        keep()
-    }
-
-    /// Whether the session can be taken back; one with a stored cluster cannot.
-    package var canRewind: Bool { !storage.isKept }
-
-    /// Forgets what followed the session before.
-    private func startOver() {
-        playing = Confined(session.simulation, false)
-        follower = CommandFollower()
-        (outputs, toldEntries) = ([], 0)
-        (labStart, stepStart) = (nil, nil)
-    }
-
-    private func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
-        session.control.holdsReconciles = plan.release > 1
+    /// Gives `entries` to the session without showing anything.
+    func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
+        session.control.holdsReconciles = state.plan.release > 1
         isReplaying = true
         hidden = HiddenOutput()
         session.replay(entries, until: end) { entry in track(entry.input, at: entry.terminal) }
         isReplaying = false
         attach()
-        session.onTerminal = { [weak self] terminal in self?.attach(terminal) }
-        session.editor.use(editor)
     }
 
     /// Shows on something else from now on.
@@ -223,8 +148,11 @@ package final class LabSession {
         attach()
     }
 
-    private func attach() {
+    /// Connects the open session with the screen and the editor.
+    func attach() {
         for terminal in session.openTerminals { attach(terminal) }
+        session.onTerminal = { [weak self] terminal in self?.attach(terminal) }
+        session.editor.use(editor)
         let place = session.cluster.topology.hostSecondsFromUTC
         session.simulation.onEndlessWork { [onShown] work in
             onShown(.own("## \(work.description(secondsFromUTC: place))\n"))
@@ -233,7 +161,8 @@ package final class LabSession {
 
     private func attach(_ terminal: SessionTerminal) {
         terminal.onShown {
-            [onShown, playing, hidden, control = session.control, unowned terminal] shown in
+            [onShown, playing = state.playing, hidden, control = session.control, unowned terminal]
+            shown in
             switch shown {
             case .output(let bytes) where terminal.name != control.terminal && terminal.isWaiting:
                 hidden.add(bytes, at: terminal.name)
@@ -253,27 +182,21 @@ package final class LabSession {
 
     /// Types at a terminal. Files that have changed in the workspace folder come in before a line.
     package func type(_ input: SessionInput, at terminal: String) {
-        if case .line = input { takeFilesIn() }
-        if case .line(let line) = input, let prompt = session.existingTerminal(terminal)?.prompt,
-            PromptCommands.request(in: line, behind: prompt) != nil
-        {
-            onShown(.echo(prompt + line + "\n", isPlayed: false))
-            return feed(.word(line), to: terminal)
+        shutDownDropped()
+        guard case .line(let line) = input else { return feed(input, to: terminal) }
+        takeFilesIn()
+        let prompt = session.existingTerminal(terminal)?.prompt ?? ""
+        guard let request = PromptCommands.request(in: line, behind: prompt) else {
+            return feed(input, to: terminal)
         }
-        feed(input, to: terminal)
+        onShown(.echo(prompt + line + "\n", isPlayed: false))
+        if request.word == PromptCommands.submit { return submit(request.arguments.first) }
+        feed(.word(line), to: terminal)
+        save()
     }
 
-    /// Brings what has changed in the workspace folder to the master.
-    private func takeFilesIn() {
-        workspace?.exportFiles(from: session.master.files)
-        let changes = workspace?.takeChanges() ?? []
-        for change in changes { feed(change, to: "") }
-        workspace?.took(changes, into: session.master.files)
-        sayNotesOfWorkspace()
-    }
-
-    private func sayNotesOfWorkspace() {
-        for note in workspace?.takeNotes() ?? [] { say("## \(note)\n") }
+    private func shutDownDropped() {
+        dropped = []
     }
 
     func feed(_ input: SessionInput, to terminal: String) {
@@ -286,7 +209,7 @@ package final class LabSession {
         switch input {
         case .line, .endOfFile:
             guard let terminal = session.existingTerminal(name) else { return }
-            follower.typed(input, at: terminal, index: session.inputLog.count - 1)
+            state.follower.typed(input, at: terminal, index: session.inputLog.count - 1)
         case .lab(let name):
             if let lab = known?.name == name ? known : try? workbench.library?.lab(name) {
                 begin(lab)
@@ -294,15 +217,15 @@ package final class LabSession {
         case .labFile:
             // The lab's start comes after its files.
             let count = session.inputLog.count
-            if labStart?.index == count - 1 { labStart?.index = count }
-            if stepStart?.index == count - 1 { stepStart?.index = count }
+            if state.labStart?.index == count - 1 { state.labStart?.index = count }
+            if state.stepStart?.index == count - 1 { state.stepStart?.index = count }
         case .told: tell(name)
         case .word(let line):
             let prompt = session.existingTerminal(name)?.prompt ?? ""
             if let request = PromptCommands.request(in: line, behind: prompt) {
                 grant(request, after: "")
             }
-        case .open, .interrupt, .editor, .file: break
+        case .open, .interrupt, .editor, .outside, .file: break
         }
     }
 
@@ -317,26 +240,21 @@ package final class LabSession {
     /// Opens a lab: its files are in the master's home then.
     func begin(_ lab: Lab) {
         progress.open(lab)
-        if lab.etcdMembers != plan.etcdMembers { say("## \(texts.otherEtcd(lab))\n") }
-        labStart = nil
+        if lab.etcdMembers != state.plan.etcdMembers { say("## \(texts.otherEtcd(lab))\n") }
+        state.labStart = nil
         noteStart()
-        if isReplaying { return }
-        for (name, contents) in lab.files.sorted(by: { $0.key < $1.key }) {
-            let path = "/root/" + name
-            if session.master.files.exists(path) { continue }
-            feed(.labFile(path: path, contents: contents), to: "")
-        }
+        if !isReplaying { layOutLabFiles(missingToo: true) }
     }
 
     private func noteStart() {
         guard let lab = progress.lab else { return }
-        let now = Start(
+        let now = SessionState.Start(
             index: session.inputLog.count, instant: session.simulation.now, lab: lab.name,
             step: progress.stepIndex)
-        if labStart == nil { labStart = now }
-        if stepStart?.lab != now.lab || stepStart?.step != now.step || labStart?.index == now.index
-        {
-            stepStart = now
+        if state.labStart == nil { state.labStart = now }
+        let old = state.stepStart
+        if old?.lab != now.lab || old?.step != now.step || state.labStart?.index == now.index {
+            state.stepStart = now
         }
     }
 
@@ -345,9 +263,9 @@ package final class LabSession {
     /// A prompt stands again at the terminal: tells the lab about the command that is over, and
     /// grants what the learner wished for.
     package func finished(at name: String) {
-        guard let terminal = session.existingTerminal(name), follower.isDue(at: terminal) else {
-            return
-        }
+        shutDownDropped()
+        guard let terminal = session.existingTerminal(name), state.follower.isDue(at: terminal)
+        else { return }
         feed(.told, to: name)
         save()
         if name.isEmpty, terminal.hasEnded { comeBack() }
@@ -355,8 +273,8 @@ package final class LabSession {
 
     private func tell(_ name: String) {
         guard let terminal = session.existingTerminal(name) else { return }
-        let (command, result, shown) = follower.take(at: terminal)
-        outputs.append(shown)
+        let (command, result, shown) = state.follower.take(at: terminal)
+        state.outputs.append(shown)
         let console = SessionConsole(session)
         let news =
             if let command {
@@ -382,7 +300,7 @@ package final class LabSession {
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }
         say(hidden.take(at: session.control.terminal))
-        if progress.hasJustEnded { say(nextLab) }
+        if progress.hasJustEnded { say(endOfLab) }
         for request in progress.takeRequests() { grant(request, after: news) }
     }
 
@@ -391,7 +309,7 @@ package final class LabSession {
     package var isStepReached: Bool {
         guard progress.waitsForStates,
             let terminal = session.existingTerminal(session.control.terminal), terminal.isWaiting,
-            !follower.isDue(at: terminal)
+            !state.follower.isDue(at: terminal)
         else { return false }
         return progress.isReached(in: SessionConsole(session, isPeeking: true))
     }
@@ -399,37 +317,21 @@ package final class LabSession {
     /// Tells the lab to look at the cluster.
     package func glance() {
         feed(.told, to: "")
-        keep()
+        save()
     }
 
-    /// What was written into files since the last command was told: in an editor, or outside.
+    /// What the learner has written since the last command was told: in an editor, or in a file of
+    /// the workspace that a program has now read.
     private func takeWritten() -> [String] {
-        let entries = session.inputLog[min(toldEntries, session.inputLog.count)...]
-        toldEntries = session.inputLog.count
-        return entries.compactMap { entry in
+        let entries = session.inputLog[min(state.toldEntries, session.inputLog.count)...]
+        state.toldEntries = session.inputLog.count
+        let edited = entries.compactMap { entry -> [UInt8]? in
             switch entry.input {
-            case .editor(let bytes?), .file(_, let bytes?): String(decoding: bytes, as: UTF8.self)
+            case .editor(let bytes), .file(_, let bytes): bytes
             default: nil
             }
         }
-    }
-
-    /// Keeps what the learner has reached, for the next run.
-    private func keep() {
-        guard let store else { return }
-        if let problem = store.merge(progress.book) { say("## \(problem)\n") }
-        guard let lab = progress.lab, !storage.isKept else { return }
-        // A look into a lab must not cost the session that was kept of it.
-        let isALook = progress.book.isEmpty && !goesOn && store.hasSession(of: lab)
-        if isALook { return }
-        if !progress.book.isEmpty, let problem = store.keepProof(proof, of: lab) {
-            say("## \(problem)\n")
-        }
-        if progress.step == nil {
-            store.forget(lab)
-        } else if let problem = store.keep(recording, for: lab) {
-            say("## \(problem)\n")
-        }
+        return (edited + session.home.takeNewlyRead()).map { String(decoding: $0, as: UTF8.self) }
     }
 
     /// Shows lines of our own, unless they are being said again by a replay.
@@ -439,6 +341,7 @@ package final class LabSession {
 
     /// Types for the learner: what is typed is shown then.
     func whilePlaying(_ body: () -> Void) {
+        let playing = state.playing
         playing.value = true
         body()
         playing.value = false

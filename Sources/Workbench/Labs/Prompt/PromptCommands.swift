@@ -19,11 +19,15 @@ package enum PromptCommands {
         "undo",
     ]
 
-    /// The request that a line is, typed behind `prompt` of a container's shell; nil for other lines.
+    /// A word in every shell. It is no program, and leaves no trace in the recording.
+    static let submit = "submit"
+
+    /// The request that a line is, typed behind a shell's `prompt`, if the shell is not to see it: a
+    /// word in a container, or `submit`. Nil for other lines.
     static func request(in line: String, behind prompt: String) -> PromptRequest? {
         let words = line.split(separator: " ").map(String.init)
-        guard let word = words.first, everywhere.contains(word), words.count <= 2,
-            let place = Prompt.split(prompt)?.prompt, !place.isHost
+        guard let word = words.first, words.count <= 2, let place = Prompt.split(prompt)?.prompt,
+            word == submit || everywhere.contains(word) && !place.isHost
         else { return nil }
         return PromptRequest(word: word, arguments: Array(words.dropFirst()))
     }
@@ -35,7 +39,7 @@ package enum PromptCommands {
         in line: String?, at prompt: Prompt, besides others: [String] = []
     ) -> Bool {
         guard prompt.isHost, let word = line.flatMap(word) else { return false }
-        return names.contains(word) || others.contains(word)
+        return names.contains(word) || word == submit || others.contains(word)
     }
 
     /// The first word of a line.

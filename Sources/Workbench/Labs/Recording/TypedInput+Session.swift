@@ -20,7 +20,7 @@ extension TypedInput {
                 else { continue }
                 inputs[line].editorText = SavedText.lines(SavedText.text(text)).map(String.init)
             // A lab begins with a cluster, and says itself what is in it.
-            case .open, .editor(nil), .file, .lab, .labFile, .told, .word: continue
+            case .open, .editor(nil), .outside, .file, .lab, .labFile, .told, .word: continue
             }
         }
         // The input that ends the recording is not part of the lab.

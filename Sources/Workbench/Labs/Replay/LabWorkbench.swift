@@ -19,7 +19,7 @@ package struct LabWorkbench: Sendable {
     }
 
     /// The same for the cluster that a recording was made on.
-    func fitting(_ recording: SessionRecording) -> LabWorkbench {
+    package func fitting(_ recording: SessionRecording) -> LabWorkbench {
         var workbench = self
         workbench.topology = Topology(
             nodeCount: recording.nodeCount, etcdMembers: recording.etcdMembers)

@@ -72,7 +72,7 @@ extension Texts {
             "当前 shell 运行在容器中，容器里没有 kubectl；输入 exit 返回")
     }
 
-    /// Asked before a kept session of a lab is replaced.
+    /// Asked before a lab with an unfinished attempt is opened.
     package var goOn: String {
         pick(
             "You have an unfinished session of this lab. Go on where you were? [Y/n] ",
@@ -178,7 +178,9 @@ extension Texts {
         skip              do the open step for me; it earns no points then
         undo              take back the last command, cluster included; again, the one before
         reset             back to the start of the step; reset lab: of the lab
+        reset cluster     outside a lab: back to a fresh cluster
         progress          labs, steps and points
+        submit [N]        in a class: hand in your best attempt; elsewhere: how to hand in
         save FILE         write a proof of this session into the workspace folder
         clock             the cluster's time; clock pace instant|real|step; clock advance 1h
         why KIND/NAME     the events, reconciles and writes that led to an object's state
@@ -209,7 +211,9 @@ extension Texts {
         skip              代为完成当前步骤；该步骤不计分
         undo              撤销上一条命令（包括集群状态）；可重复使用
         reset             回到步骤开始；reset lab 回到实验开始
+        reset cluster     在实验之外：回到全新的集群
         progress          实验，步骤和得分
+        submit [N]        在课堂中：提交最好的一次尝试；其他情况：说明如何提交
         save FILE         把本次会话的证明写入工作目录
         clock             集群时间；clock pace instant|real|step；clock advance 1h
         why KIND/NAME     导致对象当前状态的事件、调谐和写入

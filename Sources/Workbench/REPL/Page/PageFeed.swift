@@ -101,13 +101,25 @@ package final class PageFeed {
             ])
     }
 
-    /// Hands the open lab's proof to the class.
-    func submit(_ labSession: LabSession) {
-        link.send([
-            "type": "proof",
-            "lab": labSession.progress.lab.map { Value(count: $0.number) } ?? .null,
-            "value": .string(labSession.proof.rendered),
-        ])
+    /// How the session hands in to the class; nil unless `isSeat`.
+    var seat: ClassSeat? {
+        guard isSeat else { return nil }
+        return ClassSeat { [link] delivery in
+            switch delivery {
+            case .proof(let handIn, let isAsked):
+                link.send([
+                    "type": "proof", "lab": Value(count: handIn.lab.number),
+                    "value": .string(handIn.text), "points": Value(count: handIn.points),
+                    "of": Value(count: handIn.lab.points), "steps": Value(count: handIn.steps),
+                    "isAsked": .bool(isAsked),
+                ])
+            case .nothing(let lab):
+                link.send([
+                    "type": "proof", "lab": lab.map { Value(count: $0.number) } ?? .null,
+                    "value": .null, "isAsked": true,
+                ])
+            }
+        }
     }
 
     private func task(_ labSession: LabSession) -> Value {

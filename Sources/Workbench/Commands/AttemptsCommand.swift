@@ -1,0 +1,40 @@
+import ArgumentParser
+import Labs
+
+/// `kubarium attempts N`: the saved attempts at a lab.
+struct AttemptsCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "attempts", abstract: "List your attempts at lab N.",
+        discussion: "`kubarium run N --attempt K` goes on with one of them, as a new attempt.")
+
+    @Argument(help: "The lab's number, or a file that `record` wrote.")
+    var lab: String
+    @OptionGroup var state: StateOptions
+    @OptionGroup var language: LanguageOptions
+
+    func run() throws {
+        let (found, texts) = (try language.lab(lab).lab, language.texts)
+        let attempts = try state.requiredStore().attempts(at: found)
+        let (proofs, unfinished) = (attempts.proofs, attempts.unfinished)
+        let numbers = Set(attempts.numbers + proofs.map(\.attempt)).sorted()
+        guard !numbers.isEmpty else {
+            throw Failure("lab \(lab) has no attempt yet; start with: kubarium run \(lab)", code: 1)
+        }
+        let rows = numbers.map { number -> [String] in
+            let remarks = [
+                number == 0 ? texts.ofEarlierRelease : nil,
+                number == unfinished ? texts.goesOnWithContinue : nil,
+            ]
+            let remark = remarks.compactMap { $0 }.joined(separator: "; ")
+            guard number > 0, let summary = attempts.summary(of: number) else {
+                return [String(number), "-", "-", "-", remark]
+            }
+            let points = proofs.filter { $0.attempt == number }.compactMap(\.points).max() ?? 0
+            return [
+                String(number), String(summary.commands), "\(summary.steps)/\(found.steps.count)",
+                "\(points)/\(found.points)", remark,
+            ]
+        }
+        print(TextTable.text([texts.attemptsHeading] + rows), terminator: "")
+    }
+}

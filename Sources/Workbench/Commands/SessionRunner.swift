@@ -1,0 +1,138 @@
+import ArgumentParser
+import Foundation
+import Labs
+import REPL
+import Session
+
+/// Opens a session and lets a person, or a pipe, type into it.
+///
+/// `main` has not left the main thread; the prompt and its callbacks stay there, too.
+@MainActor
+struct SessionRunner {
+    /// Where a lab begins.
+    enum Start: Sendable {
+        /// At its first step, unless a person chooses to go on with an unfinished attempt.
+        case ask
+        case unfinished
+        case attempt(Int)
+    }
+
+    private let options: SessionOptions
+    private let kept: KeptOptions
+    private let language: LanguageOptions
+    private let isTerminal = isatty(STDIN_FILENO) == 1
+
+    private let appearance: Appearance
+    private let picture: PageOptions
+    /// Without labs there is still a cluster to play with.
+    private let library: LabLibrary?
+
+    init(
+        _ options: SessionOptions, _ kept: KeptOptions, _ language: LanguageOptions,
+        _ screen: TerminalOptions, library: LabLibrary? = nil
+    ) {
+        self.library = library ?? (try? language.library())
+        (self.options, self.kept, self.language) = (options, kept, language)
+        (appearance, picture) = (screen.appearance, screen.picture)
+    }
+
+    func run(lab: Lab?, from start: Start = .ask) throws {
+        let proof = kept.proof.map { OutputFile(path: $0, kind: .proof, texts: language.texts) }
+        // A refusal at the end would cost the whole session.
+        try proof?.checkPlace()
+        let page = try picture.feed()
+        if let warning = kept.state.store?.load().warning {
+            StandardError.write("kubarium: \(warning)\n")
+        }
+        // A seat always begins with the learner's own cluster, and opens labs from there.
+        let first = picture.seat ? nil : lab
+        let attempt = try first.flatMap { lab throws(Failure) in try self.attempt(at: lab, start) }
+        let labSession = try open(attempt?.recording ?? recording(for: first))
+        if isTerminal, lab == nil { print(language.texts.welcome) }
+        if isTerminal, attempt != nil {
+            print("## " + language.texts.wentOn(labSession.commands.count))
+        }
+        fflush(nil)
+        if options.learner != nil { labSession.noteLearnersSeed() }
+        if let attempt { labSession.resume(attempt) }
+        if let proof, !proof.isStream {
+            if proof.text != nil {
+                StandardError.write("kubarium: \(language.texts.goesToTrash(proof.path))\n")
+            }
+            labSession.file = SessionFile(path: proof.path, cause: "--proof")
+        }
+        let code =
+            isTerminal
+            ? promptLoop(labSession, page).run(
+                lab: attempt == nil ? lab : nil, showsTask: attempt != nil)
+            : PipedSession(labSession, show: StandardOutput.show)
+                .run(lines: StandardInputLines(), lab: attempt == nil ? lab : nil)
+        labSession.save()
+        if let proof, proof.isStream {
+            try proof.write(labSession.proof.rendered, cause: "--proof")
+        }
+        throw ExitCode(labSession.isFileSaved ? code : 1)
+    }
+
+    private func open(_ recording: SessionRecording) throws(Failure) -> LabSession {
+        let storage = try options.storage()
+        do {
+            var workbench = LabWorkbench(
+                library: library, texts: language.texts, topology: options.topology)
+            let bar = ProgressBar("start")
+            workbench.onBoot = { bar.show($0, of: $1) }
+            return try LabSession(
+                workbench, recording: recording, storage: storage,
+                workspace: try options.workspace.map { try Workspace(path: $0) },
+                store: kept.state.store,
+                onShown: isTerminal ? PromptLoop.printer(appearance) : StandardOutput.show)
+        } catch { throw Failure("\(error)", code: 1) }
+    }
+
+    private func promptLoop(_ labSession: LabSession, _ page: PageFeed?) -> PromptLoop {
+        let labs = ((try? language.library())?.readableLabs().labs ?? []).map { String($0.number) }
+        return PromptLoop(
+            labSession, labs: labs, appearance: appearance,
+            history: kept.state.folder.map(HistoryFile.init(folder:)), page: page)
+    }
+
+    private func recording(for lab: Lab?) -> SessionRecording {
+        SessionRecording(
+            seed: options.chosenSeed ?? lab?.seed ?? Session.Defaults.seed,
+            nodeCount: options.nodeCount, etcdMembers: options.etcdMembers ?? lab?.etcdMembers ?? 1,
+            pace: options.pace ?? (isTerminal ? .real : .instant))
+    }
+
+    /// The attempt to go on with; nil for a new one.
+    private func attempt(at lab: Lab, _ start: Start) throws(Failure) -> Attempts.Kept? {
+        switch start {
+        case .ask:
+            guard isTerminal, !options.isKept, let attempts = kept.state.store?.attempts(at: lab),
+                let number = attempts.unfinished
+            else { return nil }
+            do {
+                let attempt = try attempts.session(number)
+                let fits = options.chosenSeed ?? attempt.recording.seed == attempt.recording.seed
+                return fits && Question.isYes(language.texts.goOn) ? attempt : nil
+            } catch {
+                StandardError.write("kubarium: \(error)\n")
+                return nil
+            }
+        case .unfinished:
+            guard let number = try kept.state.requiredStore().attempts(at: lab).unfinished else {
+                throw Failure("there is no unfinished session of lab \(lab.number)", code: 1)
+            }
+            return try attempt(at: lab, .attempt(number))
+        case .attempt(let number):
+            let attempts = try kept.state.requiredStore().attempts(at: lab)
+            guard attempts.numbers.contains(number) else {
+                throw Failure(
+                    "lab \(lab.number) has no attempt \(number) that can go on; "
+                        + "see: kubarium attempts \(lab.number)", code: 1)
+            }
+            do { return try attempts.session(number) } catch {
+                throw Failure(error.description, code: 1)
+            }
+        }
+    }
+}

@@ -1,0 +1,167 @@
+import Encoding
+import Foundation
+package import Session
+import UserFiles
+
+/// All attempts at one lab, in `attempts/LAB` of the folder of state.
+///
+/// ```
+/// 1.session                       attempt 1, after its last command
+/// 1-1-steps-1-points-3.proof      its proof at the moment when step 1 was done
+/// 1-2-steps-2-points-6.proof
+/// 2.session                       `--continue`, `reset` or another window: a new attempt
+/// ```
+/// A session's file has a line of JSON with its `Summary`, one with its mirror's memory, and then its
+/// recording. The files of releases 1 and 2 stay in `sessions/`, and count as attempt 0.
+///
+/// **Invariants**
+/// 1. A proof is never replaced or removed, so the best one cannot get worse.
+/// 2. A session's file is replaced only by the process that has made it, and never removed.
+package struct Attempts: Sendable {
+    /// How far an attempt has come.
+    package struct Summary: Hashable, Sendable, Codable {
+        /// The version of the file's layout.
+        var kubarium = 1
+        package var commands = 0
+        package var steps = 0
+        package var isFinished = false
+        /// Whether nothing was changed or reached; a look hides no earlier attempt.
+        package var isLook = false
+        /// Whether the seed comes from `--learner` and `--class`.
+        package var hasLearnersSeed = false
+    }
+
+    /// An attempt that can go on.
+    package struct Kept: Sendable {
+        package var recording: SessionRecording
+        var mirror: Mirror.Memory?
+        var hasLearnersSeed = false
+    }
+
+    /// A saved proof. `steps` and `points` are the prompt's; nil for a proof of release 1 or 2.
+    package struct Proof: Hashable, Sendable {
+        package let attempt: Int
+        /// Counts the proofs of all attempts.
+        let serial: Int
+        package let steps: Int?
+        package let points: Int?
+
+        fileprivate var fileName: String {
+            "\(attempt)-\(serial)-steps-\(steps ?? 0)-points-\(points ?? 0).proof"
+        }
+    }
+
+    private let name: String
+    private let store: ProgressStore
+    private let folder: PrivateFolder
+    private let earlier: PrivateFolder
+
+    init(name: String, in store: ProgressStore) {
+        (self.name, self.store) = (name, store)
+        (folder, earlier) = (
+            store.folder.folder("attempts").folder(name), store.folder.folder("sessions")
+        )
+    }
+
+    // MARK: - Sessions
+
+    /// **Order**: oldest first.
+    package var numbers: [Int] {
+        let own = folder.names.compactMap { $0.wholeMatch(of: /(\d{1,9})\.session/) }
+        return (earlier.names.contains(name + ".session") ? [0] : [])
+            + own.compactMap { Int($0.1) }.sorted()
+    }
+
+    /// Nil if the attempt's file cannot be read.
+    package func summary(of number: Int) -> Summary? {
+        if number == 0 { return Summary() }
+        guard let head = try? folder.place("\(number).session").head(1000) else { return nil }
+        return try? JSONDecoder().decode(Summary.self, from: Data(head.prefix { $0 != 10 }))
+    }
+
+    /// The attempt that `--continue` goes on with: the newest that is more than a look, unless it is
+    /// finished; else a look that came after it.
+    package var unfinished: Int? {
+        var look: Int?
+        for number in numbers.reversed() {
+            guard let summary = summary(of: number) else { continue }
+            guard summary.isLook else { return summary.isFinished ? look : number }
+            look = look ?? number
+        }
+        return look
+    }
+
+    /// **Throws** a sentence if there is no such attempt, or if it cannot be read.
+    package func session(_ number: Int) throws(ProgressStore.Failure) -> Kept {
+        let (place, file) = number == 0 ? (earlier, name) : (folder, String(number))
+        let path = "\(place.path)/\(file).session"
+        do {
+            guard let bytes = try place.read(file + ".session") else {
+                throw FileProblem.system(ENOENT)
+            }
+            if number == 0 {
+                return Kept(recording: try RecordingText.parse(SavedText.text(bytes)))
+            }
+            let parts = bytes.split(separator: 10, maxSplits: 2, omittingEmptySubsequences: false)
+            guard parts.count == 3, let summary = summary(of: number), summary.kubarium == 1 else {
+                throw ProgressStore.Failure(description: "this release cannot read it")
+            }
+            return Kept(
+                recording: try RecordingText.parse(String(decoding: parts[2], as: UTF8.self)),
+                mirror: try? JSONDecoder().decode(Mirror.Memory.self, from: Data(parts[1])),
+                hasLearnersSeed: summary.hasLearnersSeed)
+        } catch { throw ProgressStore.Failure(description: "\(path): \(error)") }
+    }
+
+    /// Saves the attempt with this `number`, or as a new one; returns its number.
+    func save(
+        _ recording: SessionRecording, _ summary: Summary, mirror: Mirror.Memory?, as number: Int?
+    ) throws(ProgressStore.Failure) -> Int {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        let lines = [try? encoder.encode(summary), try? encoder.encode(mirror)]
+        let bytes =
+            lines.flatMap { Array($0 ?? Data()) + [10] } + RecordingText(recording).rendered.utf8
+        do {
+            guard let number else {
+                return try folder.add(bytes, from: (numbers.last ?? 0) + 1) { "\($0).session" }
+            }
+            try folder.write(bytes, to: "\(number).session")
+            return number
+        } catch { throw store.failure(error) }
+    }
+
+    // MARK: - Proofs
+
+    /// **Order**: oldest first.
+    package var proofs: [Proof] {
+        let own = folder.names.compactMap { name -> Proof? in
+            guard let match = name.wholeMatch(of: /(\d+)-(\d+)-steps-(\d+)-points-(\d+)\.proof/),
+                let attempt = Int(match.1), let serial = Int(match.2)
+            else { return nil }
+            return Proof(
+                attempt: attempt, serial: serial, steps: Int(match.3), points: Int(match.4))
+        }
+        let old = Proof(attempt: 0, serial: 0, steps: nil, points: nil)
+        return (earlier.names.contains(name + ".proof") ? [old] : [])
+            + own.sorted { ($0.serial, $0.attempt) < ($1.serial, $1.attempt) }
+    }
+
+    /// The proof's text, or its first `count` bytes; nil if it cannot be read.
+    func text(of proof: Proof, count: Int = .max) -> String? {
+        let place =
+            proof.attempt == 0
+            ? try? earlier.place(name + ".proof") : try? folder.place(proof.fileName)
+        return (try? place?.head(count)).map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    func add(
+        _ text: String, steps: Int, points: Int, to attempt: Int
+    ) throws(ProgressStore.Failure) {
+        do {
+            try folder.add(Array(text.utf8), from: (proofs.last?.serial ?? 0) + 1) {
+                Proof(attempt: attempt, serial: $0, steps: steps, points: points).fileName
+            }
+        } catch { throw store.failure(error) }
+    }
+}

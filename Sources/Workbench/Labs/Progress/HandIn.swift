@@ -1,0 +1,94 @@
+import Session
+
+/// A proof to hand in, and what the teacher's `kubarium grade` will give it.
+package struct HandIn: Sendable {
+    package let lab: Lab
+    package let text: String
+    package let seed: UInt64
+    package let points: Int
+    package let steps: Int
+
+    /// What a proof is worth on the cluster of a lab, whose seed is the proof's.
+    package typealias Judge = (_ text: String, _ lab: Lab) -> Verdict
+
+    /// A proof that was worth more at the prompt than when it was judged.
+    package struct Loss: Sendable {
+        package let claimed: Int
+        package let reason: String
+    }
+
+    /// The names of the workspace's files whose content is in the proof.
+    package var files: [String] { (try? RecordingText.parse(text))?.workspaceFiles ?? [] }
+
+    func isBetter(than other: HandIn?) -> Bool {
+        other.map { (points, steps) > ($0.points, $0.steps) } ?? true
+    }
+}
+
+extension HandIn {
+    /// Judges `text` as a proof of `lab` from `seed`.
+    package init(judging text: String, of lab: Lab, seed: UInt64, with judge: Judge) {
+        self.init(text, lab, seed, judge(text, lab.with(seed: seed)), steps: nil)
+    }
+
+    /// `steps` is how many the prompt has counted, those without points included.
+    fileprivate init(_ text: String, _ lab: Lab, _ seed: UInt64, _ verdict: Verdict, steps: Int?) {
+        self.init(
+            lab: lab, text: text, seed: seed, points: verdict.points,
+            steps: steps ?? verdict.steps.count(where: \.isDone))
+    }
+}
+
+extension Lab {
+    fileprivate func with(seed: UInt64) -> Lab {
+        var lab = self
+        lab.seed = seed
+        return lab
+    }
+}
+
+/// Choosing the proof that counts.
+extension Attempts {
+    /// The seeds of the proofs, each once. **Order**: the one that a teacher most likely grades with
+    /// first: a learner's own, the lab's, any other; of two alike, the newer.
+    package func seeds(of lab: Lab) -> [UInt64] {
+        var ranked: [[UInt64]] = [[], [], []]
+        for proof in proofs.reversed() {
+            guard let seed = seed(of: proof) else { continue }
+            let isLearners = summary(of: proof.attempt)?.hasLearnersSeed == true
+            ranked[isLearners ? 0 : seed == lab.seed ? 1 : 2].append(seed)
+        }
+        var seen: Set<UInt64> = []
+        return ranked.joined().filter { seen.insert($0).inserted }
+    }
+
+    /// The proof from `seed` to which `judge` gives the most points; nil if there is none.
+    ///
+    /// No proof is worth more than the prompt said, so usually only one is judged.
+    package func best(
+        of lab: Lab, seed: UInt64, judge: HandIn.Judge
+    ) -> (handIn: HandIn, loss: HandIn.Loss?)? {
+        func claim(_ proof: Proof) -> (Int, Int, Int) {
+            (proof.points ?? lab.points, proof.steps ?? lab.steps.count, proof.serial)
+        }
+        var (best, loss): (HandIn?, HandIn.Loss?)
+        for proof in proofs.filter({ self.seed(of: $0) == seed }).sorted(by: {
+            claim($0) > claim($1)
+        }) {
+            if let best, best.points >= claim(proof).0 { break }
+            guard let text = text(of: proof) else { continue }
+            let verdict = judge(text, lab.with(seed: seed))
+            let isBelieved = verdict.points >= proof.points ?? 0
+            if !isBelieved, loss == nil {
+                loss = HandIn.Loss(claimed: claim(proof).0, reason: verdict.reason ?? "")
+            }
+            let handIn = HandIn(text, lab, seed, verdict, steps: isBelieved ? proof.steps : nil)
+            if handIn.isBetter(than: best) { best = handIn }
+        }
+        return best.map { best in (best, loss.flatMap { $0.claimed > best.points ? $0 : nil }) }
+    }
+
+    private func seed(of proof: Proof) -> UInt64? {
+        text(of: proof, count: 100)?.firstMatch(of: /\nseed (\d+)/).flatMap { UInt64($0.1) }
+    }
+}

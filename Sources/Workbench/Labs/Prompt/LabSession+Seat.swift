@@ -1,0 +1,86 @@
+import Cluster
+import Encoding
+import Session
+import UserFiles
+
+/// What a learner's seat in a class hands to the teacher.
+package struct ClassSeat {
+    /// One message to the class.
+    package enum Delivery {
+        /// `isAsked` if the learner has typed or clicked for it.
+        case proof(HandIn, isAsked: Bool)
+        /// The learner has asked, and no step of this lab is done; nil if no lab is open.
+        case nothing(Lab?)
+    }
+
+    let deliver: (Delivery) -> Void
+
+    package init(deliver: @escaping (Delivery) -> Void) { self.deliver = deliver }
+}
+
+/// A session in a class: it hands in each step, and comes back after a restart as it was.
+extension LabSession {
+    /// The name of the open lab, or nothing; `restoring` while a replay is under way.
+    private static let (placeFile, restoring) = ("open-lab", "(restoring)")
+
+    /// Makes this fresh session a seat's. It gets the learner's own cluster and the lab that was open;
+    /// with `wanted`, that lab instead.
+    package func takeSeat(_ seat: ClassSeat, opening wanted: Lab?) {
+        self.seat = seat
+        let place = (try? store?.folder.read(Self.placeFile)).map(SavedText.text) ?? ""
+        // A replay that has used up the seat's time or memory would do so at every start.
+        if place == Self.restoring {
+            say("## \(texts.notRestored)\n")
+        } else if let store {
+            try? store.write(Self.restoring, to: Self.placeFile)
+            if let last = store.attempts(at: nil).numbers.last { goOn(with: last, at: nil) }
+            if let lab = readableLabs.first(where: { $0.name == place }),
+                wanted == nil || wanted?.name == place,
+                let last = store.attempts(at: lab).numbers.last, goOn(with: last, at: lab)
+            {
+                showTask()
+                return notePlace()
+            }
+        }
+        notePlace()
+        if let lab = wanted?.name ?? readableLabs.first(where: { $0.name == place })?.name {
+            open(lab)
+        }
+    }
+
+    /// Notes which lab a seat has open.
+    func notePlace() {
+        if seat != nil { try? store?.write(progress.lab?.name ?? "", to: Self.placeFile) }
+    }
+
+    /// Hands in the proof of the step that has just been done.
+    func handInStep(_ text: String, of lab: Lab) {
+        guard let seat else { return }
+        // The replay gives the prompt's points to every proof that it does not refuse unseen.
+        let isRefused = ProofJudge(lab, workbench).refusal(of: recording) != nil
+        let handIn = HandIn(
+            lab: lab, text: text, seed: state.plan.seed,
+            points: isRefused ? 0 : progress.book.points(of: lab),
+            steps: isRefused ? 0 : progress.book.doneSteps(of: lab))
+        seat.deliver(.proof(handIn, isAsked: false))
+    }
+
+    /// `submit [N]`: in a class, hands in the best attempt; elsewhere, says how to.
+    package func submit(_ word: String? = nil) {
+        var lab = progress.lab
+        if let word, let library = workbench.library {
+            do { lab = try library.lab(word) } catch { return say("## submit: \(error)\n") }
+        }
+        guard let seat else {
+            let advice = lab.map { howToHandIn($0) ?? texts.nothingIsKept } ?? texts.noLab
+            return say("## \(advice)\n")
+        }
+        let best = lab.flatMap { lab in
+            store?.attempts(at: lab).best(of: lab, seed: lab.seed) { [workbench] in
+                FileJudge($1, workbench).verdict(ofProof: $0)
+            }
+        }
+        seat.deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))
+        if let loss = best?.loss { say("## \(texts.lost(loss))\n") }
+    }
+}

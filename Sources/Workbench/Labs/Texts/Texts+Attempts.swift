@@ -1,0 +1,133 @@
+import Session
+
+/// The messages about saved work: attempts, handing in, and the lab's files in a workspace.
+extension Texts {
+    // MARK: - Handing in
+
+    func howToSubmit(_ lab: Lab, _ library: LabLibrary?) -> String {
+        let command = "kubarium submit \(library?.argument(for: lab) ?? lab.name)"
+        return pick(
+            "to hand in, leave Kubarium and type: \(command)", "如需提交，请退出 Kubarium 后输入：\(command)")
+    }
+    var handedInByItself: String {
+        pick(
+            "each step is handed in when it is done; your best attempt counts",
+            "每完成一步都会自动提交；以最好的一次尝试为准")
+    }
+    var keptClusterHasNoProof: String {
+        pick(
+            "a lab on a kept cluster cannot be handed in; do it without --data-dir and --store",
+            "在持久化集群上完成的实验无法提交；请不带 --data-dir 和 --store 重新完成")
+    }
+    var nothingIsKept: String {
+        pick(
+            "this session is not saved; to hand in, start with --proof FILE",
+            "本次会话不会保存；如需提交，请用 --proof 文件 启动")
+    }
+    func proofFileKeeps(_ file: String, _ lab: String) -> String {
+        pick(
+            "\(file) keeps the proof of lab \(lab); for another lab, use kubarium submit",
+            "\(file) 保留实验 \(lab) 的证明；其他实验请使用 kubarium submit")
+    }
+    package func teacherSees(_ handIn: HandIn) -> String {
+        let points = points(handIn.points, of: handIn.lab.points)
+        return pick("your teacher will see: \(points)", "老师将看到：\(points)")
+    }
+    package func holdsFiles(_ names: [String]) -> String {
+        let list = names.map(\.withoutControlCharacters).joined(separator: ", ")
+        return pick(
+            "it holds these files of your workspace: \(list)", "其中包含你工作目录中的这些文件：\(list)")
+    }
+    package func lost(_ loss: HandIn.Loss) -> String {
+        pick(
+            "an attempt with \(counted(loss.claimed, "point")) does not count: \(loss.reason)",
+            "一次得 \(loss.claimed) 分的尝试不计入成绩：\(loss.reason)")
+    }
+    package func gradedWithSeed(_ seed: UInt64) -> String {
+        pick(
+            "it counts only if your teacher grades it with seed \(seed), not with the lab's own",
+            "仅当老师使用种子 \(seed)（而非实验默认的种子）评分时才有效")
+    }
+    package func otherSeeds(_ seeds: [UInt64]) -> String {
+        let list = seeds.map(String.init).joined(separator: ", ")
+        return pick(
+            "you also have attempts from other seeds (\(list)); --seed chooses among them",
+            "你还有使用其他种子（\(list)）的尝试；可用 --seed 选择")
+    }
+    package func fileIsBetter(_ file: String) -> String {
+        pick(
+            "\(file) was already there with more points than the attempts here, so it stays",
+            "\(file) 已存在，且得分高于此处的所有尝试，因此保持不变")
+    }
+
+    // MARK: - Attempts
+
+    func furtherAttempt(_ number: Int, steps: Int, of lab: Lab, _ library: LabLibrary?) -> String {
+        let command = "kubarium run \(library?.argument(for: lab) ?? lab.name) --attempt \(number)"
+        let done = self.steps(steps, of: lab.steps.count)
+        return pick(
+            "attempt \(number) got further (\(done)): \(command)",
+            "第 \(number) 次尝试进度更多（\(done)）：\(command)")
+    }
+    package var attemptsHeading: [String] {
+        language == .chinese
+            ? ["尝试", "命令", "步骤", "最高分"] : ["ATTEMPT", "COMMANDS", "STEPS", "BEST"]
+    }
+    package var goesOnWithContinue: String { pick("--continue goes on here", "--continue 从这里继续") }
+    package var ofEarlierRelease: String { pick("of an earlier release", "来自较早的版本") }
+    var notRestored: String {
+        pick(
+            "your last session was too large to bring back; this is a fresh cluster, and your points stay",
+            "上次的会话过大，无法恢复；这是一个新集群，你的得分不受影响")
+    }
+    var backAtFreshCluster: String { pick("back at a fresh cluster", "回到全新的集群") }
+
+    // MARK: - The trash
+
+    package var trashHeading: [String] {
+        language == .chinese
+            ? ["编号", "字节", "文件", "起因"] : ["NUMBER", "BYTES", "FILE", "REMOVED OR REPLACED BY"]
+    }
+    package var trashIsEmpty: String { pick("the trash is empty", "回收站是空的") }
+    package var howToRestore: String {
+        pick("to bring one back: kubarium restore NUMBER", "恢复某一项：kubarium restore 编号")
+    }
+    package var restoreNeedsOne: String {
+        pick("--to needs exactly one entry; name its number", "--to 只能用于一个条目；请给出它的编号")
+    }
+    package func notInTrash(_ word: String) -> String {
+        pick(
+            "the trash has nothing to bring back for \(word); `kubarium restore` lists what it has",
+            "回收站中没有可为 \(word) 恢复的内容；`kubarium restore` 可列出所有条目")
+    }
+    package func restored(_ path: String, replacing: Bool) -> String {
+        pick("restored: \(path)", "已恢复：\(path)")
+            + (replacing ? pick("; what it held is now in the trash", "；其原有内容已放入回收站") : "")
+    }
+    package func goesToTrash(_ path: String) -> String {
+        pick(
+            "\(path) holds an earlier proof, which will go to the trash (kubarium restore)",
+            "\(path) 中已有之前的证明，它将被放入回收站（kubarium restore）")
+    }
+
+    // MARK: - The workspace
+
+    func labFileReplaced(_ name: String, of other: Lab) -> String {
+        pick(
+            "\(name) was the unchanged file of lab \(other.number); it is now this lab's",
+            "\(name) 原为实验 \(other.number) 未经修改的文件，现已换成本实验的")
+    }
+    func ownFileStays(_ name: String, labs copy: String) -> String {
+        pick(
+            "\(name) is the workspace's, not the lab's; for the lab's, type: cp ~/\(copy) ~/\(name)",
+            "\(name) 来自工作目录，并非实验自带的文件；如需实验的版本，请输入：cp ~/\(copy) ~/\(name)")
+    }
+    func workspaceKeeps(_ names: String) -> String {
+        pick("the workspace keeps its files as they are: \(names)", "工作目录中的文件保持不变：\(names)")
+    }
+    func onlyInTrash(_ names: String) -> String {
+        pick(
+            "the saved session has no copy of \(names); `kubarium restore` lists the earlier contents",
+            "保存的会话中没有 \(names) 的副本；`kubarium restore` 可列出之前的内容")
+    }
+}

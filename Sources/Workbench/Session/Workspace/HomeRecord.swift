@@ -1,0 +1,109 @@
+import Encoding
+package import Machine
+import Simulation
+
+/// What a session's programs did in the master's home, tied to the entries of its log.
+package final class HomeRecord {
+    private let files: FileSystem
+    private let journal: FileJournal
+    /// For each operation, how many entries the log had when it last happened.
+    private var lastSeen: [FileOperation: Int] = [:]
+    private var fresh: Set<FileOperation> = []
+    private var entryCount = 0
+    /// The outside files that no program has read yet, by inode number.
+    private var unread: [UInt64: [UInt8]] = [:]
+    /// The paths that were given as `OutsideFile.unread`.
+    private var placeholders: Set<String> = []
+
+    /// Starts to record.
+    init(_ files: FileSystem, _ simulation: Simulation) {
+        self.files = files
+        journal = FileJournal(simulation, directory: String(Workspace.home.dropFirst()))
+        files.journal = journal
+    }
+
+    /// Notes that entry `index` of the log comes now.
+    func willTakeEntry(_ index: Int) {
+        collect()
+        entryCount = index + 1
+    }
+
+    private func collect() {
+        for operation in journal.takeOperations() {
+            lastSeen[operation] = entryCount
+            fresh.insert(operation)
+        }
+    }
+
+    // MARK: - Operations
+
+    /// The operations since the last call. **Order**: by name.
+    package func takeOperations() -> [FileOperation] {
+        collect()
+        defer { fresh = [] }
+        return fresh.sorted { $0.name < $1.name }
+    }
+
+    /// The names that programs have written or removed since entry `index` came in. **Order**: sorted.
+    package func names(changedSince index: Int) -> [String] {
+        collect()
+        return Set(lastSeen.filter { $0.value > index }.map(\.key.name)).sorted()
+    }
+
+    /// The content of the home's file `name`, without counting as a read; nil if it is no file.
+    package func contents(of name: String) -> [UInt8]? { files.presence(name).contents }
+
+    /// The names at the top of the home, without counting as a look.
+    package var topNames: [String] {
+        journal.unrecorded { (try? files.list(Workspace.home)) ?? [] }
+    }
+
+    // MARK: - Files from outside
+
+    /// Puts a file of the workspace into the home. One that does not fit there is left out.
+    func take(_ file: OutsideFile, at path: String, _ instant: SimulatedInstant) {
+        let inode = Self.inode(path, instant)
+        if case .file(let contents, _) = file { unread[inode] = contents }
+        if case .unread = file { placeholders.insert(path) }
+        try? files.take(file, at: path, inode: inode)
+    }
+
+    /// The contents of the outside files that programs have begun to read since the last call.
+    package func takeNewlyRead() -> [[UInt8]] {
+        journal.takeNewlyRead().compactMap { unread.removeValue(forKey: $0) }
+    }
+
+    /// The paths at which a replay has left only a size, since the recording lacks the content.
+    package var pathsWithoutContent: [String] {
+        journal.unrecorded { placeholders.filter(files.isUnread).sorted() }
+    }
+
+    /// `entries` without the outside files that no program has seen, and with only the size of those
+    /// that none has read. A replay of them shows the same bytes.
+    func leavingOutUnread(_ entries: [InputLogEntry]) -> [InputLogEntry] {
+        var needed: Set<String> = []
+        for entry in entries {
+            guard case .outside(let path, _) = entry.input,
+                journal.hasSeen(Self.inode(path, entry.instant))
+            else { continue }
+            needed.formUnion(Mirror.lineage(of: path))
+        }
+        return entries.compactMap { entry in
+            guard case .outside(let path, let file) = entry.input else { return entry }
+            guard needed.contains(path) else { return nil }
+            guard case .file(let contents, let isExecutable) = file,
+                !journal.hasRead(Self.inode(path, entry.instant))
+            else { return entry }
+            var entry = entry
+            entry.input = .outside(
+                path: path, .unread(size: contents.count, isExecutable: isExecutable))
+            return entry
+        }
+    }
+
+    /// Depends on the entry alone, so that leaving other entries out does not change it.
+    private static func inode(_ path: String, _ instant: SimulatedInstant) -> UInt64 {
+        let digest = Digest.sha256.bytes(of: Array("\(instant.nanosecondsSinceEpoch) \(path)".utf8))
+        return digest.prefix(5).reduce(0) { $0 << 8 | UInt64($1) } + OutsideFile.firstInode
+    }
+}

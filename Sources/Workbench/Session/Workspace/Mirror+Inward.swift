@@ -1,0 +1,124 @@
+package import Machine
+import UserFiles
+
+/// From the folder to the session.
+extension Mirror {
+    /// Gives the session, through `feed`, what has changed in the folder; the first time, all that
+    /// it lacks. `feed` must put the file into `files` before it returns.
+    ///
+    /// **Order**: after `carryOut`, so that no command's work is replaced before the folder has it.
+    package mutating func takeIn(to files: FileSystem, feed: (String, OutsideFile) -> Void) {
+        leftOut = [:]
+        var present = look()
+        // What is inside a folder goes before the folder.
+        for name in memory.known.keys.sorted(by: >)
+        where present[name] == nil && !memory.refused.contains(name) {
+            memory.known[name] = nil
+            if files.presence(name) != .absent { feed(Workspace.path(of: name), .absent) }
+        }
+        var keeper = FileKeeper(cause: "--workspace", trash: workspace.trash)
+        for name in present.keys.sorted() {
+            guard let presence = present.removeValue(forKey: name) else { continue }
+            bring(name, presence, to: files, &keeper, feed)
+        }
+        isAttached = true
+        sayWhatIsLeftOut()
+    }
+
+    /// The folder's files and folders that are to be mirrored. Those that are mirrored already come
+    /// first: a new one never takes the place of another.
+    private mutating func look() -> [String: Workspace.Presence] {
+        let entries = workspace.folder.entries(limit: Defaults.workspaceNames) {
+            Direction(ofFolder: $0) == .both
+        }
+        var names = memory.known.keys.sorted()
+        var count = memory.known.values.count { $0 != .folder }
+        for entry in entries where memory.known[entry.name] == nil {
+            let name = entry.name
+            if (entry.isFolder ? Direction(ofFolder: name) : Direction(ofFile: name)) == .neither {
+                leftOut[name] = "dot folders and a shell's start-up files are not mirrored"
+            } else if count >= Defaults.workspaceFiles || names.count >= Defaults.mirroredFiles {
+                leftOut[name] = "at most \(Defaults.workspaceFiles) files are mirrored"
+            } else {
+                names.append(name)
+                if !entry.isFolder { count += 1 }
+            }
+        }
+        var present: [String: Workspace.Presence] = [:]
+        for name in names where !memory.refused.contains(name) {
+            switch workspace.presence(name) {
+            case .absent: break
+            case .other(let problem): leftOut[name] = Self.reason(problem)
+            // A proof that came into the session could be in the next proof again.
+            case .file(let contents, _) where RecordingText.begins(contents):
+                leftOut[name] = Self.savedSession
+            case let presence: present[name] = presence
+            }
+        }
+        return present
+    }
+
+    private mutating func bring(
+        _ name: String, _ outside: Workspace.Presence, to files: FileSystem,
+        _ keeper: inout FileKeeper, _ feed: (String, OutsideFile) -> Void
+    ) {
+        let (old, new) = (memory.known[name], Known(outside))
+        if old == new, isAttached { return }
+        let inside = files.presence(name)
+        var file = OutsideFile.folder
+        if case .file(let contents, let isExecutable) = outside {
+            if inside == .folder, !files.names(below: name).isEmpty {
+                (memory.known[name], leftOut[name]) = (nil, "the session has a folder of that name")
+                return
+            }
+            // `chmod +x` in the session holds until the folder's own bit changes.
+            let keepsBit = old?.isExecutable == isExecutable && Known(inside)?.isExecutable == true
+            file = .file(contents, isExecutable: isExecutable || keepsBit)
+            if inside == .file(contents, isExecutable: isExecutable || keepsBit) {
+                return memory.known[name] = new
+            }
+        }
+        memory.known[name] = new
+        let isInward = Direction(ofFile: name) == .inward
+        if inside == .folder && file == .folder || old == new && isInward && inside != .absent {
+            return
+        }
+        // Content that the folder never had: a dot file's, or that of a session from elsewhere.
+        if let own = inside.contents, own != outside.contents,
+            old.map({ isInward && !$0.has(own) }) ?? true
+        {
+            setAside(own, as: name, &keeper)
+        }
+        for parent in Self.lineage(of: name).dropLast() where files.presence(parent) != .folder {
+            feed(Workspace.path(of: parent), .folder)
+        }
+        feed(Workspace.path(of: name), file)
+    }
+
+    private mutating func setAside(_ own: [UInt8], as name: String, _ keeper: inout FileKeeper) {
+        let isKept = (try? keeper.keep(own, from: workspace.folder.path + "/" + name)) != nil
+        notes.append(
+            "the session now has \(name) of the workspace"
+                + (isKept ? "; `kubarium restore` has the session's own" : " in place of its own"))
+    }
+
+    static let savedSession = "saved sessions are not mirrored"
+
+    static func reason(_ problem: FileProblem) -> String {
+        switch problem {
+        case .tooBig: "a mirrored file has at most \(Defaults.workspaceFileBytes >> 20) MiB"
+        case .linkInTheWay, .notAFile: "only regular files are mirrored, no links"
+        case .notKept, .system: problem.description
+        }
+    }
+
+    private mutating func sayWhatIsLeftOut() {
+        let groups = Dictionary(grouping: leftOut.keys.sorted()) { leftOut[$0] ?? "" }
+        for (reason, names) in groups.sorted(by: { $0.key < $1.key })
+        where reason != Self.savedSession {
+            let new = names.filter { said.insert("\(reason) \($0)").inserted }
+            if new.isEmpty { continue }
+            notes.append("not in the session: \(Self.list(new)) of the workspace; \(reason)")
+        }
+    }
+}

@@ -1,0 +1,183 @@
+import Foundation
+package import Machine
+import UserFiles
+
+/// From the session to the folder.
+extension Mirror {
+    /// Does in the folder what `operations` did in the session. `cause` is the command.
+    package mutating func carryOut(
+        _ operations: [FileOperation], from files: FileSystem, cause: String
+    ) {
+        let removed = Set(operations.filter { $0.kind == .removed }.map(\.name))
+        let written = operations.filter { $0.kind == .wrote }.map(\.name)
+        let retried = memory.refused.sorted()
+        follow(
+            removed: known(below: removed), written: files.expanded(written + retried), files, cause
+        )
+        memory.refused = memory.refused.filter { files.presence($0) != .absent }
+    }
+
+    /// Does in the folder what `undo` did in the session: `names` are as they were before the command.
+    ///
+    /// `spared` are the names that were changed from outside since the command began.
+    package mutating func takeBack(
+        _ names: [String], sparing spared: Set<String>, from files: FileSystem, cause: String
+    ) {
+        follow(
+            removed: known(below: Set(names)).filter { !spared.contains($0) },
+            written: files.expanded(names).filter { !spared.contains($0) }, files, cause)
+    }
+
+    /// Creates in the folder those of `names` that only the session has; changes no file there.
+    ///
+    /// Returns the files among `names` that the folder has otherwise than the session.
+    @discardableResult
+    package mutating func offer(_ names: [String], from files: FileSystem) -> [String] {
+        let new = files.expanded(names).filter {
+            Direction(ofFile: $0) == .both && memory.known[$0] == nil
+                && workspace.presence($0) == .absent
+        }
+        follow(removed: [], written: new, files, "")
+        return known(below: Set(names)).sorted().filter {
+            workspace.presence($0).contents != files.presence($0).contents
+        }
+    }
+
+    /// The known names that are among `names` or below one; what is inside a folder comes first.
+    private func known(below names: Set<String>) -> [String] {
+        if names.isEmpty { return [] }
+        return memory.known.keys.filter { Self.lineage(of: $0).contains(where: names.contains) }
+            .sorted(by: >)
+    }
+
+    private mutating func follow(
+        removed: [String], written: [String], _ files: FileSystem, _ cause: String
+    ) {
+        var keeper = FileKeeper(cause: cause, trash: workspace.trash)
+        for name in removed {
+            switch (memory.known[name], files.presence(name)) {
+            // The command has put something of the same kind there again.
+            case (.folder?, .folder), (.file?, .file), (.file?, .other(.tooBig)): break
+            default: remove(name, &keeper)
+            }
+        }
+        for name in written { write(name, files.presence(name), &keeper) }
+    }
+
+    // MARK: - Removing
+
+    private mutating func remove(_ name: String, _ keeper: inout FileKeeper) {
+        let stays = "\(name) stays in the workspace \(workspace.folder.path): "
+        let (old, present) = (memory.known[name], workspace.presence(name))
+        if present == .absent { return memory.known[name] = nil }
+        if Direction(ofFile: name) == .inward { return sayOnce(stays + Self.inwardOnly) }
+        do throws(FileProblem) {
+            if old == .folder {
+                try keeper.removeEmptyFolder(workspace.folder.place(name))
+            } else if let contents = present.contents, old?.has(contents) == true {
+                try keeper.remove(workspace.folder.place(name))
+            } else {
+                notes.append(stays + "it was changed there")
+            }
+        } catch {
+            let isFull = error == .system(ENOTEMPTY)
+            notes.append(stays + (isFull ? "it holds other files" : error.description))
+        }
+        // What has stayed comes back into the session as new.
+        memory.known[name] = nil
+    }
+
+    // MARK: - Writing
+
+    private static let inwardOnly = "dot files are mirrored into the session only"
+
+    private mutating func write(
+        _ name: String, _ inside: Workspace.Presence, _ keeper: inout FileKeeper
+    ) {
+        let direction = inside == .folder ? Direction(ofFolder: name) : Direction(ofFile: name)
+        if inside == .absent || direction == .neither { return }
+        if direction == .inward { return sayOnce(notWritten(name, Self.inwardOnly)) }
+        if memory.known[name] == nil, memory.known.count >= Defaults.mirroredFiles {
+            return sayOnce(
+                "new files are not written to the workspace \(workspace.folder.path): "
+                    + "at most \(Defaults.mirroredFiles) files are mirrored")
+        }
+        do throws(FileProblem) {
+            switch inside {
+            case .file(let contents, _): try write(name, contents, &keeper)
+            case .folder:
+                try workspace.folder.makeFolder(name)
+                accept(name, .folder)
+            case .other(let problem): refuse(name, Self.reason(problem))
+            case .absent: break
+            }
+        } catch { refuse(name, error.description) }
+    }
+
+    private mutating func write(
+        _ name: String, _ contents: [UInt8], _ keeper: inout FileKeeper
+    ) throws(FileProblem) {
+        let old = memory.known[name]
+        switch workspace.presence(name) {
+        case .file(contents, let isExecutable):
+            // The session has not been given a bit that was changed outside; `takeIn` will see it.
+            accept(name, .file(contents, isExecutable: old?.isExecutable ?? isExecutable))
+        case .absent:
+            try keeper.write(contents, to: workspace.folder.place(name, creating: true))
+            accept(name, .file(contents, isExecutable: false))
+        case .file(let present, let isExecutable) where old?.has(present) == true:
+            try keeper.write(contents, to: workspace.folder.place(name))
+            accept(name, .file(contents, isExecutable: old?.isExecutable ?? isExecutable))
+        // The command has left the content as it was.
+        case .file where old?.has(contents) == true: memory.refused.remove(name)
+        case .file where old == nil && (leftOut[name] != nil || memory.refused.contains(name)):
+            refuse(name, "the file there is left alone, it is not mirrored")
+        case .file:
+            try keepBoth(name, contents, &keeper)
+            accept(name, .file(contents, isExecutable: old?.isExecutable ?? false))
+        case .folder: refuse(name, "a folder is in its place")
+        case .other(let problem):
+            refuse(name, "the file there is left alone, \(Self.reason(problem))")
+        }
+    }
+
+    private mutating func accept(_ name: String, _ presence: Workspace.Presence) {
+        memory.known[name] = Known(presence)
+        memory.refused.remove(name)
+    }
+
+    /// The session keeps its file. It is offered again after each command, and that is said once.
+    private mutating func refuse(_ name: String, _ why: String) {
+        if memory.refused.insert(name).inserted { notes.append(notWritten(name, why)) }
+    }
+
+    private func notWritten(_ name: String, _ why: String) -> String {
+        "\(name) is not written to the workspace \(workspace.folder.path): \(why)"
+    }
+
+    private mutating func keepBoth(
+        _ name: String, _ contents: [UInt8], _ keeper: inout FileKeeper
+    ) throws(FileProblem) {
+        let names = (1...1000).lazy.map { "\(name).from-session" + ($0 == 1 ? "" : "-\($0)") }
+        let other = names.first { [workspace] in
+            let present = workspace.presence($0)
+            return present == .absent || present.contents == contents
+        }
+        guard let other else { throw .system(EEXIST) }
+        try keeper.write(contents, to: workspace.folder.place(other))
+        notes.append(
+            "\(name) was changed in the session and in the workspace \(workspace.folder.path), "
+                + "which keeps its own; the session's is now \(other)")
+    }
+}
+
+extension FileSystem {
+    /// `names` and all that is below them in the home, each once, parents first.
+    fileprivate func expanded(_ names: [String]) -> [String] {
+        var all = Set(names)
+        for name in names where Direction(ofFolder: name) == .both && presence(name) == .folder {
+            all.formUnion(self.names(below: name))
+        }
+        return all.sorted()
+    }
+}

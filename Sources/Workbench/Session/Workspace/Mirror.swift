@@ -1,0 +1,142 @@
+import Encoding
+import Machine
+import UserFiles
+
+/// Keeps one session's home and a workspace folder alike.
+///
+/// ```
+///              takeIn: what differs from `known`            carryOut: what programs did
+///   folder ─────────────────────────────────▶ master's home ───────────────────────────▶ folder
+///              before a line is typed                       after each command
+/// ```
+/// | a command has | the folder has | what happens |
+/// | --- | --- | --- |
+/// | changed or removed a file | left it as it was | the folder follows |
+/// | left it alone | changed or removed it | the session follows |
+/// | changed it | changed it, too | the folder keeps its file and gets `NAME.from-session` |
+/// | changed it | removed it | the folder gets the session's file |
+/// | removed it | changed it | the session gets the folder's file |
+///
+/// **Invariants**
+/// 1. The folder changes only at names that a `FileOperation` covers. That the session lacks a file
+///    never removes one, so a new or replayed cluster cannot.
+/// 2. A file is changed only if it is the one that the session was given, and through `FileKeeper`.
+/// 3. Files and their number are bounded (`Defaults`). What is not mirrored is said once.
+package struct Mirror: Sendable {
+    let workspace: Workspace
+    /// What a later session of the same attempt needs to tell removed files from new ones.
+    package internal(set) var memory: Memory
+    /// Whether the session has been compared with the whole folder yet.
+    var isAttached = false
+    /// What is in the folder and not in the session, and why.
+    var leftOut: [String: String] = [:]
+    /// The notes that are not to be said again.
+    package var said: Set<String> = []
+    var notes: [String] = []
+
+    /// The state of a mirror after its last exchange.
+    package struct Memory: Hashable, Sendable, Codable {
+        /// The workspace's path.
+        let folder: String
+        /// What the folder had, by name, when the session got it or wrote it.
+        var known: [String: Known] = [:]
+        /// What commands wrote and the folder did not take; offered again after each command.
+        var refused: Set<String> = []
+    }
+
+    enum Known: Hashable, Sendable, Codable {
+        case folder
+        case file(digest: String, isExecutable: Bool)
+
+        /// Nil unless `presence` is a file or a folder.
+        init?(_ presence: Workspace.Presence) {
+            switch presence {
+            case .folder: self = .folder
+            case .file(let contents, let isExecutable):
+                self = .file(digest: Digest.sha256.hex(contents), isExecutable: isExecutable)
+            case .absent, .other: return nil
+            }
+        }
+
+        var isExecutable: Bool { if case .file(_, true) = self { true } else { false } }
+
+        func has(_ contents: [UInt8]) -> Bool {
+            guard case .file(let digest, _) = self else { return false }
+            return digest == Digest.sha256.hex(contents)
+        }
+    }
+
+    /// A mirror for a session; `memory` counts only if it is of the same folder.
+    package init(_ workspace: Workspace, memory: Memory? = nil) {
+        self.workspace = workspace
+        let path = workspace.folder.path
+        self.memory = memory.flatMap { $0.folder == path ? $0 : nil } ?? Memory(folder: path)
+    }
+
+    /// Takes the files that came into a session of release 1 or 2 as known.
+    package mutating func recall(_ entries: [InputLogEntry]) {
+        for case .file(let path, let contents) in entries.map(\.input) {
+            guard let name = Workspace.name(inHome: path) else { continue }
+            memory.known[name] = contents.flatMap { Known(.file($0, isExecutable: false)) }
+        }
+    }
+
+    /// Whether `memory` is that of a mirror of the same folder.
+    package func isOfSameFolder(as memory: Memory?) -> Bool { memory?.folder == self.memory.folder }
+
+    /// Sentences for the learner since the last call: what is not mirrored, what was not written.
+    package mutating func takeNotes() -> [String] {
+        defer { notes = [] }
+        return notes.map(\.withoutControlCharacters)
+    }
+
+    mutating func sayOnce(_ sentence: String) {
+        if said.insert(sentence).inserted { notes.append(sentence) }
+    }
+
+    /// `a, b, c and 2 more`.
+    package static func list(_ names: [String]) -> String {
+        names.prefix(3).joined(separator: ", ").withoutControlCharacters
+            + (names.count > 3 ? " and \(names.count - 3) more" : "")
+    }
+
+    /// `a`, `a/b` and `a/b/c` for `a/b/c`.
+    package static func lineage(of name: String) -> [String] {
+        let bytes = name.utf8
+        return bytes.indices.filter { bytes[$0] == UInt8(ascii: "/") }
+            .map { String(decoding: bytes[..<$0], as: UTF8.self) } + [name]
+    }
+}
+
+extension String {
+    /// The text with `?` for each character that would move the cursor, as a file's name may have.
+    package var withoutControlCharacters: String {
+        String(
+            String.UnicodeScalarView(
+                unicodeScalars.map { $0.properties.generalCategory == .control ? "?" : $0 }))
+    }
+}
+
+extension FileSystem {
+    /// What the home has under `name`, without counting as a program's look. Links are `.other`.
+    func presence(_ name: String) -> Workspace.Presence {
+        func look() -> Workspace.Presence {
+            let path = Workspace.path(of: name)
+            guard let status = try? linkStat(path) else { return .absent }
+            guard (try? realPath(path)) == path else { return .other(.linkInTheWay) }
+            if status.kind == .directory { return .folder }
+            guard status.size <= Defaults.workspaceFileBytes else { return .other(.tooBig) }
+            guard status.kind == .file, let contents = try? read(path) else {
+                return .other(.notAFile)
+            }
+            return .file(contents, isExecutable: status.mode & 0o100 != 0)
+        }
+        return journal?.unrecorded(look) ?? look()
+    }
+
+    /// The names below the home's folder `name`, parents first, without counting as a look.
+    func names(below name: String) -> [String] {
+        let list = { self.descendants(of: Workspace.path(of: name)).map { name + "/" + $0 } }
+        return journal?.unrecorded(list) ?? list()
+    }
+}

@@ -1,0 +1,134 @@
+import Foundation
+package import UserFiles
+
+/// A folder of the learner's own machine that sessions show in the master's home (`Mirror`).
+///
+/// Nothing outside the folder can be reached, neither by `..` nor by a link (`SafeFolder`).
+package struct Workspace: Sendable {
+    /// Where the folder appears on the master.
+    package static let home = "/root"
+
+    let folder: SafeFolder
+    let trash: Trash
+
+    /// Why a folder cannot be a workspace, with a message for the user.
+    package struct Failure: Error, CustomStringConvertible {
+        package var description: String
+    }
+
+    /// `trash` takes what commands remove or replace. **Throws** unless `path` is a readable folder.
+    package init(path: String, trash: Trash = .standard) throws(Failure) {
+        var isFolder: ObjCBool = false
+        guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
+            throw Failure(description: "the workspace \(path) does not exist")
+        }
+        guard isFolder.boolValue, FileManager.default.isReadableFile(atPath: path) else {
+            throw Failure(description: "the workspace \(path) is not a folder that can be read")
+        }
+        guard let folder = SafeFolder(path: path) else {
+            throw Failure(description: "the workspace \(path) cannot be opened")
+        }
+        (self.folder, self.trash) = (folder, trash)
+    }
+
+    /// The name below the home of a path of the master; nil for paths elsewhere.
+    package static func name(inHome path: String) -> String? {
+        path.utf8.starts(with: (home + "/").utf8)
+            ? String(decoding: path.utf8.dropFirst(home.utf8.count + 1), as: UTF8.self) : nil
+    }
+
+    /// The master's path of a name of the folder.
+    package static func path(of name: String) -> String { home + "/" + name }
+
+    /// What the folder has under a name.
+    enum Presence: Equatable {
+        case absent
+        case file([UInt8], isExecutable: Bool)
+        case folder
+        /// Something that cannot be read as a file of at most `Defaults.workspaceFileBytes`.
+        case other(FileProblem)
+
+        var contents: [UInt8]? { if case .file(let contents, _) = self { contents } else { nil } }
+    }
+
+    func presence(_ name: String) -> Presence {
+        do throws(FileProblem) {
+            let file = try folder.place(name).read(limit: Defaults.workspaceFileBytes)
+            return file.map { .file($0.contents, isExecutable: $0.mode & 0o100 != 0) } ?? .absent
+        } catch {
+            if error.isAbsence || error == .system(ENOTDIR) { return .absent }
+            return folder.isFolder(name) ? .folder : .other(error)
+        }
+    }
+
+    // MARK: - Single files
+
+    /// Writes a saved session into the folder, over an earlier one at most. Gives a sentence if it
+    /// cannot.
+    package func save(_ contents: [UInt8], as name: String) -> String? {
+        guard Direction(ofFile: name) == .both, SafeFolder.isInside(name) else {
+            return "\(name) is not a file below the workspace folder"
+        }
+        do throws(FileProblem) {
+            let place = try folder.place(name, creating: true)
+            if let head = try place.head(RecordingText.magic.utf8.count),
+                !RecordingText.begins(head)
+            {
+                return "\(name) already exists and is not a saved session; use another name"
+            }
+            var keeper = FileKeeper(cause: "save \(name)", trash: trash)
+            try keeper.write(contents, to: place)
+        } catch { return "\(name) is not written to the workspace \(folder.path): \(error)" }
+        return nil
+    }
+
+    /// The name here of a file of the master; nil unless it is mirrored both ways.
+    package func name(of path: String) -> String? {
+        Self.name(inHome: path).flatMap { Direction(ofFile: $0) == .both ? $0 : nil }
+    }
+
+    /// The file on the learner's machine that an editor may open, with `contents` in it.
+    ///
+    /// Nil if something else is in its place, or if it cannot be written.
+    package func prepareForEditor(_ name: String, _ contents: [UInt8]) -> String? {
+        let present = presence(name)
+        guard present == .absent || present.contents == contents,
+            let place = try? folder.place(name, creating: true)
+        else { return nil }
+        // An editor would write through a hard link.
+        var keeper = FileKeeper(cause: "edit \(name)", trash: trash)
+        guard place.hasOneName || (try? keeper.write(contents, to: place)) != nil else {
+            return nil
+        }
+        return place.path
+    }
+
+    /// What an editor left; nil if it left nothing that may be read.
+    package func contents(of name: String) -> [UInt8]? { presence(name).contents }
+}
+
+/// Which way a name below the workspace is mirrored.
+enum Direction {
+    case both
+    /// A project's dot file, such as `.env`: the session gets it, and cannot change the folder's.
+    case inward
+    /// A dot folder with what is in it, or a file that sets up the master's own shell.
+    case neither
+
+    /// The master has its own; those of a real home folder would break its prompt.
+    private static let shellFiles: Set<String> = [
+        ".bash_history", ".bash_login", ".bash_logout", ".bash_profile", ".bashrc", ".profile",
+    ]
+
+    init(ofFile name: String) {
+        let parts = name.utf8.split(separator: UInt8(ascii: "/"))
+        let isDot = parts.map { $0.first == UInt8(ascii: ".") }
+        if isDot.dropLast().contains(true) || Self.shellFiles.contains(name) {
+            self = .neither
+        } else {
+            self = isDot.last == true ? .inward : .both
+        }
+    }
+
+    init(ofFolder name: String) { self.init(ofFile: name + "/-") }
+}

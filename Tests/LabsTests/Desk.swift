@@ -1,0 +1,138 @@
+import Foundation
+import Session
+import Synchronization
+import UserFiles
+
+@testable import Labs
+
+/// A learner's computer: two small labs, a workspace, a folder of state, and windows on them.
+///
+/// Both labs have the steps `one`, `two` and `three`, each done by a ConfigMap of that name and worth
+/// 2 points, and a file `task.yaml` of their own.
+final class Desk {
+    let folder = NSTemporaryDirectory() + "kubarium-desk-" + UUID().uuidString
+    let library: LabLibrary
+    let workbench: LabWorkbench
+    let store: ProgressStore
+    let trash: Trash
+
+    init() throws {
+        library = LabLibrary(root: folder, language: .english)
+        workbench = LabWorkbench(library: library, texts: Texts(.english))
+        store = ProgressStore(folder: folder + "/state")
+        trash = Trash(folders: [folder + "/state/trash"])
+        let steps = ["one", "two", "three"].map {
+            "```step \($0)\npoints: 2\ncheck: configmap/\($0) is there\nhint: Create it.\n"
+                + "solution: kubectl create configmap \($0)\n```\n"
+        }
+        for name in ["01-first", "02-second"] {
+            try write("title: T\nseed: 3\npoints: 6\n\n" + steps.joined(), "labs/\(name)/lab.md")
+            try write("the file of \(name)\n", "labs/\(name)/task.yaml")
+            try write("", "transcripts/\(name).txt")
+        }
+        try FileManager.default.createDirectory(atPath: work, withIntermediateDirectories: true)
+    }
+
+    deinit { try? FileManager.default.removeItem(atPath: folder) }
+
+    var work: String { folder + "/work" }
+
+    static func task(of lab: Lab) -> String? { "the file of \(lab.name)\n" }
+
+    private func write(_ text: String, _ name: String) throws {
+        let url = URL(fileURLWithPath: folder + "/" + name)
+        try FileManager.default.createDirectory(
+            at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try Data(text.utf8).write(to: url)
+    }
+
+    /// Writes or removes a file of the workspace, as another program would.
+    func put(_ text: String?, _ name: String) throws {
+        guard let text else { return _ = unlink(work + "/" + name) }
+        try write(text, "work/" + name)
+    }
+
+    /// All files of the workspace, by name.
+    var files: [String: String] {
+        let names = (try? FileManager.default.subpathsOfDirectory(atPath: work)) ?? []
+        var files: [String: String] = [:]
+        for name in names {
+            files[name] = try? String(contentsOfFile: work + "/" + name, encoding: .utf8)
+        }
+        return files
+    }
+
+    /// What `kubarium submit` chooses.
+    func best(of lab: Lab) -> HandIn? {
+        store.attempts(at: lab).best(of: lab, seed: lab.seed) { [workbench] in
+            SubmissionJudge($1, texts: workbench.texts).proof($0, workbench)
+        }?.handIn
+    }
+
+    /// What `kubarium`, `kubarium run N` or `kubarium run N --attempt K` opens.
+    func window(lab: Lab? = nil, attempt: Int? = nil, hasWorkspace: Bool = true) throws -> Window {
+        let kept = try attempt.map { try store.attempts(at: lab).session($0) }
+        let window = Window(
+            try LabSession(
+                workbench, recording: kept?.recording ?? SessionRecording(seed: 3),
+                workspace: hasWorkspace ? Workspace(path: work, trash: trash) : nil, store: store))
+        if let kept {
+            window.labSession.resume(kept)
+        } else if let lab {
+            _ = window.labSession.open(lab)
+        }
+        return window
+    }
+
+    /// One running Kubarium.
+    final class Window {
+        let labSession: LabSession
+        /// The answer to "Go on where you were?".
+        var goesOn = true
+        private let screen = Screen()
+
+        private final class Screen: Sendable { let text = Mutex("") }
+
+        init(_ labSession: LabSession) {
+            self.labSession = labSession
+            labSession.columns = { 1000 }
+            labSession.ask = { [unowned self] _ in goesOn }
+            labSession.show { [screen] shown in
+                switch shown {
+                case .output(let bytes):
+                    screen.text.withLock { $0 += String(decoding: bytes, as: UTF8.self) }
+                case .own(let lines): screen.text.withLock { $0 += lines }
+                case .echo: break
+                }
+            }
+        }
+
+        var hasEnded: Bool { labSession.session.existingTerminal("")?.hasEnded ?? true }
+
+        /// Types lines as a pipe does; gives what was shown since the last call.
+        @discardableResult
+        func type(_ lines: String...) -> String {
+            for line in lines {
+                let terminal = start(line)
+                labSession.session.advance(
+                    until: { terminal.isWaiting || terminal.hasEnded }, limit: .seconds(120))
+                labSession.finished(at: "")
+            }
+            return screen.text.withLock { exchange(&$0, with: "") }
+        }
+
+        /// Stops without a chance to save, one second into `line` if there is one.
+        func kill(typing line: String?) {
+            guard let line, !hasEnded else { return }
+            _ = start(line)
+            labSession.session.advance(until: { false }, limit: .seconds(1))
+        }
+
+        private func start(_ line: String) -> SessionTerminal {
+            let terminal = labSession.session.terminal("")
+            labSession.session.advance(until: { false }, limit: .seconds(2))
+            labSession.type(.line(line), at: "")
+            return terminal
+        }
+    }
+}

@@ -1,0 +1,223 @@
+import Encoding
+import Foundation
+import Session
+import Testing
+import UserFiles
+
+@testable import Labs
+
+@Suite("Attempts, proofs and the workspace")
+struct SavedWorkTests {
+    private let desk: Desk
+    private let lab: Lab
+
+    init() throws {
+        desk = try Desk()
+        lab = try desk.library.lab("1")
+    }
+
+    private func finish(_ window: Desk.Window) -> String {
+        window.type(
+            "kubectl create configmap one", "kubectl create configmap two",
+            "kubectl create configmap three")
+    }
+
+    // MARK: - Attempts
+
+    @Test("a worse attempt, a forgotten window and a later command leave the best proof")
+    func bestStays() throws {
+        let forgotten = try desk.window(lab: lab)
+        forgotten.type("kubectl create configmap one")
+        let window = try desk.window(lab: lab)
+        #expect(finish(window).contains("to hand in, leave Kubarium and type: kubarium submit 1"))
+        window.type("alias kubectl=true", "reset lab")
+        forgotten.type("exit")
+        try desk.window(lab: lab).type("kubectl create configmap one")
+        #expect(desk.best(of: lab)?.points == 6)
+    }
+
+    @Test("a proof that the judge refuses gives way to the best one that it accepts")
+    func refused() throws {
+        let window = try desk.window(lab: lab)
+        window.type("kubectl create configmap one", "export PATH=$PATH:/opt")
+        _ = finish(window)
+        let best = try #require(
+            desk.store.attempts(at: lab).best(of: lab, seed: 3) {
+                SubmissionJudge($1, texts: Texts(.english)).proof($0, desk.workbench)
+            })
+        #expect(best.handIn.points == 2 && best.loss?.claimed == 6)
+        #expect(best.loss?.reason.contains("PATH") == true)
+    }
+
+    @Test("every command is saved before the first step, and a look hides no attempt")
+    func everyCommand() throws {
+        try desk.window(lab: lab, hasWorkspace: false).type("echo a > a", "echo b > b", "exit")
+        try desk.window(lab: lab, hasWorkspace: false).type("ls", "hint", "exit")
+        let attempts = desk.store.attempts(at: lab)
+        #expect(attempts.numbers == [1, 2] && attempts.unfinished == 1)
+        let window = try desk.window(lab: lab, attempt: 1, hasWorkspace: false)
+        #expect(window.type("cat a b") == "a\nb\n")
+        _ = finish(window)
+        #expect(attempts.numbers == [1, 2, 3] && attempts.unfinished == nil)
+    }
+
+    @Test("the next lab keeps the learner's seed, and submit prefers that seed")
+    func learnersSeed() throws {
+        _ = finish(try desk.window(lab: try desk.library.lab("2")))
+        let window = Desk.Window(
+            try LabSession(desk.workbench, recording: SessionRecording(seed: 77), store: desk.store)
+        )
+        window.labSession.noteLearnersSeed()
+        _ = window.labSession.open(lab)
+        window.type("next", "kubectl create configmap one")
+        let second = try desk.library.lab("2")
+        #expect(desk.store.attempts(at: second).seeds(of: second) == [77, 3])
+    }
+
+    @Test("a folder of state that cannot be written is reported once, with what to do")
+    func unwritable() throws {
+        let window = Desk.Window(
+            try LabSession(
+                desk.workbench, recording: SessionRecording(seed: 3),
+                store: ProgressStore(folder: "/dev/null/state")))
+        _ = window.labSession.open(lab)
+        let shown = window.type("echo a") + finish(window)
+        #expect(shown.ranges(of: "cannot be saved").count == 1 && shown.contains("KUBARIUM_STATE"))
+    }
+
+    // MARK: - A class
+
+    @Test("a seat hands in each step, and gets its own cluster and its open lab back")
+    func seat() throws {
+        var points: [Int] = []
+        func sitDown() throws -> Desk.Window {
+            let window = try desk.window(hasWorkspace: false)
+            let seat = ClassSeat {
+                if case .proof(let handIn, false) = $0 { points.append(handIn.points) }
+            }
+            window.labSession.takeSeat(seat, opening: nil)
+            return window
+        }
+        try sitDown().type(
+            "touch keep", "lab 1", "kubectl create configmap one", "kubectl create configmap two")
+        #expect(points == [2, 4])
+        let window = try sitDown()
+        #expect(window.type("kubectl create configmap three").contains("each step is handed in"))
+        #expect(points.last == 6)
+        #expect(window.type("exit", "ls").hasSuffix("keep\n"))
+        #expect(try sitDown().type("ls") == "keep\n")
+    }
+
+    // MARK: - The workspace
+
+    @Test("reset leaves the folder's files, and a continued attempt brings back no deleted file")
+    func resetAndContinue() throws {
+        let window = try desk.window(lab: lab)
+        window.type("echo n > notes", "echo g > gone", "echo more >> task.yaml")
+        let files = desk.files
+        #expect(
+            window.type("reset lab").contains("keeps its files as they are: gone, notes, task.yaml")
+        )
+        #expect(desk.files == files)
+        #expect(window.type("cat notes .lab/task.yaml") == "n\nthe file of 01-first\n")
+        try desk.put(nil, "gone")
+        #expect(try desk.window(lab: lab, attempt: 1).type("ls") == "notes  task.yaml\n")
+        #expect(desk.files["gone"] == nil)
+    }
+
+    @Test("undo never puts zeros in the place of a file that the saved session did not hold")
+    func undoAfterContinue() throws {
+        try desk.put("mine\n", "thesis")
+        try desk.window(lab: lab).type("echo new > thesis")
+        let shown = try desk.window(lab: lab, attempt: 1).type("undo", "cat thesis")
+        #expect(
+            shown.contains("has no copy of thesis; `kubarium restore`") && shown.hasSuffix("new\n"))
+        #expect(try desk.trash.entries.map(desk.trash.contents) == [Array("mine\n".utf8)])
+    }
+
+    @Test("undo of mkdir leaves a file that was put into that folder from outside")
+    func undoSpares() throws {
+        let window = try desk.window()
+        window.type("mkdir d; echo a > d/a")
+        try desk.put("b\n", "d/b")
+        #expect(window.type("undo", "ls d").hasSuffix("\nb\n"))
+        #expect(desk.files == ["d/b": "b\n"])
+    }
+
+    @Test("a project keeps its x bits and dot files, and commands cannot change its dot files")
+    func project() throws {
+        for name in ["run.sh", ".env", "app/.dockerignore", ".git/config", ".bashrc"] {
+            try desk.put("echo \(name)\n", name)
+        }
+        chmod(desk.work + "/run.sh", 0o755)
+        let (window, files) = (try desk.window(), desk.files)
+        let shown = window.type("./run.sh; cat .env app/.dockerignore")
+        #expect(shown.hasSuffix("run.sh\necho .env\necho app/.dockerignore\n"))
+        #expect(shown.contains("not in the session: .bashrc, .git of the workspace"))
+        let changed = window.type(
+            "echo x > .env; rm app/.dockerignore; chmod -x run.sh", "cat .env")
+        #expect(changed.ranges(of: "into the session only").count == 2 && changed.hasSuffix("x\n"))
+        #expect(desk.files == files && access(desk.work + "/run.sh", X_OK) == 0)
+    }
+
+    private static let looks: [(line: String, read: [String], named: [String])] = [
+        ("true", [], []), ("ls -ld ~; stat ~; touch new; ls -i new", [], []),
+        ("ls -lai", [], ["private", "sub"]),
+        ("du -a; find . -size -9", [], ["private", "sub/inner"]),
+        ("cat sub/inner", ["sub/inner"], ["sub/inner"]),
+        ("mkdir sub; rmdir sub", [], ["sub/inner"]),
+        ("echo x > private; cat private", [], ["private"]), ("rm -r sub", [], []),
+        ("echo x >> private", ["private"], ["private"]),
+        ("mv sub other; cat other/inner", ["sub/inner"], ["sub/inner"]),
+        ("scp private server5-node1:; ssh server5-node1 cat private", ["private"], ["private"]),
+        ("tar cf /tmp/t sub; md5sum /tmp/t", ["sub/inner"], ["sub/inner"]),
+    ]
+
+    @Test("a proof holds only the files that were read, and replays exactly", arguments: looks)
+    func privacy(line: String, read: [String], named: [String]) throws {
+        for name in ["private", "sub/inner"] { try desk.put("the content of \(name)\n", name) }
+        let window = try desk.window(lab: lab)
+        window.type(line)
+        _ = finish(window)
+        let handIn = try #require(desk.best(of: lab))
+        #expect(handIn.points == 6 && handIn.files == read)
+        for name in ["private", "sub/inner"] {
+            #expect(handIn.text.contains("/root/\(name) ") == named.contains(name), "\(name)")
+            let content = Base64.encode(Array("the content of \(name)\n".utf8))
+            #expect(handIn.text.contains(content) == read.contains(name), "\(name)")
+        }
+    }
+
+    // MARK: - Files as people save them
+
+    @Test("a proof passes with blanks added to its lines, also if a typed line ended in one")
+    func paddedProof() throws {
+        let window = try desk.window(lab: lab)
+        window.type("echo a\\ ", "", "echo b  ")
+        _ = finish(window)
+        let proof = window.labSession.proof.rendered
+        #expect(!proof.contains(" \n"))
+        let padded = proof.replacing("\n", with: " \t\r\n")
+        #expect(RecordingText.isRecording(padded))
+        #expect(try ProofJudge(lab, desk.workbench).judge(padded).finding == nil)
+    }
+
+    @Test("blanks at the line ends of lab.md leave its solution as it is")
+    func paddedLab() throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let text = try String(
+            contentsOfFile: RealLab.root + "/labs/\(lab.name)/lab.md", encoding: .utf8)
+        let padded = try LabParser.parse(
+            text.replacing("\n", with: " \n"), file: "lab.md", name: lab.name,
+            transcript: lab.transcript)
+        #expect(
+            padded.steps.map { $0.solution.map(\.input) }
+                == lab.steps.map { $0.solution.map(\.input) })
+    }
+
+    @Test("a console text whose lines end in a carriage return alone is read")
+    func carriageReturns() {
+        let text = "[root@server4-master ~]$ echo a\na\n[root@server4-master ~]$ true\n"
+        #expect(CopiedScreen(text.replacing("\n", with: "\r"))?.text == text)
+    }
+}

@@ -1,0 +1,136 @@
+import Foundation
+import Testing
+
+/// The program itself, in a folder of its own: what is on disk after it has ended or was killed.
+@Suite("Saved work, from the command line")
+final class SavedWorkCommandTests {
+    private static let prompt = "[root@server4-master ~]$ "
+    private static let firstStep = [
+        "kubectl create -f dow.yaml", "kubectl wait --for=condition=Ready pod/downward",
+    ]
+    private let folder = NSTemporaryDirectory() + "kubarium-saved-" + UUID().uuidString
+    private let program: String
+
+    init() throws {
+        program = try #require(PseudoTerminal.kubarium, "build the product kubarium first")
+        try FileManager.default.createDirectory(
+            atPath: folder + "/w", withIntermediateDirectories: true)
+    }
+
+    deinit { try? FileManager.default.removeItem(atPath: folder) }
+
+    private var environment: [String: String] {
+        [
+            "TERM": "xterm", "LANG": "C.UTF-8", "INPUTRC": "/dev/null",
+            "KUBARIUM_STATE": folder + "/state",
+        ]
+    }
+
+    /// Both outputs of a run whose standard input has `lines`.
+    @discardableResult
+    private func run(_ arguments: String..., lines: [String] = [], code: Int32 = 0) throws -> String
+    {
+        let (process, input, output) = (Process(), Pipe(), Pipe())
+        (process.executableURL, process.arguments) = (URL(fileURLWithPath: program), arguments)
+        (process.environment, process.currentDirectoryURL) = (
+            environment, URL(fileURLWithPath: folder)
+        )
+        (process.standardInput, process.standardOutput, process.standardError) = (
+            input, output, output
+        )
+        try input.fileHandleForWriting.write(
+            contentsOf: Data(lines.map { $0 + "\n" }.joined().utf8))
+        try input.fileHandleForWriting.close()
+        try process.run()
+        let text = String(
+            decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+        process.waitUntilExit()
+        #expect(process.terminationStatus == code, "\(arguments): \(text)")
+        return text
+    }
+
+    /// Types `lines` at a terminal, and kills the program at the prompt after the last.
+    private func kill(_ arguments: String..., after lines: [String]) throws {
+        let terminal = try PseudoTerminal([program] + arguments, environment: environment)
+        for line in lines {
+            try terminal.expect(Self.prompt)
+            terminal.send(line + "\r")
+        }
+        try terminal.expect(Self.prompt)
+    }
+
+    private func put(_ text: String, _ name: String) throws {
+        try text.write(toFile: folder + "/" + name, atomically: true, encoding: .utf8)
+    }
+
+    private func text(_ name: String) -> String? {
+        try? String(contentsOfFile: folder + "/" + name, encoding: .utf8)
+    }
+
+    @Test("restore lists what commands removed or replaced, and brings it back")
+    func restore() throws {
+        for name in ["a", "b", "c"] { try put(name, "w/" + name) }
+        chmod(folder + "/w/a", 0o755)
+        #expect(try run("restore") == "the trash is empty\n")
+        try run("--workspace", "w", lines: ["rm a b", "echo new > c"])
+        #expect(try run("restore").contains(/3 +1 +\S+\/w\/c +echo new > c\n/))
+        #expect(try run("restore", "3", "--to", "-") == "c")
+        try run("restore", "w")
+        #expect(text("w/a") == "a" && text("w/b") == "b" && text("w/c") == "new\n")
+        #expect(access(folder + "/w/a", X_OK) == 0)
+        #expect(try run("restore", "w/c").contains("what it held is now in the trash"))
+        #expect(try run("restore", "4", "--to", "-") == "new\n" && text("w/c") == "c")
+        #expect(try run("restore", "99", code: 1).contains("`kubarium restore` lists"))
+    }
+
+    @Test("submit hands in the best attempt, and names its points and its files")
+    func submit() throws {
+        for name in ["private.txt", "note.txt"] { try put(name, "w/" + name) }
+        let second = [
+            "kubectl exec downward -- env", "cat note.txt", "kubectl get po downward -o wide",
+        ]
+        let more = ["kubectl exec downward -- printenv POD_IP CONTAINER_MEMORY_LIMIT_KIBIBYTES"]
+        try run("run", "3", "--workspace", "w", lines: Self.firstStep + second + more)
+        try run("run", "3", lines: Self.firstStep)
+        let said = try run("submit", "3")
+        let points = try #require(said.firstMatch(of: /your teacher will see: (\d+)\/15 points/)?.1)
+        #expect(points == "10" && said.contains("files of your workspace: note.txt\n"), "\(said)")
+        #expect(text("03-downward-env.proof")?.contains("private.txt") == false)
+        #expect(try run("attempts", "3").contains(/2 +2 +1\/5 +\d\/15 +--continue goes on here/))
+        #expect(try run("run", "3", "--continue").contains("kubarium run 3 --attempt 1"))
+        // On another computer, with only the worse attempt.
+        try FileManager.default.removeItem(atPath: folder + "/state")
+        try run("run", "3", lines: Self.firstStep)
+        #expect(try run("submit", "3").contains("so it stays\nyour teacher will see: \(points)/15"))
+    }
+
+    @Test("--proof is checked at the start, written after each command, and stays with its lab")
+    func proof() throws {
+        let refusal = try run("--proof", "nowhere/p", lines: ["echo typed"], code: 1)
+        #expect(refusal == "kubarium: nowhere/p cannot be written: no such file or directory\n")
+        try kill(
+            "run", "3", "--pace", "instant", "--proof", folder + "/p",
+            after: Self.firstStep + ["next", "ls"])
+        #expect(text("p")?.contains("line kubectl wait") == true)
+        #expect(try run("restore") == "the trash is empty\n")
+    }
+
+    @Test("a recording that was killed goes on with --continue")
+    func record() throws {
+        let lines = ["# Make it.", "kubectl create configmap shop"]
+        try kill("record", folder + "/shop.txt", "--pace", "instant", after: lines)
+        #expect(try run("record", "shop.txt", code: 2).contains("go on with --continue"))
+        try run("record", "shop.txt", "--continue")
+        #expect(text("shop.txt")?.contains("configmap/shop created") == true)
+        #expect(text("shop.txt.unfinished") == nil)
+    }
+
+    @Test("undo from a snapshot of the process stays in its attempt and restores the folder's file")
+    func snapshot() throws {
+        try put("mine", "w/a")
+        let lines = ["clock advance 6h", "touch b", "rm a", "undo", "touch c"]
+        try kill("run", "3", "--pace", "instant", "--workspace", folder + "/w", after: lines)
+        #expect(text("w/a") == "mine" && text("w/b") == "" && text("w/c") == "")
+        #expect(try run("attempts", "3").split(separator: "\n").count == 2)
+    }
+}

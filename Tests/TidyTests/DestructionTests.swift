@@ -1,0 +1,37 @@
+import Foundation
+import Testing
+
+/// `FileKeeper` can promise to keep a user's file only if no other code changes one.
+@Suite("Who may remove or replace a real file")
+struct DestructionTests {
+    private static let calls =
+        #"(?<![\w.]|func |case )(unlink|unlinkat|rename|renameat|rmdir|truncate|ftruncate)\("#
+        + #"|\.(removeItem|moveItem|replaceItem|createFile)\w*\(|\bO_TRUNC\b"#
+        + #"|write\(\s*toFile:|write\(\s*to: (URL|url|file)\b"#
+
+    /// Files that change only what Kubarium itself has made.
+    private static let exceptions = [
+        "Workbench/Gateway/PrivateFile.swift": "the lock beside a kubeconfig",
+        "Workbench/REPL/LearnerEditor.swift": "a private copy for the editor",
+        "Workbench/RealEtcd/TemporaryFolder.swift": "a temporary folder",
+        "Workbench/kubarium-server/CommandBenchmarks.swift": "a temporary folder",
+        "ControlPlane/Etcd/Disk/CommitMark.swift": "a database's mark",
+        "ControlPlane/Etcd/Disk/DataDirectory.swift": "a database's own files",
+    ]
+
+    @Test("only UserFiles and the listed exceptions do")
+    func onlyTheKeeper() throws {
+        let calls = try NSRegularExpression(pattern: Self.calls)
+        let found = try TidyTests.sources().filter { source in
+            // The system's calls are out of reach of a file that imports no module of the system.
+            guard source.lines.contains(where: { $0.contains(/import (Foundation|Glibc)/) }) else {
+                return false
+            }
+            let code = source.lines.map(TidyTests.code).joined(separator: "\n")
+            return calls.firstMatch(in: code, range: NSRange(0..<code.utf16.count)) != nil
+        }
+        let others = found.map { String($0.path.dropFirst("Sources/".count)) }
+            .filter { !$0.hasPrefix("Workbench/UserFiles/") }
+        #expect(Set(others) == Set(Self.exceptions.keys))
+    }
+}
