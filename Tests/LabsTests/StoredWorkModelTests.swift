@@ -1,0 +1,203 @@
+import Encoding
+import Foundation
+import Session
+import Simulation
+import Testing
+import UserFiles
+
+@testable import Labs
+
+/// Plays random sequences of everything that touches stored work, and compares the workspace folder
+/// and the score with a plain model after each move. `STORED_WORK_SEEDS=100` plays more seeds.
+@Suite("Stored work under random use")
+struct StoredWorkModelTests {
+    private static let seeds =
+        1...(ProcessInfo.processInfo.environment["STORED_WORK_SEEDS"].flatMap(UInt64.init) ?? 4)
+
+    @Test(
+        "no file changes unless a command changed it, and the best score never falls",
+        arguments: seeds)
+    func play(seed: UInt64) throws {
+        let game = try Game(seed: seed)
+        for _ in 0..<70 { try game.move() }
+        for lab in game.labs { try game.submit(lab) }
+    }
+}
+
+/// Two windows on one workspace and one folder of state, and what the folder should hold.
+private final class Game {
+    private typealias Files = [String: String]
+
+    private static let names = ["a", "b", "d/x", "d/y", "task.yaml"]
+    /// No command reads this file, so no proof may hold it.
+    private static let secret = (name: "private.txt", text: "nobody may read this line\n")
+
+    private let desk: Desk
+    let labs: [Lab]
+    private var random: SeededGenerator
+    private var windows: [Desk.Window] = []
+    private var files: Files = [Game.secret.name: Game.secret.text]
+    /// By a command's text: the folder before it, and the names that it changed.
+    private var history: [String: (before: Files, names: Set<String>, move: Int)] = [:]
+    /// By name: the move that changed it last.
+    private var changed: [String: Int] = [:]
+    /// The last move after which a window may hold a session that it has replayed.
+    private var lastReplay = 0
+    private var best: [String: Int] = [:]
+    private var log: [String]
+
+    init(seed: UInt64) throws {
+        desk = try Desk()
+        labs = try desk.library.labs()
+        (random, log) = (SeededGenerator(seed: seed), ["seed \(seed)"])
+        try desk.put(Self.secret.text, Self.secret.name)
+        windows = [try desk.window()]
+    }
+
+    private func pick<Element>(_ elements: [Element]) -> Element {
+        elements[Int(random.next() % UInt64(elements.count))]
+    }
+
+    private var story: Comment { "\(log.joined(separator: "\n"))" }
+
+    func move() throws {
+        let index = pick(Array(windows.indices))
+        let (window, before) = (windows[index], files)
+        let (name, other, text) = (pick(Self.names), pick(Self.names), "text \(log.count)\n")
+        log.append("window \(index):")
+        var isOutside = false
+        switch pick(Array(0..<24)) {
+        case 0, 1, 2:
+            run("mkdir -p d; printf '\(text.dropLast())\\n' > \(name)", in: window) {
+                $0[name] = text
+            }
+        case 3:
+            run("mkdir -p d; echo more >> \(name)", in: window) {
+                $0[name, default: ""] += "more\n"
+            }
+        case 4: run("rm -f \(name)", in: window) { $0[name] = nil }
+        case 5: run("rm -rf */", in: window) { $0 = $0.filter { !$0.key.contains("/") } }
+        case 6 where name != other:
+            run("mkdir -p d; mv \(name) \(other)", in: window) {
+                if let moved = $0.removeValue(forKey: name) { $0[other] = moved }
+            }
+        case 7, 8:
+            (files[name], isOutside) = (pick([text, text, nil]), true)
+            log[log.count - 1] += " outside \(name) = \(files[name] ?? "nothing")"
+            try desk.put(files[name], name)
+        case 9, 10, 11:
+            let step = window.labSession.progress.step?.name ?? "none"
+            run("kubectl create configmap \(step)", in: window) { _ in }
+        case 12: _ = type(pick(["skip", "solution", "ls -lR"]), in: window)
+        case 13, 14: try undo(in: window)
+        case 15: try reset(pick(["reset", "reset lab", "reset cluster"]), in: window)
+        case 16, 17, 18:
+            window.goesOn = pick([true, false])
+            try switchLab(pick(["lab 1", "lab 2", "next", "exit"]), at: index)
+        case 19, 20: try reopen(at: index)
+        case 21 where windows.count == 1: windows.append(try desk.window())
+        case 22: try submit(pick(labs))
+        default:
+            let shown = type("cat \(name)", in: window)
+            #expect(shown.contains(files[name] ?? "No such file"), story)
+        }
+        try compare(since: before, isOutside: isOutside)
+    }
+
+    private func type(_ line: String, in window: Desk.Window) -> String {
+        log[log.count - 1] += " " + line
+        return window.type(line)
+    }
+
+    private func run(_ command: String, in window: Desk.Window, _ effect: (inout Files) -> Void) {
+        let (line, before) = (command + " # \(log.count)", files)
+        effect(&files)
+        let names = Set(Self.names.filter { before[$0] != files[$0] })
+        history[line] = (before, names, log.count)
+        _ = type(line, in: window)
+    }
+
+    /// `undo` may only put back what its command changed, and must if nothing came between.
+    private func undo(in window: Desk.Window) throws {
+        let shown = type("undo", in: window)
+        defer { lastReplay = log.count }
+        guard let line = shown.firstMatch(of: /taken back \(\d+\): (.*)/)?.1,
+            let command = history[String(line)]
+        else { return }
+        let found = desk.files
+        for name in command.names {
+            let isUntouched = changed[name] == command.move && lastReplay < command.move
+            if isUntouched || found[name] == command.before[name] {
+                files[name] = command.before[name]
+            }
+        }
+    }
+
+    /// `reset` may bring back a missing file, and changes none that is there.
+    private func reset(_ word: String, in window: Desk.Window) throws {
+        _ = type(word, in: window)
+        lastReplay = log.count
+        let found = desk.files
+        for name in Self.names where files[name] == nil { files[name] = found[name] }
+        if let lab = window.labSession.progress.lab, found["task.yaml"] == Desk.task(of: lab) {
+            layOut(lab, isNew: false)
+        }
+    }
+
+    private func switchLab(_ word: String, at index: Int) throws {
+        let window = windows[index]
+        let generation = window.labSession.generation
+        let shown = type(word, in: window)
+        if window.hasEnded { return try reopen(at: index) }
+        guard word != "exit", generation != window.labSession.generation,
+            let lab = window.labSession.progress.lab
+        else { return }
+        lastReplay = log.count
+        layOut(lab, isNew: !shown.contains("going on after"))
+    }
+
+    /// Kills a window, perhaps in the middle of a command, and starts another in its place.
+    private func reopen(at index: Int) throws {
+        windows[index].kill(typing: pick([nil, "sleep 100; rm -f a"]))
+        let lab = pick([nil] + labs)
+        let attempts = lab.map { desk.store.attempts(at: $0) }
+        let number = pick([attempts?.unfinished, attempts?.numbers.first, nil])
+        log[log.count - 1] += " killed; then \(lab?.name ?? "no lab"), attempt \(number ?? 0)"
+        windows[index] = try desk.window(lab: lab, attempt: number)
+        lastReplay = log.count
+        if let lab { layOut(lab, isNew: number == nil) }
+    }
+
+    /// A lab brings its file if that is missing, or if it is another lab's, unchanged.
+    private func layOut(_ lab: Lab, isNew: Bool) {
+        let present = files["task.yaml"]
+        if present == nil ? isNew : labs.map(Desk.task).contains(present) {
+            files["task.yaml"] = Desk.task(of: lab)
+        }
+    }
+
+    func submit(_ lab: Lab) throws {
+        log[log.count - 1] += " submit \(lab.number)"
+        let handIn = desk.best(of: lab)
+        try #require(handIn?.points ?? 0 == best[lab.name] ?? 0, story)
+        #expect(handIn?.text.contains(Base64.encode(Array(Self.secret.text.utf8))) != true, story)
+    }
+
+    private func compare(since before: Files, isOutside: Bool) throws {
+        try #require(desk.files == files, story)
+        let trashed = try desk.trash.entries.map { try desk.trash.contents(of: $0) }
+        for name in Self.names where before[name] != files[name] {
+            changed[name] = log.count
+            guard let old = before[name], !isOutside else { continue }
+            #expect(trashed.contains(Array(old.utf8)), story)
+        }
+        for progress in windows.map(\.labSession.progress) {
+            guard let lab = progress.lab else { continue }
+            best[lab.name] = max(best[lab.name] ?? 0, progress.book.points(of: lab))
+        }
+        for lab in labs {
+            let kept = desk.store.attempts(at: lab).proofs.compactMap(\.points).max() ?? 0
+            try #require(kept == best[lab.name] ?? 0, story)
+        }
+    }
+}
