@@ -7,16 +7,17 @@ import Transcript
 
 @testable import Labs
 
-/// What the first release has written, as it lies in `testdata/release-1`; `docs/releases.md` says
+/// What each release has written, as it lies in `testdata/release-N`; `docs/releases.md` says
 /// what is promised about it.
 @Suite("What earlier releases wrote")
 struct ReleaseTests {
     private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("testdata/release-1").path
+    private static let second = String(folder.dropLast()) + "2"
     private let texts = Texts(.english)
 
-    private func text(_ name: String) throws -> String {
-        try String(contentsOfFile: Self.folder + "/" + name, encoding: .utf8)
+    private func text(_ name: String, in folder: String = folder) throws -> String {
+        try String(contentsOfFile: folder + "/" + name, encoding: .utf8)
     }
 
     private var workbench: LabWorkbench {
@@ -51,7 +52,8 @@ struct ReleaseTests {
         let corrected = proof.replacing(digest, with: "told " + String(repeating: "0", count: 64))
         let other = try ProofJudge(lab, workbench).judge(corrected)
         #expect(other.finding == nil && other.note?.contains("release 1") == true)
-        let today = corrected.replacing("kubarium-session 1", with: "kubarium-session 2")
+        let today = corrected.replacing(
+            "kubarium-session 1", with: "kubarium-session \(Session.Defaults.release)")
         #expect(try ProofJudge(lab, workbench).judge(today).finding != nil)
         let forged = proof.replacing("\"stock\":\"5\"", with: "\"stock\":\"6\"")
         #expect(try ProofJudge(lab, workbench).judge(forged).finding != nil)
@@ -67,11 +69,22 @@ struct ReleaseTests {
 
     @Test("a data folder opens with all that was in it", arguments: ["data-prompt", "data-serve"])
     func data(_ name: String) throws {
+        try withData(name, in: Self.folder) { console in
+            let value = console.value(
+                of: FieldReference(kind: "configmap", name: "kept", path: ".data.a"))
+            #expect(value == "b")
+            let state = try #require(StateCondition(parsing: "pod/web is Running"))
+            #expect(console.wait(until: state, within: .seconds(60)) == .holds)
+        }
+    }
+
+    private func withData(
+        _ name: String, in folder: String, _ body: (SessionConsole) throws -> Void
+    ) throws {
         let place = FileManager.default.temporaryDirectory
             .appendingPathComponent("kubarium-release-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: place) }
-        let archive = try Data(
-            contentsOf: URL(fileURLWithPath: Self.folder + "/\(name).tar.gz"))
+        let archive = try Data(contentsOf: URL(fileURLWithPath: folder + "/\(name).tar.gz"))
         let bytes = try Gzip.expand(Array(archive), limit: 64 << 20)
         for member in TarArchive.read(bytes).archive.members where !member.name.hasSuffix("/") {
             let file = place.appendingPathComponent(member.name)
@@ -83,11 +96,74 @@ struct ReleaseTests {
         let world = try Cluster.world(seed: 3, storage: storage)
         let session = try LearnerSession(
             LearnerSession.Configuration(simulation: world, storage: storage))
-        let console = SessionConsole(session)
-        let value = console.value(
-            of: FieldReference(kind: "configmap", name: "kept", path: ".data.a"))
-        #expect(value == "b")
-        let state = try #require(StateCondition(parsing: "pod/web is Running"))
-        #expect(console.wait(until: state, within: .seconds(60)) == .holds)
+        try body(SessionConsole(session))
+    }
+
+    // MARK: - Release 2
+
+    /// The labs of `verdicts.txt`, and whether release 2 accepted their screens.
+    private static let verdicts: [(String, Bool)] =
+        ((try? String(contentsOfFile: second + "/verdicts.txt", encoding: .utf8)) ?? "")
+        .split(separator: "\n").dropFirst().map { (String($0.prefix(2)), $0.hasSuffix(" 0")) }
+
+    @Test("a proof of release 2 passes, and so does a screen that it accepted", arguments: verdicts)
+    func homework(number: String, screenPasses: Bool) throws {
+        let lab = try #require(workbench.library).lab(number)
+        let proof = try text("proofs/\(number).proof", in: Self.second)
+        #expect(try ProofJudge(lab, workbench).judge(proof).finding == nil)
+        guard screenPasses else { return }
+        var judge = Judge(
+            lab, on: LimitedConsole(try workbench.judgingConsole(for: lab)), texts: texts)
+        #expect(judge.judge(try text("screens/\(number).txt", in: Self.second)) == nil)
+    }
+
+    @Test("release 2's folder of state gives its progress, its session and its proof, unchanged")
+    func state() throws {
+        #expect(Self.verdicts.count == 17)
+        let desk = try Desk()
+        try FileManager.default.copyItem(
+            atPath: Self.second + "/state", toPath: desk.folder + "/state")
+        let lab = try RealLab.lab("03-downward-env")
+        let attempts = desk.store.attempts(at: lab)
+        func best() -> HandIn? {
+            attempts.best(of: lab, seed: lab.seed) {
+                SubmissionJudge($1, texts: texts).proof($0, workbench)
+            }?.handIn
+        }
+        #expect(desk.store.load().book.doneSteps(of: lab) == 1 && attempts.unfinished == 0)
+        #expect(best()?.points == 3)
+        let kept = try attempts.session(0)
+        let window = Desk.Window(
+            try LabSession(workbench, recording: kept.recording, store: desk.store))
+        window.labSession.resume(kept)
+        #expect(window.type("kubectl exec downward -- env").contains("step environment done"))
+        #expect(attempts.unfinished == 1 && best()?.steps == 2)
+        for name in ["session", "proof"].map({ "state/sessions/\(lab.name).\($0)" }) {
+            #expect(try text(name, in: desk.folder) == text(name, in: Self.second))
+        }
+        let padded = try text("state/sessions/\(lab.name).proof", in: Self.second).replacing(
+            "\n", with: " \n")
+        #expect(try ProofJudge(lab, workbench).judge(padded).book.points(of: lab) == 3)
+    }
+
+    @Test("a lab that release 2 recorded can be done")
+    func secondRecordedLab() throws {
+        let library = LabLibrary(looseFile: Self.second + "/recorded/shop.txt", language: .english)
+        let lab = try library.lab("shop")
+        let console = try LabWorkbench(library: nil, texts: texts).console(for: lab)
+        #expect(LabRunner(lab, on: console, texts: texts).run() == nil)
+    }
+
+    @Test(
+        "a data folder of release 2 opens with all that was in it",
+        arguments: [
+            ("data-prompt", "deployment/web is Available"),
+            ("data-serve", "node/server5-node1 is Ready"),
+        ])
+    func secondData(_ name: String, state: String) throws {
+        try withData(name, in: Self.second) { console in
+            let state = try #require(StateCondition(parsing: state))
+            #expect(console.wait(until: state, within: .seconds(60)) == .holds)
+        }
     }
 }
