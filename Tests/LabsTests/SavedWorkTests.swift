@@ -121,7 +121,8 @@ struct SavedWorkTests {
         #expect(desk.files == files)
         #expect(window.type("cat notes .lab/task.yaml") == "n\nthe file of 01-first\n")
         try desk.put(nil, "gone")
-        #expect(try desk.window(lab: lab, attempt: 1).type("ls") == "notes  task.yaml\n")
+        let shown = try desk.window(lab: lab, attempt: 1).type("ls -1")
+        #expect(shown == "notes\ntask.yaml\n")
         #expect(desk.files["gone"] == nil)
     }
 
