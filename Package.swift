@@ -252,7 +252,7 @@ let workbench: [Target] =
     + component(
         "Classroom", in: "Workbench",
         imports: ["API", "Encoding", "Labs", "PKI", "REPL", "Simulation", "UserFiles", websocket]
-            + nio)
+            + nio, testdata: ["testdata"])
     + component(
         "Benchmarks", in: "Workbench",
         imports: [

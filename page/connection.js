@@ -31,7 +31,7 @@ export class Connection {
     };
     socket.onopen = () => socket.send(JSON.stringify(credentials()));
     socket.onclose = () => {
-      end("No connection to Kubarium. Trying again…");
+      end("No connection to Kubarium. Trying again… If the class is running, reload this page.");
       setTimeout(() => this.open(credentials), 1000);
     };
     socket.onmessage = ({ data }) => {

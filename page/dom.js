@@ -47,9 +47,18 @@ export function onSubmit(selector, action) {
   };
 }
 
-export function showLabs(labs) {
-  update($("#lab"), labs.map((lab) => el("option", { value: lab.number }, `${lab.number}: ${lab.title}`)));
+/** Lists the labs, each with the learner's `points` if it has some. */
+export function showLabs(labs, points = []) {
+  const chosen = $("#lab").value;
+  update($("#lab"), labs.map(({ number, title }) => {
+    const entry = points.find(({ lab }) => lab === number);
+    return el("option", { value: number }, `${number}: ${entry ? `[${score(entry)}] ` : ""}${title}`);
+  }));
+  if (chosen) $("#lab").value = chosen;
 }
+
+/** The points of a hand-in. */
+export const score = ({ points, of }) => (points === undefined ? "not judged yet" : `${points}/${of}`);
 
 export const place = (task) => (task.step < task.steps ? `step ${task.step + 1} of ${task.steps}` : "done");
 

@@ -1,12 +1,16 @@
 // The learner's page: joining, then the task, the terminal and the picture.
 import { Connection } from "./connection.js";
-import { $, notice, onSubmit, showLabs, showTask } from "./dom.js";
+import { $, notice, onSubmit, score, showLabs, showTask } from "./dom.js";
 import { showPicture } from "./picture.js";
 import { needsCode } from "./settings.js";
 import { openTerminal } from "./terminal.js";
+import { keepToken, tokens } from "./tokens.js";
 
 const connection = new Connection();
-let terminal;
+let terminal, openLab;
+let [labs, points] = [[], []];
+// The token of this tab's seat, once it has one.
+let ownToken;
 
 function setJoined(isJoined) {
   $("#join").hidden = isJoined;
@@ -15,10 +19,16 @@ function setJoined(isJoined) {
   if (!isJoined) $("#join input").focus();
 }
 
-function join() {
+/** Without `form` it asks for the seat that this browser had last. */
+function join(form) {
   $("#join button").disabled = true;
-  connection.open(() =>
-    localStorage.token ? { token: localStorage.token } : { code: $("#code")?.value, name: $("#name").value });
+  connection.open(() => (ownToken ? { tokens: [ownToken] } : { ...form, tokens: tokens() }));
+}
+
+function showPoints() {
+  showLabs(labs, points);
+  const entry = points.find(({ lab }) => lab === openLab);
+  $("#points").textContent = entry ? `Handed in: ${score(entry)}` : "";
 }
 
 function ask(type, value) {
@@ -27,16 +37,19 @@ function ask(type, value) {
 }
 
 connection.on({
-  welcome({ token, labs }) {
-    localStorage.token = token;
+  welcome(value) {
+    ({ token: ownToken, labs } = value);
+    keepToken(ownToken);
+    delete localStorage.asksName;
     setJoined(true);
-    showLabs(labs);
+    showPoints();
     terminal ??= openTerminal(connection, true);
     $("#reader").onchange();
     terminal.focus();
   },
   refused() {
-    delete localStorage.token;
+    ownToken = undefined;
+    $("#who").textContent = "";
     setJoined(false);
   },
   seat: (name) => ($("#who").textContent = name),
@@ -44,16 +57,26 @@ connection.on({
   task(task) {
     showTask(task);
     if (task) $("#lab").value = task.lab;
+    openLab = task?.lab;
+    showPoints();
+  },
+  points(value) {
+    points = value;
+    showPoints();
   },
   notice,
 });
 
 if (!needsCode) $("#code").parentElement.remove();
-onSubmit("#join", join);
+onSubmit("#join", () => join({ code: $("#code")?.value, name: $("#name").value }));
+$("#leave").onclick = () => {
+  localStorage.asksName = true;
+  location.reload();
+};
 onSubmit("#labs", () => ask("lab", Number($("#lab").value)));
 $("#hand-in").onclick = () => ask("submit");
 $("#reader").checked = localStorage.reader === "true";
 $("#reader").onchange = () => terminal.setOption("screenReaderMode", (localStorage.reader = $("#reader").checked));
 showPicture(connection, true);
-if (localStorage.token) join();
+if (tokens().length && !localStorage.asksName) join();
 else setJoined(false);

@@ -1,6 +1,6 @@
 // The teacher's page: who is where, any learner's screen, a message or a lab for all, and the grades.
 import { Connection, keyFromAddress } from "./connection.js";
-import { $, el, notice, onSubmit, place, sentence, showLabs, update } from "./dom.js";
+import { $, el, notice, onSubmit, place as stepText, score, sentence, showLabs, update } from "./dom.js";
 import { showPicture } from "./picture.js";
 import { openTerminal } from "./terminal.js";
 
@@ -15,21 +15,22 @@ function watch(name) {
   $("#watched h2").focus();
 }
 
-function row({ name, task, typed, minutes, isStuck, presence, handedIn }) {
+function row({ name, place, presence, activity, points }) {
+  const { task, command, minutes, failures, isStuck } = activity;
   const button = (label, onclick) => el("button", { onclick, ariaLabel: `${label}: ${name}` }, label);
   const confirmed = (type, question) => () => confirm(question) && connection.send(type, name);
   const stuck = isStuck && el("div",
-    el("strong.bad", `⚠ stuck: ${minutes} min, ${typed?.failures ?? 0} failed commands`), el("p", sentence(task.text)));
+    el("strong.bad", `⚠ stuck: ${minutes} min, ${failures} failed commands`), el("p", sentence(task)));
   return el("tr", { key: name },
     el("th", { scope: "row" }, name),
-    el("td", task ? `Lab ${task.lab}, ${place(task)}` : "no lab"),
-    el("td", stuck && presence === "here" ? stuck : presence),
-    el("td", el("code", typed?.command)),
-    el("td", handedIn.map((lab) => `✓ lab ${lab}`).join(", ")),
+    el("td", place ? `Lab ${place.lab}, ${stepText(place)}` : "no lab"),
+    el("td", stuck || (presence === "free" ? "name is free" : presence)),
+    el("td", el("code", command)),
+    el("td", points.map((entry) => `✓ lab ${entry.lab}: ${score(entry)}`).join(", ")),
     el("td.actions",
       button("Watch", () => watch(name)),
-      button("Free name", confirmed("free", `Sign ${name} out? The next to join with that name gets the session.`)),
-      button("Remove", confirmed("remove", `End the session of ${name}? Progress and hand-ins stay.`))));
+      presence !== "free" && button("Free name", confirmed("free", `Sign ${name} out? The next to join with that name gets the seat and its work.`)),
+      presence !== "removed" && button("Remove", confirmed("remove", `End the session of ${name}? All work stays, and the name is taken until you free it.`))));
 }
 
 function showGrades(text) {
@@ -45,9 +46,18 @@ connection.on({
     if (watched) connection.send("watch", watched);
   },
   learners(all) {
-    $("#summary").textContent = `${all.length} joined, ${all.filter((learner) => learner.isStuck).length} stuck`;
-    update($("#learners"), all.sort((a, b) => a.name.localeCompare(b.name)).map(row));
+    all.sort((a, b) => a.name.localeCompare(b.name));
+    const removed = all.filter(({ presence }) => presence === "removed");
+    const seated = all.filter((learner) => !removed.includes(learner));
+    const here = seated.filter(({ presence }) => presence === "here" || presence === "ended").length;
+    const stuck = seated.filter(({ activity }) => activity.isStuck).length;
+    $("#summary").textContent = `${here} of ${seated.length} here, ${stuck} stuck`;
+    update($("#learners"), seated.map(row));
+    update($("#removed"), removed.map(row));
+    $("details").hidden = removed.length === 0;
   },
+  announcement: (text) => ($("#message").value ||= text),
+  notice,
   grades: showGrades,
 });
 
@@ -56,6 +66,9 @@ onSubmit("#announce", () => {
   connection.send("announce", $("#message").value);
   notice($("#message").value ? "Sent. An empty message takes it away." : "");
 });
+$("#free-absent").onclick = () =>
+  confirm("Free the names of all who are away? The next to join with such a name gets the seat and its work.") &&
+  connection.send("free-absent");
 $("#grade").onclick = () => {
   showGrades("Grading…");
   connection.send("grade");

@@ -18,10 +18,21 @@ PATIENCE = int(os.environ.get("PATIENCE", 120))
 
 
 class Class:
-    def __init__(self, *options: str):
+    def __init__(self, *options: str, home: Path = ROOT):
         self.folder = tempfile.TemporaryDirectory()
-        words = [KUBARIUM, "class", "--port", "0", "--lang", "en", "--folder", self.folder.name]
-        self.process = subprocess.Popen([*words, *options], cwd=ROOT, stdout=subprocess.PIPE, text=True)
+        self.options, self.home = options, home
+        self.start("0")
+
+    def restart(self, *options: str):
+        """Kills the class, and starts it at the same address."""
+        self.process.kill()
+        self.process.communicate()
+        self.start(self.url.rstrip("/").split(":")[-1], *options)
+
+    def start(self, port: str, *options: str):
+        words = [KUBARIUM, "class", "--port", port, "--lang", "en", "--folder", self.folder.name]
+        self.process = subprocess.Popen(
+            [*words, *self.options, *options], cwd=self.home, stdout=subprocess.PIPE, text=True)
         printed = ""
         for line in self.process.stdout:
             printed += line

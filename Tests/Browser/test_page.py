@@ -3,12 +3,15 @@ import os
 import pty
 import re
 import subprocess
+import tempfile
 import time
 import unittest
+from pathlib import Path
 
 from selenium import webdriver
 from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.chrome.service import Service
+from selenium.webdriver.common.actions.wheel_input import ScrollOrigin
 from support import KUBARIUM, PATIENCE, PROMPT, ROOT, Class
 
 
@@ -143,6 +146,68 @@ class PageTests(unittest.TestCase):
         ann.run("kubectl create deployment blog --image=httpd --replicas=2", "created")
         ann.run("kubectl expose deployment blog --port=80", "exposed")
         ann.sees("#task", r"\(done\)")
+
+    def test_open_pages_go_on_after_the_class_is_killed(self):
+        with Class("--listen", "127.0.0.1") as room, Browser(room.url) as ann, Browser(room.teacher) as teacher:
+            ann.keys(room.code, Keys.TAB, "Ff", Keys.ENTER)
+            ann.sees(".xterm-rows", re.escape(PROMPT))
+            teacher.press("Open for all")
+            teacher.go_to("Message to all")
+            teacher.keys("Go on", Keys.ENTER)
+            ann.sees("#task", "Lab 0.*step 1")
+            ann.run("kubectl run hello --image=nginx", "created")
+            teacher.sees("#learners", r"Ff Lab 0, step 2 .*✓ lab 0: [1-9]\d*/15")
+            room.restart()
+            ann.sees(".xterm-rows", "pod/hello created", present=False)
+            ann.sees(".xterm-rows", re.escape(PROMPT))
+            ann.run("kubectl get pods", "hello +[01]/1")
+            ann.sees("#announcement", "Go on")
+            ann.sees("#points", r"[1-9]\d*/15")
+            teacher.sees("#learners", r"Ff Lab 0.* here kubectl get pods ✓ lab 0")
+            ann.look("restart")
+
+    def test_the_installed_terminal_follows_the_output_while_its_height_changes(self):
+        """XTERM_SYSTEM names a folder with the unpacked packages of another Debian."""
+        home = Path(self.enterContext(tempfile.TemporaryDirectory())) / "kubarium"
+        subprocess.run([ROOT / "Scripts/package/xterm.sh", home.parent, os.environ.get("XTERM_SYSTEM", "")], check=True)
+        self.assertIn("Permission is hereby", (home.parent / "doc/kubarium/licences/xterm.js-copyright").read_text())
+        for name in ["labs", "transcripts", "page"]:
+            (home / name).symlink_to(ROOT / name)
+        with Class(home=home) as room, Browser(room.url) as ann:
+            ann.keys("Ann", Keys.ENTER)
+            ann.sees(".xterm-rows", re.escape(PROMPT))
+            ann.run("seq 200", "200")
+            self.check_terminal_fits(ann)
+            ann.execute_script("""
+                const print = (text) => lastSocket.onmessage({ data: new TextEncoder().encode(text).buffer });
+                let round = 0;
+                (function change() {
+                  document.querySelector("#task").style.height = round % 4 < 2 ? "50px" : "200px";
+                  print("line\\r\\n".repeat(5));
+                  if (round++ < 60) requestAnimationFrame(change);
+                  else print("line\\r\\n".repeat(50) + "the end");
+                })()""")
+            ann.sees(".xterm-rows", "the end")
+            origin = ScrollOrigin.from_element(ann.find_element("id", "terminal"))
+            ActionChains(ann).scroll_from_origin(origin, 0, -300).perform()
+            ann.sees(".xterm-rows", "the end", present=False)
+            ann.run("echo back", "back")
+            ann.press("Light / dark")
+            ann.go_to("Screen reader mode")
+            ann.keys(Keys.SPACE)
+            ann.sees(".xterm-accessibility-tree", "back")
+            ann.look("terminal")
+            self.assertEqual(ann.text("#failure"), "")
+
+    def test_a_script_that_fails_shows_a_message(self):
+        with Class() as room, Browser(room.url) as page:
+            page.execute_script("window.ResizeObserver = undefined")
+            page.keys("Ann", Keys.ENTER)
+            page.sees("#failure", "has failed.*ResizeObserver")
+            page.execute_cdp_cmd("Network.enable", {})
+            page.execute_cdp_cmd("Network.setBlockedURLs", {"urls": ["*/xterm-modules.js"]})
+            page.refresh()
+            page.sees("#failure", "learner.js or a file that it needs did not load")
 
     def start(self, *words: str) -> tuple[int, str]:
         """Runs Kubarium at a terminal; returns the terminal and the address of its page."""

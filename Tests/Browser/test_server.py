@@ -1,4 +1,5 @@
 """What the server allows a client that is not its page."""
+import time
 import unittest
 
 import websocket
@@ -22,7 +23,7 @@ class ServerTests(unittest.TestCase):
                 ({"code": room.code, "name": "ann"}, "taken"),
                 ({"code": room.code, "name": "Cy"}, "full"),
                 ({"name": "Cy"}, "not the code"),
-                ({"token": ""}, "join again"),
+                ({"tokens": [""]}, "join again"),
                 ({"key": room.code}, "not valid"),
                 ({"key": bob.messages[0]["value"]["token"]}, "not valid"),
             ]:
@@ -36,6 +37,46 @@ class ServerTests(unittest.TestCase):
             teacher.send("free", "Ann")
             self.assertIn("signed you out", ann.message("refused"))
             room.join("Ann").output("configmap/of-ann created")
+
+    def test_a_seat_keeps_its_owner_and_only_sessions_count_for_the_limit(self):
+        with Class("--listen", "127.0.0.1", "--learners", "1") as room:
+            token = room.join("Ff").messages[0]["value"]["token"]
+            old = (room.code, room.teacher)
+            room.restart()
+            self.assertEqual((room.code, room.teacher), old)
+            self.assertIn("taken", Client(room.url, {"code": room.code, "name": "ff"}).message("refused"))
+            bob = room.join("Bob")
+            self.assertIn("full", Client(room.url, {"tokens": [token]}).message("refused"))
+            Client(room.url, {"key": room.teacher.split("#")[1]}).send("remove", "Bob")
+            bob.message("refused")
+            room.restart("--new-keys")
+            self.assertNotIn(room.code, old)
+            self.assertIn("taken", Client(room.url, {"code": room.code, "name": "Bob"}).message("refused"))
+            self.assertEqual(Client(room.url, {"tokens": [token]}).message("seat"), "Ff")
+
+    def test_a_long_paste_arrives_whole_and_ctrl_c_ends_one(self):
+        def paste(text: str):
+            for start in range(0, len(text), 4000):
+                ann.send("part", text[start:start + 4000])
+            ann.send("keys", "")
+
+        with Class() as room:
+            ann = room.join("Ann")
+            lines = ("x" * 99 + "\r") * 1000
+            paste(f"\x1b[200~wc -c <<END\r{lines}END\x1b[201~")
+            ann.send("keys", "\r")
+            ann.output("100000")
+            ann.output(PROMPT)
+            for before, text in [("", f"\x1b[200~{lines}\x1b[201~"), ("sleep 1000\r", lines)]:
+                ann.send("keys", before)
+                time.sleep(1)
+                paste(text)
+                ann.send("keys", "\x03")
+                ann.output(PROMPT)
+                time.sleep(1)
+                ann.send("keys", "echo $((6*7))z\r")
+                ann.output("42z")
+                ann.output(PROMPT)
 
     def test_other_sites_cannot_connect(self):
         with Class() as room:

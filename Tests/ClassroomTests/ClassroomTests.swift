@@ -7,14 +7,19 @@ import Testing
 struct ClassroomTests {
     @Test("after ten wrong codes an address waits a minute, even with the right one; others do not")
     func guessing() throws {
-        var door = Door(hasCode: true)
-        let (code, start) = (try #require(door.code), ContinuousClock.now)
+        var door = Door()
+        let (code, start) = (Door.newCode(), ContinuousClock.now)
         for _ in 0..<10 {
-            #expect(throws: Refusal.self) { try door.check("", is: code, from: "a", now: start) }
+            #expect(throws: Refusal.self) {
+                try door.check("", is: .code(code), from: "a", now: start)
+            }
         }
-        #expect(throws: Refusal.self) { try door.check(code, is: code, from: "a", now: start) }
-        try door.check(code.lowercased().replacing("-", with: " "), is: code, from: "b", now: start)
-        try door.check(code, is: code, from: "a", now: start + .seconds(61))
+        #expect(throws: Refusal.self) {
+            try door.check(code, is: .code(code), from: "a", now: start)
+        }
+        try door.check(
+            code.lowercased().replacing("-", with: " "), is: .code(code), from: "b", now: start)
+        try door.check(code, is: .code(code), from: "a", now: start + .seconds(61))
     }
 
     @Test(

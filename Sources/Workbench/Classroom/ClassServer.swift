@@ -1,14 +1,11 @@
 import API
-import Encoding
 import Foundation
 import NIOCore
 import NIOHTTP1
 import NIOPosix
 import NIOSSL
 import NIOWebSocket
-import PKI
 import REPL
-import Simulation
 
 /// Listens for browsers: each connection fetches one file or becomes a WebSocket.
 package struct ClassServer: Sendable {
@@ -19,45 +16,32 @@ package struct ClassServer: Sendable {
     /// Serves until the process is ended; `show` gets the lines for the teacher.
     package static func run(_ settings: ClassSettings, show: (String) -> Void) throws {
         let (loop, files) = (MultiThreadedEventLoopGroup.singleton.next(), try PageFiles(settings))
-        if let folder = settings.folder {
-            try? FileManager.default.createDirectory(
-                atPath: folder, withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700])
-            guard access(folder + "/", W_OK) == 0 else {
-                throw Refusal("cannot write to \(folder); name another with --folder")
-            }
-        }
-        let room = try loop.submit { NIOLoopBound(Room(settings, on: loop), eventLoop: loop) }
-            .wait()
-        let identity = try settings.address.map {
-            try Identity.forBrowsers(
-                at: $0,
-                now: SimulatedInstant(nanosecondsSinceEpoch: Int64(time(nil)) * 1_000_000_000))
-        }
+        let folder = try settings.folder.map(ClassFolder.init)
+        let earlier = try folder?.load() ?? ClassRecord()
+        var record = earlier
+        if settings.renewsKeys { (record.key, record.code) = (Door.newKey(), Door.newCode()) }
+        let certificate = try settings.address.map { try record.certificate(for: $0, now: Date()) }
+        let tls: NIOSSLContext?
+        do { tls = try certificate.map(context) } catch { throw folder?.damage ?? error }
+        try folder?.save(record)
+        let room = try loop.submit { [record] in
+            NIOLoopBound(Room(settings, record, in: folder, on: loop), eventLoop: loop)
+        }.wait()
         let host = settings.address ?? "127.0.0.1"
-        let listener = try ClassServer(room: room, files: files, tls: identity.map(context)).listen(
+        let listener = try ClassServer(room: room, files: files, tls: tls).listen(
             host, settings.port, on: loop)
-        let (door, url) = (
-            try loop.submit { room.value.door }.wait(),
-            "\(identity == nil ? "http" : "https")://\(host):\(listener.localAddress?.port ?? 0)/"
-        )
-        if settings.folder == nil {
-            loop.execute {
+        let url = "\(tls == nil ? "http" : "https")://\(host):\(listener.localAddress?.port ?? 0)/"
+        record.url = url
+        try loop.submit { room.value.record.url = url }.wait()
+        if folder == nil {
+            loop.execute { [key = record.key] in
                 let seat = Seat("", settings, on: loop)
                 room.value.ownSeat = seat
                 seat.connect(PageLink.inherited) { listener.close(promise: nil) }
-                seat.write(["value": .string(url + "#" + door.key)])
+                seat.write(["value": .string(url + "#" + key)])
             }
         } else {
-            show(
-                "Learners:    " + url
-                    + (door.code.map { "\nJoin code:   " + $0 }
-                        ?? " (this machine only; see --listen)"))
-            show(
-                "Teacher:     \(url)teacher.html#\(door.key)\n             Keep this address off the projector."
-            )
-            if let identity { show("Certificate: " + Digest.sha256.hex(identity.chain[0])) }
-            show("Hand-ins:    \(HandIns(settings: settings).folder)\nCtrl-C ends the class.")
+            show(record.greeting(settings, after: earlier))
         }
         loop.scheduleRepeatedTask(initialDelay: .zero, delay: .milliseconds(Defaults.tickMillis)) {
             _ in room.value.tick()
@@ -65,13 +49,13 @@ package struct ClassServer: Sendable {
         try listener.closeFuture.wait()
     }
 
-    private static func context(_ identity: Identity) throws -> NIOSSLContext {
+    private static func context(_ certificate: ClassCertificate) throws -> NIOSSLContext {
         var settings = try TLSConfiguration.makeServerConfiguration(
             certificateChain: [
-                .certificate(NIOSSLCertificate(bytes: identity.chain[0], format: .der))
+                .certificate(NIOSSLCertificate(bytes: Array(certificate.der), format: .der))
             ],
             privateKey: .privateKey(
-                NIOSSLPrivateKey(bytes: Array(identity.privateKeyPEM.utf8), format: .pem)))
+                NIOSSLPrivateKey(bytes: Array(certificate.privateKeyPEM.utf8), format: .pem)))
         settings.minimumTLSVersion = .tlsv12
         return try NIOSSLContext(configuration: settings)
     }

@@ -3,7 +3,7 @@ package import Labs
 
 /// What the teacher has chosen.
 package struct ClassSettings: Sendable {
-    /// How many learners may join, and what each may use.
+    /// How many learners may work at once, and what each may use.
     package struct Limits: Sendable {
         let learners: Int
         let megabytes: Int
@@ -20,6 +20,10 @@ package struct ClassSettings: Sendable {
     let port: Int
     let folder: String?
     let limits: Limits
+    /// Whether the join code and the teacher's key of earlier starts are replaced.
+    package var renewsKeys = false
+    /// The program that runs sessions and grades.
+    var program = Bundle.main.executablePath ?? CommandLine.arguments[0]
 
     /// Without `address` it serves loopback, with neither TLS nor a code. Without `folder` it serves only the
     /// picture of the process that started it.
@@ -32,9 +36,7 @@ package struct ClassSettings: Sendable {
 
     /// This program with `words`, in the class's language.
     func command(_ words: String...) -> [String] {
-        [Bundle.main.executablePath ?? CommandLine.arguments[0]] + words + [
-            "--lang", library.language.rawValue,
-        ]
+        [program] + words + ["--lang", library.language.rawValue]
     }
 
     /// The path of `name` in the class's folder.

@@ -28,7 +28,7 @@ final class Conduit: ChannelInboundHandler {
 
     var isOpen: Bool { channel?.isActive == true }
 
-    /// Drops the bytes if the other side has not read 64 kB of earlier ones.
+    /// Sends one whole message, or drops it if the other side has not read 64 kB of earlier ones.
     func write(_ text: String) {
         if channel?.isWritable == true {
             channel?.writeAndFlush(ByteBuffer(string: text), promise: nil)

@@ -12,6 +12,16 @@ enum Defaults {
     static let backlogBytes = 8 << 20
     /// The largest message from a browser. **Unit**: bytes.
     static let messageBytes = 64 << 10
+    /// The largest paste. **Unit**: bytes.
+    static let pasteBytes = 250_000
+    /// How often waiting keys are offered to a terminal. **Unit**: milliseconds.
+    static let keyMillis: Int64 = 10
+    /// For how many such rounds Ctrl-C waits at most, until the end of a paste has been read.
+    static let interruptPumps = 300
+    /// The tokens that one browser may show, for several classes and learners.
+    static let tokens = 40
+    /// A certificate that expires sooner than this is replaced at the start.
+    static let certificateMargin = Duration.seconds(14 * 24 * 3600)
     /// Wrong codes or keys from one address in a minute.
     static let wrongTries = 10
     /// Open connections from one address, and browser tabs of one learner.

@@ -5,17 +5,21 @@ import Encoding
 /// A code has 31^8 values. At ten tries a minute, an hour's guessing from 250 addresses succeeds once in
 /// five million classes.
 struct Door {
-    /// Nil on loopback.
-    let code: String?
-    let key = Door.secret(26)
+    /// What a browser must know.
+    enum Secret { case code(String), key(String) }
+
     /// **Shape**: address to the wrong tries since `windowStart`.
     private var tries: [String: Int] = [:]
     private var windowStart = ContinuousClock.now
 
-    init(hasCode: Bool) { code = hasCode ? Self.secret(4) + "-" + Self.secret(4) : nil }
+    /// A join code.
+    static func newCode() -> String { secret(4) + "-" + secret(4) }
+
+    /// The teacher's key, or a learner's token.
+    static func newKey() -> String { secret(26) }
 
     /// From the system's random numbers, without characters that look alike.
-    static func secret(_ length: Int) -> String {
+    private static func secret(_ length: Int) -> String {
         String((0..<length).compactMap { _ in "ABCDEFGHJKMNPQRSTUVWXYZ23456789".randomElement() })
     }
 
@@ -30,20 +34,22 @@ struct Door {
 
     /// **Throws** if `given` is not `secret`, or `address` has tried too often.
     mutating func check(
-        _ given: String, is secret: String?, from address: String,
+        _ given: String, is secret: Secret, from address: String,
         now: ContinuousClock.Instant = .now
     ) throws(Refusal) {
-        guard let secret else { return }
         if windowStart.duration(to: now) > .seconds(60) { (tries, windowStart) = ([:], now) }
         guard tries[address, default: 0] < Defaults.wrongTries else {
             throw Refusal("Too many wrong tries. Wait a minute.")
         }
-        if Self.matches(given, secret) { return }
+        let (wanted, refusal) =
+            switch secret {
+            case .code(let code): (code, "That is not the code of this class.")
+            case .key(let key):
+                (key, "This address is not valid. Use the one that Kubarium has printed.")
+            }
+        if Self.matches(given, wanted) { return }
         tries[address, default: 0] += 1
-        throw Refusal(
-            secret == key
-                ? "This address is not valid. Use the one that Kubarium has printed."
-                : "That is not the code of this class.")
+        throw Refusal(refusal)
     }
 
     /// A learner's name, which also names a folder.

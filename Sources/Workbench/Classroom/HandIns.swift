@@ -1,35 +1,96 @@
 import Foundation
-import Labs
 import Simulation
+import UserFiles
 
-/// The folder of proofs, laid out for `kubarium grade`.
-struct HandIns: Sendable {
-    let settings: ClassSettings
-
-    var folder: String { settings.path("hand-ins") }
-
-    func save(_ proof: String, lab: Int, of name: String) throws {
-        try FileManager.default.createDirectory(
-            atPath: "\(folder)/\(name)", withIntermediateDirectories: true)
-        try proof.write(
-            toFile: "\(folder)/\(name)/\(padded(lab, 2)).txt", atomically: true, encoding: .utf8)
+/// The files of one learner's hand-ins for one lab.
+///
+/// ```
+/// attempts/Ann/03/0001_3-of-15-points_1-steps.txt
+/// attempts/Ann/03/0002_15-of-15-points_5-steps.txt
+/// hand-ins/Ann/03.txt      a copy of the best attempt, for `kubarium grade`
+/// ```
+/// **Invariants**
+/// 1. An attempt's file is never replaced or removed. Its name is the only record of its score.
+/// 2. The file in `hand-ins` is replaced only if an attempt has the same content. Any other file
+///    there, such as one of a version 1 folder, must first be judged and added as an attempt.
+struct HandIns: Hashable, Sendable {
+    /// What the file in `hand-ins` is.
+    enum Standing: Equatable {
+        case missing
+        case best(Score)
+        /// It has this content, which is not that of an attempt.
+        case unjudged([UInt8])
     }
 
-    /// What `kubarium grade` prints. It blocks, and uses one processor so that the class has the others.
-    func grade() -> String {
-        guard FileManager.default.fileExists(atPath: folder) else {
-            return "Nothing has been handed in yet."
+    private struct Attempt {
+        let number: Int
+        let score: Score
+
+        var name: String {
+            "\(padded(number, 4))_\(score.points)-of-\(score.most)-points_\(score.steps)-steps.txt"
         }
-        let (process, pipe, words) = (
-            Foundation.Process(), Pipe(), settings.command("grade", folder, "--jobs", "1")
-        )
-        (process.executableURL, process.arguments) = (
-            URL(fileURLWithPath: words[0]), Array(words.dropFirst())
-        )
-        (process.standardOutput, process.standardError) = (pipe, pipe)
-        do { try process.run() } catch {
-            return "kubarium grade did not start: \(error.localizedDescription)"
+    }
+
+    let classFolder: PrivateFolder
+    let learner: String
+    let lab: Int
+
+    /// One for each lab of which `learner` has a file.
+    static func all(of learner: String, in classFolder: PrivateFolder) -> [HandIns] {
+        let names = ["attempts", "hand-ins"].flatMap {
+            classFolder.folder($0).folder(learner).names
         }
-        return String(decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+        return Set(names.compactMap { Int($0.prefix { $0 != "." }) }).sorted().map {
+            HandIns(classFolder: classFolder, learner: learner, lab: $0)
+        }
+    }
+
+    /// Keeps `proof` as an attempt, unless the same one is there already.
+    func add(_ proof: [UInt8], score: Score) throws(FileProblem) {
+        let earlier = attempts
+        if try isKept(proof, among: earlier.filter { $0.score == score }) { return }
+        try attemptFolder.add(proof, from: (earlier.last?.number ?? 0) + 1) {
+            Attempt(number: $0, score: score).name
+        }
+    }
+
+    /// Puts the best attempt into `hand-ins`, unless an unjudged file is there.
+    func settle() throws(FileProblem) -> Standing {
+        let (attempts, present) = (attempts, try gradedFolder.read(gradedName))
+        // Of equal attempts, `max` gives the first.
+        guard let best = attempts.max(by: { $1.score.beats($0.score) }),
+            let proof = try attemptFolder.read(best.name)
+        else { return present.map(Standing.unjudged) ?? .missing }
+        if present == proof { return .best(best.score) }
+        if let present, try !isKept(present, among: attempts) { return .unjudged(present) }
+        try? FileManager.default.createDirectory(
+            atPath: gradedFolder.path, withIntermediateDirectories: true)
+        var keeper = FileKeeper(cause: "kubarium class")
+        try keeper.write(proof, to: gradedFolder.place(gradedName), superseding: present)
+        return .best(best.score)
+    }
+
+    private var gradedFolder: PrivateFolder { classFolder.folder("hand-ins").folder(learner) }
+    private var gradedName: String { padded(lab, 2) + ".txt" }
+    private var attemptFolder: PrivateFolder {
+        classFolder.folder("attempts").folder(learner).folder(padded(lab, 2))
+    }
+
+    /// **Order**: oldest first.
+    private var attempts: [Attempt] {
+        attemptFolder.names.compactMap { name -> Attempt? in
+            let numbers = name.split { !$0.isNumber }.compactMap { Int($0) }
+            guard numbers.count == 4 else { return nil }
+            let score = Score(points: numbers[1], most: numbers[2], steps: numbers[3])
+            let attempt = Attempt(number: numbers[0], score: score)
+            return attempt.name == name ? attempt : nil
+        }.sorted { $0.number < $1.number }
+    }
+
+    private func isKept(_ proof: [UInt8], among attempts: [Attempt]) throws(FileProblem) -> Bool {
+        for attempt in attempts.reversed() {
+            if try attemptFolder.read(attempt.name) == proof { return true }
+        }
+        return false
     }
 }

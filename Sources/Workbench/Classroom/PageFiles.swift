@@ -24,30 +24,11 @@ final class PageFiles: ChannelInboundHandler, RemovableChannelHandler, Sendable 
             files["/" + name] = try? String(contentsOfFile: folder + name, encoding: .utf8)
         }
         if settings.folder != nil {
-            (files["/xterm-modules.js"], files["/xterm.css"]) = try Self.xterm()
+            let terminal = try TerminalLibrary(in: settings.terminalPlaces)
+            (files["/xterm-modules.js"], files["/xterm.css"]) = (terminal.script, terminal.style)
         }
         files["/"] = files[settings.folder == nil ? "/picture.html" : "/learner.html"]
         self.files = files
-    }
-
-    /// Debian's xterm.js as one table of its CommonJS modules, which `terminal.js` loads.
-    ///
-    /// In Debian 12 the bundle of libjs-xterm is empty; the modules are in node-xterm, which needs no Node.js.
-    private static func xterm() throws -> (script: String, style: String) {
-        let folder = "/usr/share/nodejs/xterm/lib/"
-        guard
-            let style = try? String(
-                contentsOfFile: "/usr/share/javascript/xterm/xterm.css", encoding: .utf8),
-            let paths = try? FileManager.default.subpathsOfDirectory(atPath: folder)
-        else {
-            throw Refusal(
-                "the page's terminal needs xterm.js: sudo apt-get install libjs-xterm node-xterm")
-        }
-        let modules = try paths.filter { $0.hasSuffix(".js") && !$0.hasSuffix(".test.js") }.sorted()
-            .map {
-                "'/\($0.dropLast(3))'(require, module, exports) {\n\(try String(contentsOfFile: folder + $0, encoding: .utf8))\n},\n"
-            }
-        return ("export default {\n" + modules.joined() + "};\n", style)
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {

@@ -1,52 +1,70 @@
 import API
-import Dispatch
 import Labs
 import NIOCore
 
-/// The class: its seats, and who may do what.
+/// The class: its seats, and who may come in. `Room+Teacher.swift` has what the teacher can do.
 ///
 /// **Invariants**
 /// 1. A connection becomes a learner's or the teacher's by one message, and stays so.
 /// 2. A learner's messages go to that learner's seat; none of them can name another.
 /// 3. The teacher can watch a seat but cannot type into it.
+/// 4. Every change of `record` is saved before a browser learns of it, so the process may be
+///    killed at any moment.
 final class Room {
-    private(set) var door: Door
     /// The only seat of `--page`, which the key opens.
     var ownSeat: Seat?
     /// **Shape**: address to its open connections.
     var connections: [String: Int] = [:]
-    private let settings: ClassSettings
-    private let loop: any EventLoop
-    private let labs: Value
-    private var seats: [Seat] = []
-    private var teachers: [Visitor] = []
-    private var table: Value = []
-    /// The teacher's last message and last lab, for those who come later.
-    private var announcement: Value = ""
-    private var lab: Int?
-    private var isGrading = false
+    let settings: ClassSettings
+    let loop: any EventLoop
+    var record: ClassRecord { didSet { if record != oldValue { save() } } }
+    var desk: HandInDesk
+    /// **Shape**: name to seat, for those that were used since the start.
+    var seats: [String: Seat] = [:]
+    var teachers: [Visitor] = []
+    /// The table that the teachers have got last.
+    var table: Value = []
+    var (isGrading, isJudging) = (false, false)
+    private let folder: ClassFolder?
+    private let labs: [(number: Int, title: String)]
+    private var door = Door()
+    /// Why the last save failed.
+    private var unsaved: Refusal?
 
-    init(_ settings: ClassSettings, on loop: any EventLoop) {
-        (self.settings, self.loop, door) = (settings, loop, Door(hasCode: settings.address != nil))
-        labs = .array(
-            settings.library.readableLabs().labs.map {
-                ["number": Value(count: $0.number), "title": .string($0.title)]
-            })
+    /// Without `folder` nothing is saved.
+    init(
+        _ settings: ClassSettings, _ record: ClassRecord, in folder: ClassFolder?,
+        on loop: any EventLoop
+    ) {
+        (self.settings, self.record, self.folder, self.loop) = (settings, record, folder, loop)
+        labs = settings.library.readableLabs().labs.map { ($0.number, $0.title) }
+        desk = HandInDesk(classFolder: settings.path(""), learners: record.seats.map(\.name))
     }
 
     func tick() {
-        for seat in seats { seat.tick() }
-        guard !teachers.isEmpty, case let new = Value.array(seats.map(\.row)), new != table else {
-            return
-        }
-        table = new
-        for teacher in teachers { teacher.send("learners", new) }
+        for seat in seats.values { seat.tick() }
+        judgeNext()
+        showTable()
     }
 
     func receive(_ message: Value, from visitor: Visitor) {
         if visitor.isTeacher { return obey(message, of: visitor) }
-        if let seat = visitor.seat { return seat.obey(message) }
-        do { try admit(visitor, message) } catch { visitor.refuse(error.description) }
+        guard let seat = visitor.seat else {
+            do { try admit(visitor, message) } catch { visitor.refuse(error.description) }
+            return
+        }
+        switch message.text("type") {
+        case "lab" where ownSeat == nil:
+            guard let lab = lab(in: message, from: visitor) else { return }
+            record.change(seat.name) { $0.dueLab = lab }
+            open(lab, at: seat)
+        case "part": visitor.paste.add(message.text("value"))
+        case "keys":
+            let keys = visitor.paste.finish(with: message.text("value"))
+            if seat.isRunning { return seat.type(keys) }
+            if ownSeat == nil, keys == [13] { start(seat) }
+        default: seat.obey(message)
+        }
     }
 
     func leave(_ visitor: Visitor) {
@@ -54,71 +72,98 @@ final class Room {
         teachers.removeAll { $0 === visitor }
     }
 
+    // MARK: - Coming in
+
     private func admit(_ visitor: Visitor, _ message: Value) throws(Refusal) {
+        let code = settings.address == nil ? nil : record.code
+        let labs = Value.array(
+            labs.map { ["number": Value(count: $0.number), "title": .string($0.title)] })
         guard ownSeat == nil, message["key"] == nil else {
-            try door.check(message.text("key"), is: door.key, from: visitor.address)
-            visitor.send("welcome", ["labs": labs, "code": .string(door.code ?? "")])
+            try door.check(message.text("key"), is: .key(record.key), from: visitor.address)
+            visitor.send("welcome", ["labs": labs, "code": .string(code ?? "")])
             if let ownSeat { return ownSeat.add(visitor) }
             visitor.isTeacher = true
             teachers.append(visitor)
+            visitor.send("announcement", .string(record.announcement))
+            if let unsaved { warn(unsaved) }
             return table = .null
         }
-        let seat = try seat(for: message, from: visitor.address)
-        visitor.send("welcome", ["labs": labs, "token": .string(seat.token ?? "")])
+        var changed = record
+        let tokens = Array(message.texts("tokens").prefix(Defaults.tokens))
+        let entry: SeatRecord
+        if let name = message["name"].string {
+            if let code {
+                try door.check(message.text("code"), is: .code(code), from: visitor.address)
+            }
+            entry = try changed.claim(Door.name(name), tokens: tokens)
+        } else {
+            guard let known = record.seat(for: tokens) else { throw Refusal("Please join again.") }
+            entry = known
+        }
+        try checkRoom(for: entry.name)
+        record = changed
+        let seat = seat(entry.name)
+        visitor.send("welcome", ["labs": labs, "token": .string(entry.token ?? "")])
         seat.add(visitor)
-        visitor.send("announcement", announcement)
+        visitor.send("announcement", .string(record.announcement))
+        visitor.send("points", desk.points(of: entry.name))
+        start(seat)
     }
 
-    private func seat(for message: Value, from address: String) throws(Refusal) -> Seat {
-        if let token = message["token"].string {
-            guard
-                let seat = seats.first(where: { $0.token.map { Door.matches(token, $0) } == true })
-            else { throw Refusal("Please join again.") }
-            return seat
+    /// The limit protects this machine, so it counts sessions and not the seats of earlier lessons.
+    private func checkRoom(for name: String) throws(Refusal) {
+        let others = seats.values.count { $0.name != name && ($0.isRunning || $0.hasLearner) }
+        guard others < settings.limits.learners else {
+            throw Refusal(
+                "The class is full: it has room for \(settings.limits.learners). Ask your teacher to make room."
+            )
         }
-        try door.check(message.text("code"), is: door.code, from: address)
-        let name = try Door.name(message.text("name"))
-        let known = seats.first { $0.name.lowercased() == name.lowercased() }
-        guard known?.token == nil else {
-            throw Refusal("That name is taken. If it is yours, ask your teacher to free it.")
-        }
-        guard known != nil || seats.count < settings.limits.learners else {
-            throw Refusal("The class is full: it has room for \(settings.limits.learners).")
-        }
-        let seat = known ?? Seat(name, settings, on: loop)
-        if known == nil { seats.append(seat) }
-        seat.token = Door.secret(26)
-        seat.start(lab: lab)
+    }
+
+    // MARK: - Seats
+
+    /// The seat of a learner in `record`. Its session starts only when the learner connects.
+    func seat(_ name: String) -> Seat {
+        if let seat = seats[name] { return seat }
+        let seat = Seat(name, settings, on: loop)
+        seat.onPlace = { [weak self] in self?.record.note($0, of: name) }
+        seat.onProof = { [weak self] in self?.handIn($0, of: name) }
+        seats[name] = seat
         return seat
     }
 
-    private func obey(_ message: Value, of teacher: Visitor) {
-        let seat = seats.first { $0.name == message.text("value") }
-        switch message.text("type") {
-        case "watch": seat?.add(teacher)
-        case "announce":
-            announcement = .string(String(message.text("value").prefix(500)))
-            for visitor in seats.flatMap(\.visitors) { visitor.send("announcement", announcement) }
-        case "lab":
-            lab = message["value"].int
-            for seat in seats { seat.obey(message) }
-        case "free", "remove":
-            seat?.token = nil
-            for visitor in seat?.visitors ?? [] where !visitor.isTeacher {
-                visitor.refuse("Your teacher has signed you out.")
-            }
-            guard message["type"] == "remove" else { return }
-            seat?.end("The teacher has ended this session.")
-            seats.removeAll { $0 === seat }
-        case "grade" where !isGrading:
-            isGrading = true
-            let handIns = HandIns(settings: settings)
-            DispatchQueue.global().asyncWithFuture(eventLoop: loop) { handIns.grade() }
-                .assumeIsolated().whenSuccess { [self] text in
-                    isGrading = false
-                    for teacher in teachers { teacher.send("grades", .string(text)) }
-                }
-        default: break
+    /// The lab that `message` names. If there is no such lab, `visitor` is told so.
+    func lab(in message: Value, from visitor: Visitor) -> Int? {
+        if let lab = message["value"].int, has(lab) { return lab }
+        visitor.send("notice", "This class has no such lab. Reload the page, and choose again.")
+        return nil
+    }
+
+    /// Opens the lab that has just become due, or leaves it due if the learner is away.
+    func open(_ lab: Int, at seat: Seat) {
+        guard seat.isRunning else { return seat.hasLearner ? start(seat) : () }
+        seat.write(["type": "lab", "value": Value(count: lab)])
+        // A session that is in this lab already may have no new place to report.
+        if let place = record[seat.name]?.place { record.note(place, of: seat.name) }
+    }
+
+    private func start(_ seat: Seat) {
+        seat.start(lab: record[seat.name]?.dueLab.flatMap { has($0) ? $0 : nil })
+    }
+
+    private func has(_ lab: Int) -> Bool { labs.contains { $0.number == lab } }
+
+    private func save() {
+        do {
+            try folder?.save(record)
+            unsaved = nil
+        } catch {
+            if unsaved == nil { warn(error) }
+            unsaved = error
         }
+    }
+
+    private func warn(_ problem: Refusal) {
+        tellTeachers("A restart would lose the latest seats and settings: \(problem).")
     }
 }

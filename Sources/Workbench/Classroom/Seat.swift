@@ -5,26 +5,32 @@ import REPL
 /// One learner: a process, what it has shown, and the browsers that look at it.
 final class Seat {
     let name: String
-    /// What the learner's browser proves itself with; nil after the teacher has freed the name.
-    var token: String?
+    /// Called with each place that the session reports, and with each of its `proof` messages.
+    var onPlace: (SeatRecord.Place?) -> Void = { _ in }
+    var onProof: (Value) -> Void = { _ in }
     private(set) var visitors: [Visitor] = []
     private let settings: ClassSettings
     private let loop: any EventLoop
     private var running: (process: SeatProcess, terminal: Conduit)?
     private var link: Conduit?
+    private var keyboard: Keyboard?
+    private var isPumpDue = false
     private var allowance: Allowance
     private var memory = SeatMemory()
     private var unread: [UInt8] = []
     private var printed = 0
     private var size = (columns: 80, rows: 24)
     private var stepBegan = ContinuousClock.now
-    private var handedIn: Set<Int> = []
 
     init(_ name: String, _ settings: ClassSettings, on loop: any EventLoop) {
         (self.name, self.settings, self.loop, allowance) = (
             name, settings, loop, Allowance(settings.limits)
         )
     }
+
+    var isRunning: Bool { running != nil }
+    /// Whether a browser of the learner is connected.
+    var hasLearner: Bool { !visitors.allSatisfy(\.isTeacher) }
 
     // MARK: - The process
 
@@ -33,8 +39,8 @@ final class Seat {
         guard running == nil else { return }
         do {
             let process = try SeatProcess(name: name, lab: lab, settings)
-            process.resize(size)
-            allowance = Allowance(settings.limits)
+            process.terminal.resize(size)
+            (allowance, keyboard) = (Allowance(settings.limits), Keyboard(process.terminal))
             connect(process.child.link)
             let onEnd = { [weak self] in
                 if self?.running?.process.child.id == process.child.id {
@@ -43,7 +49,9 @@ final class Seat {
             }
             running = (
                 process,
-                Conduit(process.terminal, on: loop, onEnd: onEnd) { [weak self] in self?.show($0) }
+                Conduit(process.terminal.descriptor, on: loop, onEnd: onEnd) { [weak self] in
+                    self?.show($0)
+                }
             )
         } catch { tell(error.description) }
     }
@@ -56,6 +64,7 @@ final class Seat {
 
     func end(_ reason: String) {
         guard let (process, terminal) = running.take() else { return }
+        keyboard = nil
         process.end()
         terminal.close()
         link.take()?.close()
@@ -98,27 +107,38 @@ final class Seat {
     }
 
     private func pass(_ message: Value) {
-        if message["type"] == "proof" { return handIn(message) }
-        if message["type"] == "task", message["value"] != memory.latest["task"] { stepBegan = .now }
+        if message["type"] == "proof" { return onProof(message) }
+        if message["type"] == "task" { note(task: message["value"]) }
         let line = JSONWriter.text(message)
         memory.add(message, line: line)
         for visitor in visitors { visitor.send(line: line) }
     }
 
-    private func handIn(_ message: Value) {
-        guard let lab = message["lab"].int, settings.folder != nil else {
-            return tell("Open a lab first; then you can hand it in.")
-        }
-        do {
-            try HandIns(settings: settings).save(message.text("value"), lab: lab, of: name)
-            handedIn.insert(lab)
-            tell("Lab \(lab) is handed in. Handing in again replaces it.")
-        } catch {
-            tell("Lab \(lab) could not be saved on the teacher's machine. Tell your teacher.")
+    private func note(task: Value?) {
+        if task != memory.latest["task"] { stepBegan = .now }
+        onPlace(
+            task["lab"].int.map {
+                SeatRecord.Place(
+                    lab: $0, step: task["step"].int ?? 0, steps: task["steps"].int ?? 0)
+            })
+    }
+
+    /// Types a key or a whole paste, or says why not.
+    func type(_ keys: [UInt8]) {
+        do { try keyboard?.type(keys) } catch { tell(error.description) }
+        pumpLater()
+    }
+
+    private func pumpLater() {
+        guard keyboard?.isBusy == true, !exchange(&isPumpDue, with: true) else { return }
+        loop.assumeIsolated().scheduleTask(in: .milliseconds(Defaults.keyMillis)) { [self] in
+            isPumpDue = false
+            if running?.terminal.isOpen == true { keyboard?.pump() }
+            pumpLater()
         }
     }
 
-    private func tell(_ text: String) {
+    func tell(_ text: String) {
         for visitor in visitors { visitor.send("notice", .string(text)) }
     }
 
@@ -130,7 +150,7 @@ final class Seat {
         visitor.seat = self
         visitors.append(visitor)
         for old in visitors.filter({ !$0.isTeacher }).dropLast(Defaults.tabs) {
-            old.refuse("This session is open in \(Defaults.tabs) other tabs.", keepsToken: true)
+            old.refuse("This session is open in \(Defaults.tabs) other tabs.", isReplaced: true)
         }
         visitor.send("seat", .string(name))
         for line in memory.lines { visitor.send(line: line) }
@@ -143,21 +163,17 @@ final class Seat {
     func obey(_ message: Value) {
         let value = message["value"]
         switch message.text("type") {
-        case "keys" where link == nil:
-            if value == "\r" { start(lab: memory.latest["task"]["lab"].int) }
-        case "keys": running?.terminal.write(value.string ?? "")
         case "size":
             size = (
                 min(max(value["columns"].int ?? 80, 20), 400),
                 min(max(value["rows"].int ?? 24, 5), 200)
             )
-            running?.process.resize(size)
+            running?.process.terminal.resize(size)
             pass([
                 "type": "size",
                 "value": ["columns": Value(count: size.columns), "rows": Value(count: size.rows)],
             ])
-        case "lab" where link == nil: start(lab: value.int.map { max(0, $0) })
-        case "lab", "speed", "step", "rewind", "submit":
+        case "speed", "step", "rewind", "submit":
             write(["type": message["type"] ?? "", "value": Value(real: value?.real ?? 0)])
         default: break
         }
@@ -165,20 +181,18 @@ final class Seat {
 
     func write(_ message: Value) { link?.write(JSONWriter.text(message) + "\n") }
 
-    /// Its line in the teacher's table.
-    var row: Value {
+    /// What the teacher's table shows of the work on the open step.
+    var activity: Value {
         let (task, typed) = (memory.latest["task"], memory.latest["typed"])
         let minutes = Int(stepBegan.duration(to: .now).components.seconds / 60)
+        let failures = typed["failures"].int ?? 0
         let isStuck =
-            task["step"] != task["steps"]
-            && (minutes >= Defaults.stuckMinutes
-                || typed["failures"].int ?? 0 >= Defaults.stuckFailures)
+            isRunning && hasLearner && task["step"] != task["steps"]
+            && (minutes >= Defaults.stuckMinutes || failures >= Defaults.stuckFailures)
         return [
-            "name": .string(name), "task": task ?? .null, "typed": typed ?? .null,
-            "minutes": Value(count: minutes), "isStuck": .bool(isStuck),
-            "presence": running == nil
-                ? "ended" : visitors.allSatisfy(\.isTeacher) ? "away" : "here",
-            "handedIn": .array(handedIn.sorted().map(Value.init(count:))),
+            "task": task["text"] ?? "", "command": typed["command"] ?? "",
+            "minutes": Value(count: minutes), "failures": Value(count: failures),
+            "isStuck": .bool(isStuck),
         ]
     }
 }

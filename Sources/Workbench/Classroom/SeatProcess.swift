@@ -6,12 +6,9 @@ import REPL
 /// when the server does, which closes its terminal.
 struct SeatProcess {
     let child: ChildProcess
-    /// The server's end of the terminal.
-    let terminal: Int32
+    let terminal: PseudoTerminal
 
-    /// Linux's TIOCSPTLCK and TIOCGPTN, which Swift does not import.
-    private static let (unlock, number): (UInt, UInt) = (0x4004_5431, 0x8004_5430)
-
+    /// The session goes on where the learner was. With `lab` it then opens that lab.
     init(name: String, lab: Int?, _ settings: ClassSettings) throws(Refusal) {
         let environment = [
             "TERM": "xterm-256color", "LANG": "C.UTF-8", "INPUTRC": "/dev/null", "HOME": "/root",
@@ -21,23 +18,15 @@ struct SeatProcess {
         let words =
             lab.map { settings.command("run", String($0), "--seat") }
             ?? settings.command("prompt", "--seat")
-        var number: Int32 = 0
-        terminal = open("/dev/ptmx", O_RDWR | O_NOCTTY | O_CLOEXEC)
-        guard ioctl(terminal, Self.unlock, &number) == 0,
-            ioctl(terminal, Self.number, &number) == 0,
-            let child = ChildProcess(
-                words, environment: environment, terminal: "/dev/pts/\(number)")
+        let refusal = Refusal(
+            "The teacher's machine cannot start another session. Tell your teacher.")
+        guard let terminal = PseudoTerminal() else { throw refusal }
+        guard let child = ChildProcess(words, environment: environment, terminal: terminal.device)
         else {
-            close(terminal)
-            throw Refusal("The teacher's machine cannot start another session.")
+            close(terminal.descriptor)
+            throw refusal
         }
-        self.child = child
-    }
-
-    func resize(_ size: (columns: Int, rows: Int)) {
-        var window = winsize(
-            ws_row: UInt16(size.rows), ws_col: UInt16(size.columns), ws_xpixel: 0, ws_ypixel: 0)
-        _ = ioctl(terminal, UInt(TIOCSWINSZ), &window)
+        (self.child, self.terminal) = (child, terminal)
     }
 
     /// Its processor time and its resident memory. Source: proc_pid_stat(5), fields 14, 15 and 24.

@@ -9,6 +9,7 @@ final class Visitor: ChannelInboundHandler {
     /// The seat that it shows.
     var seat: Seat?
     var isTeacher = false
+    var paste = Paste()
     private var isRefused = false
     private let channel: any Channel
     private let room: Room
@@ -24,9 +25,9 @@ final class Visitor: ChannelInboundHandler {
     func send(line: String) { write(.text, ByteBuffer(string: line)) }
     func send(output: ByteBuffer) { write(.binary, output) }
 
-    /// Says why, and obeys nothing more.
-    func refuse(_ reason: String, keepsToken: Bool = false) {
-        send(keepsToken ? "replaced" : "refused", .string(reason))
+    /// Says why, and obeys nothing more. With `isReplaced` the page does not offer to join again.
+    func refuse(_ reason: String, isReplaced: Bool = false) {
+        send(isReplaced ? "replaced" : "refused", .string(reason))
         isRefused = true
         room.leave(self)
         channel.close(promise: nil)

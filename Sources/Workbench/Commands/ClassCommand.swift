@@ -12,14 +12,16 @@ package struct ClassCommand: ParsableCommand {
     package var listen: String?
     @Option(help: "The port; 0 takes a free one.")
     package var port: UInt16 = 8080
-    @Option(help: "Where hand-ins and the learners' progress are kept.")
+    @Option(help: "Where the class is kept: keys, seats, hand-ins and the learners' work.")
     package var folder = "kubarium-class"
-    @Option(help: "How many learners may join.")
+    @Option(help: "How many learners may work at once.")
     package var learners: UInt8 = 60
     @Option(help: ArgumentHelp("The memory of one learner's session.", valueName: "megabytes"))
     package var memory: UInt16 = 500
     @Option(help: "How many processor seconds a learner may use at a stretch.")
     package var seconds: UInt16 = 60
+    @Flag(help: "Replace the join code and the teacher's key. Learners keep their seats.")
+    package var newKeys = false
     /// `--page` starts its server with this.
     @Flag(help: .private)
     package var pictureOnly = false

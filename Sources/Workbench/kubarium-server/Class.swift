@@ -10,10 +10,11 @@ extension ClassCommand {
             throw Failure(
                 "--listen takes one IPv4 address of this machine; `hostname -I` shows them")
         }
-        let settings = ClassSettings(
+        var settings = ClassSettings(
             library: try language.library(), address: listen, port: Int(port),
             folder: pictureOnly ? nil : folder,
             limits: .init(learners: Int(learners), megabytes: Int(memory), seconds: Int(seconds)))
+        settings.renewsKeys = newKeys
         do {
             try ClassServer.run(settings) {
                 print($0)

@@ -1,0 +1,35 @@
+import Foundation
+import PKI
+import Simulation
+
+/// The self-signed certificate for one address. A browser that has accepted it does not ask again.
+struct ClassCertificate: Codable, Equatable, Sendable {
+    let der: Data
+    let privateKeyPEM: String
+    /// **Unit**: seconds since 1970.
+    let made: Int64
+
+    init(address: String, now: Date) throws {
+        made = Int64(now.timeIntervalSince1970)
+        let identity = try Identity.forBrowsers(
+            at: address, now: SimulatedInstant(nanosecondsSinceEpoch: made * 1_000_000_000))
+        (der, privateKeyPEM) = (Data(identity.chain[0]), identity.privateKeyPEM)
+    }
+
+    /// Whether it is valid at `now`, and will be for as long as a class may run.
+    func lasts(from now: Date) -> Bool {
+        let age = now.timeIntervalSince1970 - Double(made)
+        let lifetime = (PKI.Defaults.leafLifetime - Defaults.certificateMargin).components.seconds
+        return (0..<Double(lifetime)).contains(age)
+    }
+}
+
+extension ClassRecord {
+    /// The certificate for `address`: the one of earlier starts if it lasts, or else a new one.
+    mutating func certificate(for address: String, now: Date) throws -> ClassCertificate {
+        if let kept = certificates[address], kept.lasts(from: now) { return kept }
+        let new = try ClassCertificate(address: address, now: now)
+        certificates[address] = new
+        return new
+    }
+}

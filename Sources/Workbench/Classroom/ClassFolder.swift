@@ -1,0 +1,92 @@
+import Foundation
+import UserFiles
+
+/// The folder of a class. Only one process can have it open.
+///
+/// ```
+/// class.json        the `ClassRecord`
+/// learners/NAME/    the learner's `KUBARIUM_STATE`, which only the learner's process writes
+/// attempts/NAME/    see `HandIns`
+/// hand-ins/NAME/
+/// ```
+final class ClassFolder: Sendable {
+    private static let recordName = "class.json"
+
+    private let folder: PrivateFolder
+    private let lock: Int32
+
+    /// Makes the folder if it is missing. **Throws** if it cannot be written, or is in use.
+    init(_ path: String) throws(Refusal) {
+        try? FileManager.default.createDirectory(
+            atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+        guard access(path + "/", W_OK) == 0,
+            case let lock = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC), lock >= 0
+        else { throw Refusal("cannot write to \(path); name another with --folder") }
+        // The system releases the lock when the process ends, also after `kill -9`.
+        if flock(lock, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
+            close(lock)
+            throw Refusal(
+                "another `kubarium class` is using \(path); end it, or name another folder with --folder"
+            )
+        }
+        (folder, self.lock) = (PrivateFolder(path), lock)
+    }
+
+    // A child that is being started shares the lock, so closing alone would not release it.
+    deinit { (_, _) = (flock(lock, LOCK_UN), close(lock)) }
+
+    /// The saved record or a new one, with a seat for every learner who has a folder.
+    ///
+    /// **Throws** if `class.json` cannot be used; the file then stays as it is.
+    func load() throws(Refusal) -> ClassRecord {
+        var record = try saved() ?? ClassRecord()
+        for part in ["learners", "hand-ins", "attempts"].map(folder.folder) {
+            record.adopt(
+                part.names.filter { (try? Door.name($0)) == $0 && !part.folder($0).names.isEmpty })
+        }
+        return record
+    }
+
+    func save(_ record: ClassRecord) throws(Refusal) {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
+        do { try folder.write(Array(encoder.encode(record)) + [10], to: Self.recordName) } catch {
+            throw Refusal(
+                "cannot write \(recordPath): \(error); check the folder's permissions and the free disk space"
+            )
+        }
+    }
+
+    /// What to tell the teacher if the content of `class.json` is not usable.
+    var damage: Refusal {
+        Refusal(
+            "\(recordPath) is damaged; restore it from a backup, or move it out of the folder. "
+                + "Without it all work stays, the keys are new, and each seat goes to the first learner who joins with its name"
+        )
+    }
+
+    private var recordPath: String { "\(folder.path)/\(Self.recordName)" }
+
+    private func saved() throws(Refusal) -> ClassRecord? {
+        struct Head: Decodable { let version: Int }
+
+        let bytes: [UInt8]?
+        do { bytes = try folder.read(Self.recordName) } catch {
+            throw Refusal("cannot read \(recordPath): \(error); start the class as its owner")
+        }
+        guard let data = bytes.map({ Data($0) }) else { return nil }
+        if let head = try? JSONDecoder().decode(Head.self, from: data),
+            head.version > ClassRecord.currentVersion
+        {
+            throw Refusal(
+                "\(recordPath) has version \(head.version), and this Kubarium reads up to "
+                    + "\(ClassRecord.currentVersion); use a newer Kubarium, or name another folder with --folder"
+            )
+        }
+        guard let record = try? JSONDecoder().decode(ClassRecord.self, from: data),
+            !record.key.isEmpty, !record.code.isEmpty,
+            record.seats.allSatisfy({ (try? Door.name($0.name)) == $0.name })
+        else { throw damage }
+        return record
+    }
+}

@@ -1,0 +1,62 @@
+/// Who gets which seat, and which lab it opens.
+///
+/// **Invariants**
+/// 1. A seat that has a token opens only for that token. Only the teacher takes a token away.
+/// 2. No entry is ever deleted, so a name never leads to another learner's work by accident.
+/// 3. No new name differs from a known one only in case.
+extension ClassRecord {
+    subscript(name: String) -> SeatRecord? { seats.first { $0.name == name } }
+
+    /// The seat of the first of a browser's `tokens` that belongs to this class.
+    func seat(for tokens: [String]) -> SeatRecord? {
+        tokens.lazy.compactMap { token in seats.first { $0.opens(for: token) } }.first
+    }
+
+    /// Gives the seat called `name`, or a new one, to a browser that has `tokens`.
+    ///
+    /// **Throws** if the seat is another browser's, or its learner was removed.
+    mutating func claim(_ name: String, tokens: [String] = []) throws(Refusal) -> SeatRecord {
+        // A folder of version 1 can have both `Ff` and `ff`. Each is then found by its spelling.
+        let known = self[name] ?? seats.first { $0.name.lowercased() == name.lowercased() }
+        var seat = known ?? SeatRecord(name: name, dueLab: lab)
+        switch seat.owner {
+        case .firstClaimant: seat.owner = .browser(token: Door.newKey())
+        case .browser where tokens.contains(where: seat.opens): break
+        case .browser, .removed:
+            throw Refusal("That name is taken. If it is yours, ask your teacher to free it.")
+        }
+        if known == nil { seats.append(seat) } else { change(seat.name) { $0 = seat } }
+        return seat
+    }
+
+    /// Adds a seat for each name that has none. It goes to its first claimant.
+    mutating func adopt(_ names: [String]) {
+        for name in names where self[name] == nil {
+            seats.append(SeatRecord(name: name, dueLab: lab))
+        }
+    }
+
+    /// Makes `lab` due at every seat, and at those that are taken later.
+    mutating func openForAll(_ lab: Int) {
+        self.lab = lab
+        for index in seats.indices { seats[index].dueLab = lab }
+    }
+
+    /// Notes where a session says that it is; nil is the learner's own cluster.
+    mutating func note(_ place: SeatRecord.Place?, of name: String) {
+        change(name) {
+            $0.place = place
+            if $0.dueLab == place?.lab { $0.dueLab = nil }
+        }
+    }
+
+    mutating func change(_ name: String, _ body: (inout SeatRecord) -> Void) {
+        if let index = seats.firstIndex(where: { $0.name == name }) { body(&seats[index]) }
+    }
+}
+
+extension SeatRecord {
+    fileprivate func opens(for given: String) -> Bool {
+        token.map { Door.matches(given, $0) } ?? false
+    }
+}

@@ -1,0 +1,49 @@
+/// What a class keeps over a restart, apart from the learners' work: the content of `class.json`.
+struct ClassRecord: Codable, Equatable, Sendable {
+    /// The layout of the class folder. Version 1 had no `class.json`.
+    static let currentVersion = 2
+
+    var version = currentVersion
+    /// The teacher's key.
+    var key = Door.newKey()
+    /// The join code. A class on loopback does not ask for it.
+    var code = Door.newCode()
+    /// The learners' address at the last start.
+    var url: String?
+    /// **Shape**: an address of `--listen` to its certificate.
+    var certificates: [String: ClassCertificate] = [:]
+    /// The teacher's last message and last lab, for those who come later.
+    var announcement = ""
+    var lab: Int?
+    /// **Order**: as they were first taken.
+    var seats: [SeatRecord] = []
+}
+
+/// One learner's entry in a `ClassRecord`.
+struct SeatRecord: Codable, Equatable, Sendable {
+    /// Who may sit there.
+    enum Owner: Codable, Equatable, Sendable {
+        /// The first learner who joins with the name.
+        case firstClaimant
+        /// The browser that has this token.
+        case browser(token: String)
+        /// Nobody, until the teacher frees the name.
+        case removed
+    }
+
+    /// How far the learner is in the open lab.
+    struct Place: Codable, Equatable, Sendable {
+        let lab: Int
+        let step: Int
+        let steps: Int
+    }
+
+    /// Also the name of the learner's folders.
+    let name: String
+    var owner = Owner.firstClaimant
+    var place: Place?
+    /// A lab that the teacher or the learner has chosen, and that the session has not opened yet.
+    var dueLab: Int?
+
+    var token: String? { if case .browser(let token) = owner { token } else { nil } }
+}

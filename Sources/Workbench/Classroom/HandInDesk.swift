@@ -1,0 +1,100 @@
+import API
+import UserFiles
+
+/// Takes the proofs that sessions send, and knows each learner's points.
+///
+/// Judging takes seconds, so the caller does it elsewhere: it takes `nextCase()` and reports to
+/// `close(_:score:)`.
+struct HandInDesk {
+    /// A file in `hand-ins` whose points are not known.
+    struct Case: Sendable {
+        let handIns: HandIns
+        let proof: [UInt8]
+    }
+
+    private let folder: PrivateFolder
+    /// **Shape**: learner to lab to the score that counts, which is nil while it is not known.
+    private var scores: [String: [Int: Score?]] = [:]
+    private var waiting: [HandIns] = []
+
+    /// Reads what `learners` have handed in, and completes what a crash has interrupted.
+    init(classFolder: String, learners: [String]) {
+        folder = PrivateFolder(classFolder)
+        for handIns in learners.flatMap({ HandIns.all(of: $0, in: folder) }) {
+            _ = try? settle(handIns)
+        }
+    }
+
+    /// `[{lab, points, of}]` for the pages; the points are missing while they are not known.
+    func points(of learner: String) -> Value {
+        .array(
+            scores[learner, default: [:]].sorted { $0.key < $1.key }.map { lab, score in
+                var entry: Value = ["lab": Value(count: lab)]
+                entry["points"] = score.map { Value(count: $0.points) }
+                entry["of"] = score.map { Value(count: $0.most) }
+                return entry
+            })
+    }
+
+    /// Takes a `proof` message of `PageFeed`; returns what to tell the learner, if anything.
+    ///
+    /// A hand-in that the learner has not asked for is told only if it fails or has all points.
+    mutating func receive(_ message: Value, from learner: String) -> String? {
+        guard let lab = message["lab"].int else {
+            return "Open a lab first; then you can hand it in."
+        }
+        guard let proof = message["value"].string else {
+            return "Finish a step of lab \(lab) first; then you can hand it in."
+        }
+        let handIns = HandIns(classFolder: folder, learner: learner, lab: lab)
+        let score = Score(
+            points: message["points"].int ?? 0, most: message["of"].int ?? 0,
+            steps: message["steps"].int ?? 0)
+        let standing: HandIns.Standing
+        do {
+            try handIns.add(Array(proof.utf8), score: score)
+            standing = try settle(handIns)
+        } catch {
+            return "Lab \(lab) could not be saved on the teacher's machine: \(error). "
+                + "Tell your teacher, then hand it in again."
+        }
+        guard message["isAsked"].bool == true || score.points == score.most else { return nil }
+        let receipt = "Lab \(lab) is handed in: \(score)."
+        guard case .best(let best) = standing else {
+            return receipt + " An earlier hand-in is not judged yet; the better one will count."
+        }
+        return best.points > score.points
+            ? receipt + " Your earlier hand-in with \(best) counts." : receipt
+    }
+
+    /// The next file to judge.
+    mutating func nextCase() -> Case? {
+        while let handIns = waiting.popLast() {
+            if case .unjudged(let proof)? = try? handIns.settle() {
+                return Case(handIns: handIns, proof: proof)
+            }
+        }
+        return nil
+    }
+
+    /// Keeps the judged file as an attempt, and lets the best one count.
+    mutating func close(_ judged: Case, score: Score) throws(FileProblem) {
+        try judged.handIns.add(judged.proof, score: score)
+        _ = try settle(judged.handIns)
+    }
+
+    private mutating func settle(_ handIns: HandIns) throws(FileProblem) -> HandIns.Standing {
+        let (learner, lab) = (handIns.learner, handIns.lab)
+        // If the files cannot be read, the pages show that the points are not known.
+        scores[learner, default: [:]].updateValue(nil, forKey: lab)
+        waiting.removeAll { $0 == handIns }
+        let standing = try handIns.settle()
+        switch standing {
+        case .missing: scores[learner]?.removeValue(forKey: lab)
+        case .best(let score): scores[learner]?[lab] = score
+        // The last one is judged first, so a learner who hands in does not wait for all others.
+        case .unjudged: waiting.append(handIns)
+        }
+        return standing
+    }
+}

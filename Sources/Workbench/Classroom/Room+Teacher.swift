@@ -1,0 +1,94 @@
+import API
+import Dispatch
+import Foundation
+import NIOCore
+
+/// What the teacher sees and can do.
+extension Room {
+    /// A learner's state in the table.
+    private enum Presence: String {
+        case here, away, ended, free, removed
+    }
+
+    func obey(_ message: Value, of teacher: Visitor) {
+        let name = record[message.text("value")]?.name
+        switch message.text("type") {
+        case "watch": if let name { seat(name).add(teacher) }
+        case "announce":
+            record.announcement = String(message.text("value").prefix(500))
+            for visitor in seats.values.flatMap(\.visitors) {
+                visitor.send("announcement", .string(record.announcement))
+            }
+        case "lab":
+            guard let lab = lab(in: message, from: teacher) else { return }
+            record.openForAll(lab)
+            for seat in seats.values { open(lab, at: seat) }
+        case "free": if let name { signOut(name, leaving: .firstClaimant) }
+        case "free-absent":
+            for entry in record.seats where presence(of: entry) == .away {
+                signOut(entry.name, leaving: .firstClaimant)
+            }
+        case "remove":
+            guard let name else { return }
+            signOut(name, leaving: .removed)
+            seats[name]?.end("The teacher has ended this session.")
+        case "grade" where !isGrading: grade()
+        default: break
+        }
+    }
+
+    /// Sends the table if it has changed.
+    func showTable() {
+        guard !teachers.isEmpty, case let new = Value.array(record.seats.map(row)), new != table
+        else { return }
+        table = new
+        for teacher in teachers { teacher.send("learners", new) }
+    }
+
+    /// Shows a problem on the teacher's pages and in the teacher's terminal.
+    func tellTeachers(_ text: String) {
+        for teacher in teachers { teacher.send("notice", .string(text)) }
+        try? FileHandle.standardError.write(contentsOf: Data("kubarium: \(text)\n".utf8))
+    }
+
+    private func signOut(_ name: String, leaving owner: SeatRecord.Owner) {
+        record.change(name) { $0.owner = owner }
+        for visitor in seats[name]?.visitors ?? [] where !visitor.isTeacher {
+            visitor.refuse("Your teacher has signed you out.")
+        }
+    }
+
+    private func grade() {
+        isGrading = true
+        let program = GradeProgram(settings: settings)
+        DispatchQueue.global().asyncWithFuture(eventLoop: loop) { program.table() }
+            .assumeIsolated().whenSuccess { [self] text in
+                isGrading = false
+                for teacher in teachers { teacher.send("grades", .string(text)) }
+            }
+    }
+
+    private func row(_ entry: SeatRecord) -> Value {
+        let place = entry.place.map { place -> Value in
+            [
+                "lab": Value(count: place.lab), "step": Value(count: place.step),
+                "steps": Value(count: place.steps),
+            ]
+        }
+        return [
+            "name": .string(entry.name), "place": place ?? .null,
+            "presence": .string(presence(of: entry).rawValue),
+            "activity": seats[entry.name]?.activity ?? [:], "points": desk.points(of: entry.name),
+        ]
+    }
+
+    private func presence(of entry: SeatRecord) -> Presence {
+        switch entry.owner {
+        case .firstClaimant: return .free
+        case .removed: return .removed
+        case .browser:
+            guard let seat = seats[entry.name], seat.hasLearner else { return .away }
+            return seat.isRunning ? .here : .ended
+        }
+    }
+}

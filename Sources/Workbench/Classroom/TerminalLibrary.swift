@@ -1,0 +1,55 @@
+import Foundation
+import Labs
+
+/// xterm.js, which draws the page's terminal: version 3.8 (Debian 12) or 5.3 (Debian 13).
+///
+/// In Debian 12 the bundle of libjs-xterm is empty, so the script is made from the CommonJS modules
+/// of node-xterm, which needs no Node.js. Version 5.3 is a single such module.
+struct TerminalLibrary {
+    /// Where a copy may lie.
+    struct Place {
+        let modules: String
+        let style: String
+
+        static let debian = Place(
+            modules: "/usr/share/nodejs/xterm/lib", style: "/usr/share/javascript/xterm/xterm.css")
+
+        /// The copy that `Scripts/package/xterm.sh` puts beside `labs` and `page`.
+        static func installed(in home: String) -> Place {
+            Place(modules: home + "/xterm/lib", style: home + "/xterm/xterm.css")
+        }
+    }
+
+    /// A table of the modules, which `page/library.js` loads.
+    let script: String
+    let style: String
+
+    /// Reads the first of `places` that has the library.
+    init(in places: [Place]) throws {
+        guard
+            let place = places.first(where: {
+                [$0.modules + "/xterm.js", $0.style].allSatisfy(FileManager.default.fileExists)
+            })
+        else {
+            throw Refusal(
+                "the page's terminal needs xterm.js: sudo apt-get install libjs-xterm node-xterm")
+        }
+        let modules = try FileManager.default.subpathsOfDirectory(atPath: place.modules)
+            .filter { $0.hasSuffix(".js") && !$0.hasSuffix(".test.js") }.sorted().map { path in
+                let text = try String(contentsOfFile: "\(place.modules)/\(path)", encoding: .utf8)
+                return "'/\(path.dropLast(3))'(require, module, exports) {\n\(text)\n},\n"
+            }
+        script = "export default {\n" + modules.joined() + "};\n"
+        style = try String(contentsOfFile: place.style, encoding: .utf8)
+    }
+}
+
+extension ClassSettings {
+    /// Beside the labs, beside the installed program, and in Debian's packages.
+    var terminalPlaces: [TerminalLibrary.Place] {
+        let programs = URL(fileURLWithPath: program).deletingLastPathComponent().path
+        return [
+            .installed(in: library.root), .installed(in: programs + "/../share/kubarium"), .debian,
+        ]
+    }
+}

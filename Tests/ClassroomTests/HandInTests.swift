@@ -1,0 +1,74 @@
+import API
+import Testing
+
+@testable import Classroom
+
+@Suite("Hand-ins")
+struct HandInTests {
+    @Test("every hand-in is kept, and the best counts, also after a restart")
+    func best() throws {
+        let lesson = try Lesson()
+        var desk = HandInDesk(classFolder: lesson.path, learners: [])
+        let silent = desk.receive(
+            Lesson.proof("a", points: 3, steps: 1, isAsked: false), from: "Ann")
+        #expect(silent == nil)
+        _ = desk.receive(Lesson.proof("b", points: 9, steps: 3), from: "Ann")
+        _ = desk.receive(Lesson.proof("c", points: 9, steps: 4), from: "Ann")
+        _ = desk.receive(Lesson.proof("c", points: 9, steps: 4), from: "Ann")
+        desk = HandInDesk(classFolder: lesson.path, learners: ["Ann"])
+        let notice = desk.receive(Lesson.proof("d", points: 2, steps: 5), from: "Ann")
+        #expect(
+            notice
+                == "Lab 7 is handed in: 2 of 15 points. Your earlier hand-in with 9 of 15 points counts."
+        )
+        #expect(lesson.text("hand-ins/Ann/07.txt") == "c")
+        let attempts = lesson.names("attempts/Ann/07").map { lesson.text("attempts/Ann/07/" + $0) }
+        #expect(attempts == ["a", "b", "c", "d"])
+        #expect(desk.points(of: "Ann") == [["lab": 7, "points": 9, "of": 15]])
+    }
+
+    @Test("without a lab or a finished step nothing is handed in")
+    func nothing() throws {
+        let lesson = try Lesson()
+        var desk = HandInDesk(classFolder: lesson.path, learners: [])
+        let notices = [
+            desk.receive(["lab": .null], from: "Ann"),
+            desk.receive(["lab": 7, "value": .null], from: "Ann"),
+        ]
+        #expect(notices.map { $0?.prefix(13) } == ["Open a lab fi", "Finish a step"])
+        #expect(lesson.names("hand-ins") == [])
+    }
+
+    @Test("a hand-in of release 2 is judged and kept, and a worse one does not replace it")
+    func release2() throws {
+        let (lesson, name) = (try Lesson(release2: true), "Learner B")
+        let old = try #require(lesson.text("hand-ins/\(name)/07.txt"))
+        var desk = HandInDesk(classFolder: lesson.path, learners: [name])
+        #expect(desk.points(of: name).array?.map { $0["lab"].int } == [7, 11, 21, 23, 26, 32])
+        _ = desk.receive(Lesson.proof("new", points: 2, steps: 1), from: name)
+        #expect(lesson.text("hand-ins/\(name)/07.txt") == old)
+
+        let next = desk.nextCase()
+        let open = try #require(next)
+        let score = try #require(GradeProgram(settings: lesson.settings).score(open.proof, lab: 7))
+        #expect(score == Score(points: 15, most: 15, steps: 6))
+        try desk.close(open, score: score)
+        #expect(lesson.text("hand-ins/\(name)/07.txt") == old)
+        #expect(lesson.text("attempts/\(name)/07/0002_15-of-15-points_6-steps.txt") == old)
+        #expect(desk.points(of: name).array?.first == ["lab": 7, "points": 15, "of": 15])
+        #expect(lesson.names("") == ["attempts", "hand-ins", "learners"])
+    }
+
+    @Test("a better hand-in replaces a file of unknown points only after that is judged")
+    func replacing() throws {
+        let lesson = try Lesson()
+        try lesson.write("old", to: "hand-ins/Ann/07.txt")
+        var desk = HandInDesk(classFolder: lesson.path, learners: ["Ann"])
+        _ = desk.receive(Lesson.proof("new", points: 15, steps: 6), from: "Ann")
+        #expect(lesson.text("hand-ins/Ann/07.txt") == "old")
+        let next = desk.nextCase()
+        try desk.close(try #require(next), score: Score(points: 2, most: 15, steps: 1))
+        #expect(lesson.text("hand-ins/Ann/07.txt") == "new")
+        #expect(lesson.text("attempts/Ann/07/0002_2-of-15-points_1-steps.txt") == "old")
+    }
+}

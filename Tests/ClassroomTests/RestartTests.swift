@@ -1,0 +1,96 @@
+import Foundation
+import Testing
+
+@testable import Classroom
+
+@Suite("A class over its restart")
+struct RestartTests {
+    private func refusal(_ body: () throws -> Any) -> String {
+        do { return "accepted: \(try body())" } catch { return "\(error)" }
+    }
+
+    @Test("keys, certificate, seats, lab and message come back, and only the owner can read them")
+    func restart() throws {
+        let lesson = try Lesson()
+        var record = try ClassFolder(lesson.path).load()
+        let certificate = try record.certificate(for: "127.0.0.1", now: Date())
+        let token = try #require(try record.claim("Ff").token)
+        record.openForAll(3)
+        record.announcement = "Hello"
+        try ClassFolder(lesson.path).save(record)
+
+        var again = try ClassFolder(lesson.path).load()
+        #expect(again == record)
+        #expect(try again.certificate(for: "127.0.0.1", now: Date()) == certificate)
+        #expect(again.seat(for: ["of another class", token])?.name == "Ff")
+        #expect(again.seat(for: [""]) == nil)
+        #expect(refusal { try again.claim("ff") }.contains("taken"))
+        #expect(try again.claim("ff", tokens: [token]).name == "Ff")
+        let file = try FileManager.default.attributesOfItem(atPath: lesson.path + "/class.json")
+        #expect(file[.posixPermissions] as? Int == 0o600)
+    }
+
+    @Test("another address, or a certificate near its end, gets a new certificate")
+    func certificates() throws {
+        var record = ClassRecord()
+        let (now, day) = (Date(), 86400.0)
+        let first = try record.certificate(for: "127.0.0.1", now: now)
+        #expect(try record.certificate(for: "127.0.0.2", now: now) != first)
+        #expect(try record.certificate(for: "127.0.0.1", now: now + 300 * day) == first)
+        #expect(try record.certificate(for: "127.0.0.1", now: now + 360 * day) != first)
+    }
+
+    @Test("a removed learner's name stays taken until the teacher frees it")
+    func removal() throws {
+        var record = ClassRecord()
+        let token = try #require(try record.claim("Ann").token)
+        record.change("Ann") { $0.owner = .removed }
+        record.adopt(["Ann"])
+        #expect(record.seat(for: [token]) == nil)
+        #expect(refusal { try record.claim("ann", tokens: [token]) }.contains("taken"))
+        record.change("Ann") { $0.owner = .firstClaimant }
+        #expect(try record.claim("ann").name == "Ann")
+        #expect(record.seat(for: [token]) == nil)
+    }
+
+    @Test("the teacher's lab is due at each seat until its session has opened it")
+    func dueLab() throws {
+        var record = ClassRecord()
+        _ = try record.claim("Ann")
+        record.openForAll(3)
+        _ = try record.claim("Bob")
+        record.note(.init(lab: 3, step: 0, steps: 5), of: "Ann")
+        record.note(.init(lab: 7, step: 0, steps: 6), of: "Ann")
+        record.note(nil, of: "Bob")
+        #expect(record.seats.map(\.dueLab) == [nil, 3])
+    }
+
+    @Test("a second class on the same folder is refused")
+    func twoClasses() throws {
+        let lesson = try Lesson()
+        let first = try ClassFolder(lesson.path)
+        #expect(refusal { try ClassFolder(lesson.path) }.contains("is using \(lesson.path)"))
+        withExtendedLifetime(first) {}
+    }
+
+    @Test(
+        "a record that cannot be used is refused and kept",
+        arguments: [("{\"version\": 2, \"ke", "is damaged"), ("{\"version\": 3}", "has version 3")])
+    func damage(text: String, reason: String) throws {
+        let lesson = try Lesson()
+        try lesson.write(text, to: "class.json")
+        #expect(refusal { try ClassFolder(lesson.path).load() }.contains(reason))
+        #expect(lesson.text("class.json") == text)
+    }
+
+    @Test("a seat of release 2 goes to its first claimant, also where two differ only in case")
+    func release2() throws {
+        let lesson = try Lesson(release2: true)
+        for name in ["Ff", "ff"] { try lesson.write("ls", to: "learners/\(name)/history") }
+        var record = try ClassFolder(lesson.path).load()
+        #expect(record.seats.map(\.name) == ["Ff", "Learner B", "ff"])
+        #expect(try record.claim("learner b").name == "Learner B")
+        #expect(refusal { try record.claim("Learner B") }.contains("taken"))
+        #expect(try ["ff", "Ff"].map { try record.claim($0).name } == ["ff", "Ff"])
+    }
+}
