@@ -8,7 +8,8 @@
 
 export SWIFT ?= swift
 PREFIX ?= /usr/local
-CLASS_PACKAGES = libjs-xterm node-xterm python3-websocket
+XTERM_PACKAGES = libjs-xterm node-xterm
+CLASS_PACKAGES = $(XTERM_PACKAGES) python3-websocket
 
 .PHONY: run build server install package package-test test bench soak lint format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler
@@ -26,9 +27,11 @@ server: setup
 	@Scripts/build.sh release --product kubarium-server
 
 install: server
+	@Scripts/setup.sh $(XTERM_PACKAGES)
 	@Scripts/package/install.sh "$(DESTDIR)$(PREFIX)"
 
 package: setup
+	@Scripts/setup.sh $(XTERM_PACKAGES)
 	@Scripts/package/package.sh
 
 package-test:

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# install.sh PREFIX: copies the built program, the labs, a man page and completions below PREFIX.
+# install.sh PREFIX: copies the built program, the labs, the page with its terminal, a man page and
+# completions below PREFIX.
 set -euo pipefail
 umask 022
 prefix=${1/#\~/$HOME}
@@ -19,6 +20,7 @@ ln -sf kubarium "$prefix/bin/kubarium-server"
 mkdir -p "$share/kubarium" "$share/doc/kubarium"
 cp -R --no-preserve=mode labs page transcripts "$share/kubarium"
 cp -R --no-preserve=mode README.md LICENSE docs "$share/doc/kubarium"
+Scripts/package/xterm.sh "$share"
 
 put() { mkdir -p "$(dirname "$share/$1")" && cat >"$share/$1"; }
 "$program" --generate-completion-script bash | put bash-completion/completions/kubarium

@@ -28,5 +28,5 @@ text and those of all other parts.
 It was built with 'make package' from Kubarium $(git describe --always --dirty 2>/dev/null), the Swift packages that
 Package.swift names, and these Debian source packages:
 
-$(dpkg-query -W -f '  ${source:Package} ${source:Version}\n' "${libraries[@]}")
+$(dpkg-query -W -f '  ${source:Package} ${source:Version}\n' "${libraries[@]}" node-xterm)
 END

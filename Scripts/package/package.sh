@@ -39,7 +39,6 @@ Section: education
 Priority: optional
 Installed-Size: $(du -sk "$work/deb/usr" | cut -f1)
 Depends: libc6 (>= $(getconf GNU_LIBC_VERSION | cut -d' ' -f2)), libgcc-s1, libstdc++6
-Recommends: libjs-xterm, node-xterm
 Description: simulated Kubernetes cluster with labs
  Kubarium runs a whole Kubernetes cluster in one process and opens a shell on
  its master. It needs no containers, no root and no network.

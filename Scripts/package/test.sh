@@ -37,6 +37,15 @@ try_serve() {
     wait $! || true
 }
 
+# try_class COMMAND...: a class starts, which it does only if it has the page's terminal.
+try_class() {
+    "$@" class --port 0 >"$work/class" 2>&1 &
+    for _ in $(seq 100); do grep -q Ctrl-C "$work/class" || sleep 0.2; done
+    grep -q Ctrl-C "$work/class" || fail "class has not started: $(cat "$work/class")"
+    kill $!
+    wait $! || true
+}
+
 test_debian() {
     [ "$(id -u)" -eq 0 ] || fail "debootstrap and chroot need root"
     command -v debootstrap >/dev/null || fail "install debootstrap"
@@ -52,6 +61,7 @@ test_debian() {
     [ -s "$root/opt/share/doc/kubarium/licences/GPL-3" ] || fail "the licences are missing"
     try_labs "${inside[@]}" /opt/bin/kubarium
     try_serve "$root/tmp/config" "${inside[@]}" /opt/bin/kubarium-server
+    try_class "${inside[@]}" /opt/bin/kubarium
 
     cp dist/*.deb "$root/kubarium.deb"
     chroot "$root" dpkg --install /kubarium.deb
@@ -59,6 +69,7 @@ test_debian() {
     bash -n "$root/usr/share/bash-completion/completions/kubarium"
     try_labs "${inside[@]}" kubarium
     try_serve "$root/tmp/config" "${inside[@]}" kubarium
+    try_class "${inside[@]}" kubarium
     # The tests run a debug build, so only this notices a fault of the optimizer.
     "${inside[@]}" kubarium verify --all
 }
