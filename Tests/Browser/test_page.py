@@ -185,7 +185,7 @@ class PageTests(unittest.TestCase):
                   document.querySelector("#task").style.height = round % 4 < 2 ? "50px" : "200px";
                   print("line\\r\\n".repeat(5));
                   if (round++ < 60) requestAnimationFrame(change);
-                  else print("line\\r\\n".repeat(50) + "the end");
+                  else print("line\\r\\n".repeat(50) + "the end\\r\\n");
                 })()""")
             ann.sees(".xterm-rows", "the end")
             origin = ScrollOrigin.from_element(ann.find_element("id", "terminal"))
