@@ -51,10 +51,22 @@ final class KeyboardTests {
         #expect(readAll() == Array("a".utf8))
     }
 
-    @Test("Ctrl-C overtakes a paste that is not being read, and comes after an end mark")
+    @Test("Ctrl-C cuts a paste that is being read, and comes after an end mark")
     func interrupt() throws {
-        try keyboard.type(paste(100_000))
+        try keyboard.type(paste(200_000))
         try keyboard.type([3])
-        #expect(readAll() == Array("\u{1B}[201~\u{3}".utf8))
+        let read = readAll()
+        #expect(read.count < 100_000)
+        #expect(read == paste(read.count - 13) + [3])
+    }
+
+    @Test("Ctrl-C overtakes a paste that is not being read")
+    func overtaking() throws {
+        try keyboard.type(paste(200_000))
+        try keyboard.type([3])
+        var input = pollfd(fd: session, events: Int16(POLLIN), revents: 0)
+        poll(&input, 1, 10_000)
+        while keyboard.isBusy { keyboard.pump() }
+        #expect(readAll() == [3])
     }
 }

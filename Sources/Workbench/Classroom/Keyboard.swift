@@ -3,8 +3,9 @@
 /// **Invariants**
 /// 1. A paste is typed whole or refused whole. Only Ctrl-C discards keys.
 /// 2. Ctrl-C does not wait behind keys that the session is not reading.
-/// 3. Readline gets the end mark of a bracketed paste before any Ctrl-C. The terminal discards
-///    unread input at Ctrl-C, and readline would wait for the mark for ever.
+/// 3. While readline is reading, Ctrl-C waits until it has read what the terminal holds, and the end
+///    mark of a cut paste. The terminal discards unread input at Ctrl-C, and readline would wait for
+///    ever: for the mark, and for bytes that it has counted but not read.
 ///
 /// The caller calls `pump()` every `Defaults.keyMillis` while `isBusy`.
 struct Keyboard {
@@ -12,19 +13,18 @@ struct Keyboard {
     private static let pasteEnd = Array("\u{1B}[201~".utf8)
     /// In line mode the system cuts a longer line. Source: termios(3).
     private static let lineBytes = 4095
+    private static let settledPumps = 3
 
     private let terminal: PseudoTerminal
     private var waiting: ArraySlice<UInt8> = []
-    /// Whether the session may still be reading a bracketed paste.
-    private var isPasting = false
-    /// For how many pumps the terminal has had no unread input. It shows new input with a delay.
-    private var quietPumps = 0
-    /// While Ctrl-C waits for the end of a paste to be read: how many more pumps it waits at most.
-    private var interruptPumps: Int?
+    /// For how many pumps all keys have been read. The terminal shows new input with a delay.
+    private var quietPumps = Keyboard.settledPumps
+    /// A Ctrl-C that waits: what is typed before it, and for how many more pumps it waits at most.
+    private var due: (ending: ArraySlice<UInt8>, pumps: Int)?
 
     init(_ terminal: PseudoTerminal) { self.terminal = terminal }
 
-    var isBusy: Bool { !waiting.isEmpty || isPasting }
+    var isBusy: Bool { !waiting.isEmpty || due != nil || quietPumps < Self.settledPumps }
 
     /// Takes a key or a whole paste. **Throws** if too much would wait.
     mutating func type(_ keys: [UInt8]) throws(Refusal) {
@@ -40,43 +40,48 @@ struct Keyboard {
             )
         }
         waiting += keys
-        if keys.suffix(Self.pasteEnd.count).elementsEqual(Self.pasteEnd) {
-            (isPasting, quietPumps) = (true, 0)
-        }
         feed()
     }
 
     /// Types what the terminal has room for by now.
     mutating func pump() {
-        if isPasting {
-            let isAllTyped = waiting.isEmpty || interruptPumps != nil
-            quietPumps = isAllTyped && !terminal.hasUnreadInput ? quietPumps + 1 : 0
-            interruptPumps? -= 1
-            if quietPumps > 2 || interruptPumps == 0 { endPaste() }
+        let isReading = !terminal.collectsLines
+        quietPumps = isReading && terminal.hasUnreadInput ? 0 : quietPumps + 1
+        if let (ending, pumps) = due {
+            due = (type(from: ending), pumps - 1)
+            let isRead = ending.isEmpty && quietPumps >= Self.settledPumps
+            if isRead || !isReading || pumps == 0 { interruptNow() }
         }
         feed()
     }
 
     private mutating func feed() {
-        guard interruptPumps == nil, !waiting.isEmpty,
-            waiting.count < Self.lineBytes || !terminal.collectsLines
-        else { return }
-        waiting = waiting.dropFirst(terminal.type(waiting))
-        if waiting.isEmpty { waiting = [] }
+        guard due == nil, waiting.count < Self.lineBytes || !terminal.collectsLines else { return }
+        waiting = type(from: waiting)
+    }
+
+    /// Returns what the terminal had no room for.
+    private mutating func type(from keys: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+        guard !keys.isEmpty else { return [] }
+        quietPumps = 0
+        let count = terminal.type(keys)
+        return count == keys.count ? [] : keys.dropFirst(count)
     }
 
     private mutating func interrupt() {
-        guard interruptPumps == nil else { return }
-        if isBusy || terminal.hasUnreadInput { terminal.discardInput() }
+        // An end mark that is typed in part is at the start, without its first bytes.
+        let isCut =
+            waiting.contains(Self.pasteEnd)
+            || waiting.prefix(Self.pasteEnd.count).contains(UInt8(ascii: "~"))
+        let mustWait = isBusy && !terminal.collectsLines
         waiting = []
-        guard isPasting else { return _ = terminal.type(Self.interrupt[...]) }
-        _ = terminal.type(Self.pasteEnd[...])
-        (quietPumps, interruptPumps) = (0, Defaults.interruptPumps)
+        guard mustWait else { return interruptNow() }
+        due = due ?? (isCut ? Self.pasteEnd[...] : [], Defaults.interruptPumps)
     }
 
-    private mutating func endPaste() {
-        if interruptPumps.take() != nil { _ = terminal.type(Self.interrupt[...]) }
-        // Keys that were typed after Ctrl-C may hold another paste.
-        (isPasting, quietPumps) = (waiting.contains(Self.pasteEnd), 0)
+    private mutating func interruptNow() {
+        due = nil
+        if terminal.hasUnreadInput { terminal.discardInput() }
+        _ = terminal.type(Self.interrupt[...])
     }
 }
