@@ -1,0 +1,87 @@
+/// Types a learner's keys into a terminal, which has room for only a few thousand at a time.
+///
+/// **Invariants**
+/// 1. A paste is typed whole or refused whole. Only Ctrl-C discards keys.
+/// 2. Ctrl-C does not wait behind keys that the session is not reading.
+/// 3. While readline is reading, Ctrl-C waits until it has read what the terminal holds, and the end
+///    mark of a cut paste. The terminal discards unread input at Ctrl-C, and readline would wait for
+///    ever: for the mark, and for bytes that it has counted but not read.
+///
+/// The caller calls `pump()` every `Defaults.keyMillis` while `isBusy`.
+struct Keyboard {
+    private static let interrupt: [UInt8] = [3]
+    private static let pasteEnd = Array("\u{1B}[201~".utf8)
+    /// In line mode the system cuts a longer line. Source: termios(3).
+    private static let lineBytes = 4095
+    private static let settledPumps = 3
+
+    private let terminal: PseudoTerminal
+    private var waiting: ArraySlice<UInt8> = []
+    /// For how many pumps all keys have been read. The terminal shows new input with a delay.
+    private var quietPumps = Keyboard.settledPumps
+    /// A Ctrl-C that waits: what is typed before it, and for how many more pumps it waits at most.
+    private var due: (ending: ArraySlice<UInt8>, pumps: Int)?
+
+    init(_ terminal: PseudoTerminal) { self.terminal = terminal }
+
+    var isBusy: Bool { !waiting.isEmpty || due != nil || quietPumps < Self.settledPumps }
+
+    /// Takes a key or a whole paste. **Throws** if too much would wait.
+    mutating func type(_ keys: [UInt8]) throws(Refusal) {
+        if keys == Self.interrupt { return interrupt() }
+        guard keys.count <= Defaults.pasteBytes else {
+            throw Refusal(
+                "Nothing was pasted: a paste may have \(Defaults.pasteBytes / 1000) kB. Paste smaller parts."
+            )
+        }
+        guard waiting.count + keys.count <= 2 * Defaults.pasteBytes else {
+            throw Refusal(
+                "Nothing was typed: earlier input is still waiting. Wait, or press Ctrl-C to discard it."
+            )
+        }
+        waiting += keys
+        feed()
+    }
+
+    /// Types what the terminal has room for by now.
+    mutating func pump() {
+        let isReading = !terminal.collectsLines
+        quietPumps = isReading && terminal.hasUnreadInput ? 0 : quietPumps + 1
+        if let (ending, pumps) = due {
+            due = (type(from: ending), pumps - 1)
+            let isRead = ending.isEmpty && quietPumps >= Self.settledPumps
+            if isRead || !isReading || pumps == 0 { interruptNow() }
+        }
+        feed()
+    }
+
+    private mutating func feed() {
+        guard due == nil, waiting.count < Self.lineBytes || !terminal.collectsLines else { return }
+        waiting = type(from: waiting)
+    }
+
+    /// Returns what the terminal had no room for.
+    private mutating func type(from keys: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+        guard !keys.isEmpty else { return [] }
+        quietPumps = 0
+        let count = terminal.type(keys)
+        return count == keys.count ? [] : keys.dropFirst(count)
+    }
+
+    private mutating func interrupt() {
+        // An end mark that is typed in part is at the start, without its first bytes.
+        let isCut =
+            waiting.contains(Self.pasteEnd)
+            || waiting.prefix(Self.pasteEnd.count).contains(UInt8(ascii: "~"))
+        let mustWait = isBusy && !terminal.collectsLines
+        waiting = []
+        guard mustWait else { return interruptNow() }
+        due = due ?? (isCut ? Self.pasteEnd[...] : [], Defaults.interruptPumps)
+    }
+
+    private mutating func interruptNow() {
+        due = nil
+        if terminal.hasUnreadInput { terminal.discardInput() }
+        _ = terminal.type(Self.interrupt[...])
+    }
+}
