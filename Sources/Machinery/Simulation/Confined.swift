@@ -13,20 +13,26 @@
 ///
 /// Rules for the caller: use it for what several tasks read and write *between* two awaits, as a
 /// kernel's tables; give state with asynchronous users of its own an `actor`.
+///
+/// `Simulation.shutDown` gives each box its first value again. That value is older than the box and
+/// cannot refer to it, so no reference cycle is left. The first value therefore lives as long as the
+/// box: assign what is large, or must be released earlier, after the box is made.
 @usableFromInline
 package final class Confined<Value>: @unchecked Sendable {
     private let executor: SimulationExecutor
     @usableFromInline var storage: Value
+    private let first: Value
 
-    package init(_ simulation: Simulation, _ value: Value) {
-        executor = simulation.executor
-        storage = value
+    package convenience init(_ simulation: Simulation, _ value: Value) {
+        self.init(simulation.executor, value)
     }
 
     /// For the simulation's own parts, made before the simulation is whole.
     init(_ executor: SimulationExecutor, _ value: Value) {
         self.executor = executor
         storage = value
+        first = value
+        executor.inventory.add(self)
     }
 
     /// Inlined, because a call to generic code allocates memory for each access.
@@ -42,4 +48,8 @@ package final class Confined<Value>: @unchecked Sendable {
     }
 
     @usableFromInline var isOnDrivingThread: Bool { executor.isCurrent }
+}
+
+extension Confined: Resettable {
+    func reset() { storage = first }
 }

@@ -21,6 +21,15 @@ package enum Defaults {
     static let jobsOfCensus = 1_000
     /// **Unit**: names; beyond it endless work goes on unnamed.
     static let culpritsNamed = 100
+    /// **Unit**: jobs; about a tenth of a second of processor time.
+    static let jobsPerCheckpoint = 10_000
+
+    /// **Unit**: jobs; what a shutdown allows for each task, with all its child tasks.
+    static let shutdownJobsPerTask = 10_000
+    /// How often a shutdown waits for an answer of the outside world, 50 ms at most each time.
+    static let shutdownWaits = 100
+    /// **Unit**: boxes; with fewer, the `Inventory` does not look for freed ones.
+    static let boxesBeforeSweep = 1_024
 
     /// How long only routines and housekeeping must have run before turns are skipped. It covers a
     /// kubelet's longest period between two syncs of a pod, and a reload by the program in the pod.

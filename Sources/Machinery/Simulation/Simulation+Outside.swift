@@ -17,7 +17,11 @@ extension Simulation {
     ) async -> Answer {
         holdTime()
         defer { releaseTime() }
-        let task = Task.detached(executorPreference: executor, operation: body)
+        let task = Task.detached(executorPreference: executor) { [isShutDown] in
+            // Cancelled before its first step, so that a shutdown changes nothing outside.
+            if isShutDown { withUnsafeCurrentTask { $0?.cancel() } }
+            return await body()
+        }
         return await withTaskCancellationHandler {
             await task.value
         } onCancel: {

@@ -35,6 +35,8 @@ package final class Simulation: Sendable {
         var outsideSources = 0
         var work: InstantWork
         var onEndlessWork: (@Sendable (EndlessWork) -> Void)?
+        var onCheckpoint: (@Sendable () -> Void)?
+        var jobsSinceCheckpoint = 0
         /// When the last ordinary timer fired, or the driver last had the chance to change something.
         var idleSince = SimulatedInstant.distantFuture
         var skipsIdleTurns = true
@@ -90,7 +92,7 @@ package final class Simulation: Sendable {
             // A kubelet's sync starts a container, but does not cause what its program does.
             return Cause.$current.withValue(nil) { spawn(name, returning: Success.self, operation) }
         }
-        return Task(name: name, executorPreference: executor, operation: operation)
+        return executor.inventory.start(name, on: executor, operation)
     }
 
     /// Suspends the calling task for `duration` of the cluster's time.
@@ -120,7 +122,7 @@ package final class Simulation: Sendable {
     func sleep(until instant: SimulatedInstant, _ purpose: Timer.Purpose)
         async throws(CancellationError)
     {
-        if Task.isCancelled { throw CancellationError() }
+        if Task.isCancelled { throw await cancellation() }
         let timer = Timer(executor, purpose)
         state.value.timers.insert(timer, at: max(instant, now))
         let fired = await withTaskCancellationHandler {
@@ -187,6 +189,7 @@ package final class Simulation: Sendable {
         let end = now.advanced(by: limit)
         state.value.idleSince = now
         try executor.drive {
+            defer { checkpoint() }
             while outcome.value == nil {
                 runInstant { outcome.value != nil }
                 if outcome.value != nil { break }
@@ -227,6 +230,7 @@ package final class Simulation: Sendable {
         to instant: SimulatedInstant, admittingOnce: Bool = false, until isDone: () -> Bool
     ) {
         executor.drive {
+            defer { checkpoint() }
             executor.admitArrivals()
             state.value.idleSince = now
             while true {
@@ -280,17 +284,23 @@ package final class Simulation: Sendable {
         state.value.onEndlessWork = tell
     }
 
+    /// Sets the handler that runs whenever `run` or `advance` returns, and in a long run after
+    /// every `Defaults.jobsPerCheckpoint` jobs. It runs between jobs and must change nothing.
+    package func onCheckpoint(_ handler: (@Sendable () -> Void)?) {
+        state.value.onCheckpoint = handler
+    }
+
     /// Sets the handler that runs when a thread other than the driver makes a task ready. It runs
     /// on that thread. While there is no driver, every thread counts.
     package func onForeignWork(_ wake: (@Sendable () -> Void)?) { executor.onForeignJob(wake) }
 
     /// Starts a task of the cluster from any thread: how the outside world comes in.
     package func inject(_ operation: @escaping @Sendable () async -> Void) {
-        Task(executorPreference: executor, operation: operation)
+        _ = executor.inventory.start(nil, on: executor, operation)
     }
 
     /// Whether an answer of the outside world is awaited.
-    private var isTimeHeld: Bool { state.value.pendingAnswers > 0 }
+    var isTimeHeld: Bool { state.value.pendingAnswers > 0 }
 
     func changeOutsideSources(by difference: Int) { state.value.outsideSources += difference }
 
@@ -305,6 +315,7 @@ package final class Simulation: Sendable {
         func run(_ limit: Int) {
             let count = executor.runReadyJobs(limit: limit, admitting: admitting, until: isDone)
             state.value.work.add(jobs: count)
+            state.value.jobsSinceCheckpoint += count
         }
         run(state.value.work.allowance)
         if isDone() { return }
@@ -332,7 +343,13 @@ package final class Simulation: Sendable {
         state.value.work.allowance == 0 && executor.hasReadyJobs
     }
 
-    private func move(to instant: SimulatedInstant) {
+    private func checkpoint() {
+        state.value.jobsSinceCheckpoint = 0
+        let handler = state.value.onCheckpoint
+        handler?()
+    }
+
+    func move(to instant: SimulatedInstant) {
         state.value.now = instant
         state.value.work.renew()
     }
@@ -357,6 +374,7 @@ package final class Simulation: Sendable {
     }
 
     private func fireTimers(of instant: SimulatedInstant) {
+        if state.value.jobsSinceCheckpoint >= Defaults.jobsPerCheckpoint { checkpoint() }
         if instant > now { move(to: instant) }
         while let timer = state.value.timers.popDue(at: instant) {
             if timer.isOrdinary { state.value.idleSince = now }

@@ -24,8 +24,10 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         var census: [String: Int]?
         /// The task that drives, if it is one: it is current while no job runs.
         var driverName: String?
+        var isStopped = false
     }
 
+    let inventory = Inventory()
     private let state = Mutex(State())
     /// The thread now driving, as `currentThreadIdentity()` names it; 0 while nobody drives.
     private let driver = Atomic<UInt>(0)
@@ -35,7 +37,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
 
     func enqueue(_ job: consuming ExecutorJob) {
         let unowned = UnownedJob(job)
-        guard driver.load(ordering: .relaxed) != currentThreadIdentity() else {
+        guard !isDriving else {
             return state.withLock { state in
                 state.ready.append(unowned)
                 guard state.census != nil, let name = Task.name, name != state.driverName else {
@@ -45,7 +47,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
             }
         }
         let wake = state.withLock { state -> (@Sendable () -> Void)? in
-            state.arrivals.append(unowned)
+            if !state.isStopped { state.arrivals.append(unowned) }
             return state.wake
         }
         if isAwaited.load(ordering: .acquiring) { arrival.signal() }
@@ -67,6 +69,12 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         }
         isAwaited.store(false, ordering: .releasing)
     }
+
+    /// Runs no job from now on.
+    func stop() { state.withLock { $0 = State(isStopped: true) } }
+
+    /// Whether the calling thread is the driver.
+    var isDriving: Bool { driver.load(ordering: .relaxed) == currentThreadIdentity() }
 
     /// Whether the calling thread may touch the cluster: it drives, or nobody does.
     var isCurrent: Bool {

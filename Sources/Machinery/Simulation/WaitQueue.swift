@@ -18,7 +18,7 @@ package final class WaitQueue: Sendable {
     ///
     /// **Throws** `CancellationError` as soon as the task is cancelled.
     @usableFromInline package func wait() async throws(CancellationError) {
-        if Task.isCancelled { throw CancellationError() }
+        if Task.isCancelled { throw await simulation.cancellation() }
         let turn = Timer(simulation.executor)
         waiting.value.append(turn)
         let woken = await withTaskCancellationHandler {
@@ -58,7 +58,7 @@ package final class WaitQueue: Sendable {
         if woken { return true }
         waiting.value.removeAll { $0 === turn }
         if expired.value { return false }
-        throw CancellationError()
+        throw await simulation.cancellation()
     }
 
     /// Wakes all waiting tasks.

@@ -56,7 +56,8 @@ package final class EtcdMember: ProcessBacked {
         let disk = try SQLiteDisk(directory: dataDirectory, origin: here)
         let contents = try disk.validContents(now: simulation.now)
         (self.disk, origin) = (disk, contents.origin ?? here)
-        state = Confined(simulation, State(resting: contents))
+        state = Confined(simulation, State())
+        state.value.resting = contents
     }
 
     /// One of several members, using `dataDirectory` or memory; starts no process.

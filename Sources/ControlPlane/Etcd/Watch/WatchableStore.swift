@@ -20,7 +20,8 @@ final class WatchableStore: Sendable {
 
     init(_ simulation: Simulation, _ machine: EtcdStateMachine) {
         self.simulation = simulation
-        self.machine = Confined(simulation, machine)
+        self.machine = Confined(simulation, EtcdStateMachine())
+        self.machine.value = machine
         state = Confined(simulation, State(published: machine.store.revision))
     }
 

@@ -1,0 +1,85 @@
+import Synchronization
+
+/// A `Confined` box, whatever the type of its value.
+protocol Resettable: AnyObject, Sendable {
+    /// Gives the box its first value again.
+    func reset()
+}
+
+/// The running tasks and the living boxes of one simulation, which `Simulation.shutDown` ends.
+///
+/// It is behind a lock because threads of the outside world start tasks and make boxes, too.
+final class Inventory: Sendable {
+    private struct Tasks {
+        /// By the order in which they were started.
+        var running: [Int: any Cancellable] = [:]
+        var started = 0
+    }
+
+    private struct Boxes {
+        var all: [WeakBox] = []
+        /// The count at which the entries of freed boxes are removed next.
+        var limit = Defaults.boxesBeforeSweep
+    }
+
+    private struct WeakBox {
+        weak let box: (any Resettable)?
+    }
+
+    private let tasks = Mutex(Tasks())
+    private let boxes = Mutex(Boxes())
+    private let closed = Atomic(false)
+
+    /// Whether `cancelTasks` was called.
+    var isClosed: Bool { closed.load(ordering: .relaxed) }
+
+    var taskCount: Int { tasks.withLock { $0.running.count } }
+
+    /// Starts a task, and lists it until it ends. After `cancelTasks` it starts cancelled.
+    func start<Success: Sendable>(
+        _ name: String?, on executor: SimulationExecutor,
+        _ operation: @escaping @Sendable () async -> Success
+    ) -> Task<Success, Never> {
+        // Made under the lock, so that the driver cannot end the task before it is listed.
+        tasks.withLock { listed in
+            let number = listed.started
+            let task = Task(name: name, executorPreference: executor) {
+                defer { _ = self.tasks.withLock { $0.running.removeValue(forKey: number) } }
+                return await operation()
+            }
+            (listed.running[number], listed.started) = (task, number + 1)
+            if isClosed { task.cancel() }
+            return task
+        }
+    }
+
+    /// Cancels all tasks, the oldest first.
+    func cancelTasks() {
+        closed.store(true, ordering: .relaxed)
+        let running = tasks.withLock { $0.running }
+        for (_, task) in running.sorted(by: { $0.key < $1.key }) { task.cancel() }
+    }
+
+    /// Lists a box without keeping it alive. Amortized O(1).
+    func add(_ box: any Resettable) {
+        boxes.withLock { boxes in
+            if boxes.all.count >= boxes.limit {
+                boxes.all = boxes.all.filter { $0.box != nil }
+                boxes.limit = max(Defaults.boxesBeforeSweep, 2 * boxes.all.count)
+            }
+            boxes.all.append(WeakBox(box: box))
+        }
+    }
+
+    /// Gives all boxes their first values.
+    func resetBoxes() {
+        for entry in boxes.withLock({ exchange(&$0, with: Boxes()) }).all { entry.box?.reset() }
+    }
+}
+
+/// A task, whatever the type of its result.
+private protocol Cancellable: Sendable {
+    func cancel()
+}
+
+extension Task: Cancellable {}

@@ -1,0 +1,104 @@
+import Testing
+
+@testable import Simulation
+
+@Suite("Shutting a simulation down")
+struct ShutDownTests {
+    /// Refers to itself, as components do through their handlers.
+    private final class Part: Sendable {
+        let partner: Confined<Part?>
+
+        init(_ simulation: Simulation) {
+            partner = Confined(simulation, nil)
+            partner.value = self
+        }
+    }
+
+    /// Outlives the simulation, whose own boxes are reset.
+    private func notebook<Value>(_ value: Value) -> Confined<Value> {
+        Confined(Simulation(seed: 2), value)
+    }
+
+    @Test("tasks are cancelled in the order of their start, and the clock stays")
+    func order() {
+        let simulation = Simulation(seed: 1)
+        let (ended, queue) = (notebook([Int]()), WaitQueue(simulation))
+        for number in 0..<20 {
+            simulation.spawn("waiter") {
+                try? await number % 2 == 0 ? queue.wait() : simulation.sleep(for: .hours(9))
+                ended.value.append(number)
+            }
+        }
+        let end = simulation.now.advanced(by: .minutes(1))
+        simulation.advance(to: end)
+        #expect(simulation.taskCount == 20)
+        simulation.shutDown()
+        #expect(ended.value == Array(0..<20))
+        #expect(simulation.taskCount == 0)
+        #expect(simulation.now == end)
+    }
+
+    @Test("the simulation is freed, with what its tasks, handlers and cycles hold")
+    func freed() {
+        weak var weakSimulation: Simulation?
+        weak var weakPart: Part?
+        do {
+            let simulation = Simulation(seed: 1)
+            let part = Part(simulation)
+            (weakSimulation, weakPart) = (simulation, part)
+            simulation.onEndlessWork { _ in _ = (part, simulation) }
+            simulation.onForeignWork { _ = (part, simulation) }
+            simulation.spawn("routine") {
+                await Routine(simulation, every: .seconds(1)).run { _ = part }
+            }
+            simulation.advance(to: simulation.now.advanced(by: .seconds(5)))
+            simulation.inject { await simulation.waitUntilCancelled() }
+            simulation.shutDown()
+        }
+        #expect(weakSimulation == nil)
+        #expect(weakPart == nil)
+    }
+
+    @Test("a task that is started during the shutdown ends, too")
+    func cleanUp() {
+        let simulation = Simulation(seed: 1)
+        simulation.spawn("server") {
+            await simulation.waitUntilCancelled()
+            await simulation.spawn("farewell") { try? await simulation.sleep(for: .hours(1)) }.value
+        }
+        simulation.settle()
+        simulation.shutDown()
+        #expect(simulation.taskCount == 0)
+    }
+
+    @Test("a task that ignores its cancellation, or starts itself again, is abandoned")
+    func stubborn() {
+        @Sendable func respawn(in simulation: Simulation) {
+            simulation.spawn("again") {
+                try? await simulation.sleep(for: .seconds(1))
+                respawn(in: simulation)
+            }
+        }
+        let simulation = Simulation(seed: 1)
+        let queue = WaitQueue(simulation)
+        simulation.spawn("sleeper") { while true { try? await simulation.sleep(for: .seconds(1)) } }
+        simulation.spawn("waiter") { while true { try? await queue.wait() } }
+        respawn(in: simulation)
+        simulation.settle()
+        simulation.shutDown()
+        #expect(simulation.taskCount == 3)
+    }
+
+    @Test("a checkpoint comes when the driver pauses, and within a long run")
+    func checkpoints() throws {
+        let simulation = Simulation(seed: 1)
+        let count = notebook(0)
+        simulation.onCheckpoint { count.value += 1 }
+        simulation.settle()
+        #expect(count.value == 1)
+        try simulation.run {
+            while count.value == 1 { try await simulation.sleep(for: .seconds(1)) }
+        }
+        #expect(count.value == 3)
+    }
+}
