@@ -160,7 +160,7 @@ package final class Cluster: Sendable {
     /// How the API server reaches admission webhooks.
     package var webhooks: ClusterWebhooks {
         if let webhooks = webhookSlot.value { return webhooks }
-        let webhooks = ClusterWebhooks(cluster: WeakCluster(self), simulation: simulation)
+        let webhooks = ClusterWebhooks(cluster: self, simulation: simulation)
         webhookSlot.value = webhooks
         return webhooks
     }
@@ -223,6 +223,20 @@ package final class Cluster: Sendable {
                 try await installer.waitUntilUp()
             }
         } catch { throw ClusterError("the cluster did not come up: \(error)") }
+    }
+
+    /// Releases the data folder, and ends the simulation so that all can be freed.
+    ///
+    /// What the ending programs do reaches no data folder and no journal.
+    ///
+    /// **Order** The owner calls it, never a task of the cluster, also after `boot` has failed.
+    /// Afterwards nothing of the cluster may be used.
+    package func shutDown() {
+        guard !simulation.isShutDown else { return }
+        store.close()
+        etcdGroup?.close()
+        for machine in machines { machine.files.journal = nil }
+        simulation.shutDown()
     }
 }
 

@@ -11,10 +11,10 @@ import Simulation
 /// cluster and can be reached only when real sockets are open.
 package final class ClusterWebhooks: WebhookTransport {
     private let simulation: Simulation
-    private let cluster: WeakCluster
+    private let cluster: Cluster
     private let outside: Confined<(any WebhookTransport)?>
 
-    init(cluster: WeakCluster, simulation: Simulation) {
+    init(cluster: Cluster, simulation: Simulation) {
         (self.cluster, self.simulation) = (cluster, simulation)
         outside = Confined(simulation, nil)
     }
@@ -58,7 +58,7 @@ package final class ClusterWebhooks: WebhookTransport {
         of service: WebhookTarget.Service
     ) throws(WebhookFailure) -> PodNetwork.Endpoint {
         let resource = GroupVersionResource(group: "", version: "v1", resource: "services")
-        guard let server = cluster.value?.apiServer,
+        guard let server = cluster.apiServer,
             let found = server.registry.cached(
                 resource, namespace: service.namespace, name: service.name)
         else { throw WebhookFailure("service \(GoText.quoted(service.name)) not found") }
@@ -72,9 +72,7 @@ package final class ClusterWebhooks: WebhookTransport {
         _ body: [UInt8], _ endpoint: PodNetwork.Endpoint, _ serverName: String,
         _ target: WebhookTarget
     ) async throws(WebhookFailure) -> [UInt8] {
-        guard let host = cluster.value?.controlPlane.network else {
-            throw WebhookFailure("context canceled")
-        }
+        let host = cluster.controlPlane.network
         let connection: Connection
         do { connection = try await host.connect(to: endpoint) } catch {
             throw WebhookFailure("dial tcp \(endpoint): connect: \(error.text.lowercased())")

@@ -11,12 +11,11 @@ import Userland
 /// kubectl as a program on the master or in a container, using that machine's files, network and
 /// terminal.
 package struct KubectlProgram: Program {
-    private let cluster: WeakCluster
+    private let cluster: Cluster
 
-    package init(cluster: Cluster) { self.cluster = WeakCluster(cluster) }
+    package init(cluster: Cluster) { self.cluster = cluster }
 
     package func run(_ process: Process) async -> Int32 {
-        guard let cluster = cluster.value else { return 1 }
         let environment = Self.environment(cluster, process, variables: process.variables)
         return await KubectlCommand.run(Array(process.arguments.dropFirst()), in: environment)
     }

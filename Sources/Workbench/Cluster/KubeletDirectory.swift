@@ -7,7 +7,7 @@ import Simulation
 
 /// Connects the API server to kubelets, over the network to port 10250 of each node.
 struct KubeletDirectory: KubeletConnection {
-    let cluster: WeakCluster
+    let cluster: Cluster
     let simulation: Simulation
 
     func dial(node: String) async throws(Status) {
@@ -51,10 +51,7 @@ struct KubeletDirectory: KubeletConnection {
     func proxy(
         _ request: APIRequest, to backend: ProxyBackend
     ) async throws(Status) -> APIResponse {
-        guard let cluster = cluster.value else {
-            throw .serviceUnavailable("error trying to reach service: EOF")
-        }
-        return try await BackendProxy(
+        try await BackendProxy(
             simulation: simulation, network: cluster.controlPlane.network,
             kubeletClient: cluster.pki.apiServerKubeletClient.chain,
             frontProxyClient: cluster.pki.frontProxyClient.chain
@@ -91,7 +88,7 @@ struct KubeletDirectory: KubeletConnection {
 
     /// The kubelet, after the way to it.
     func kubelet(of name: String) async throws(UnreachableKubelet) -> KubeletProcess {
-        guard let cluster = cluster.value, let node = cluster.node(name) else {
+        guard let node = cluster.node(name) else {
             throw UnreachableKubelet(unknown: name)
         }
         let endpoint = PodNetwork.Endpoint(node.plan.address, Node.kubeletPort)

@@ -31,11 +31,11 @@ enum SystemPrograms {
     static func catalog(of cluster: Cluster) -> ProgramCatalog {
         var catalog = common
         for (name, body) in bodies {
-            catalog[name] = ComponentProgram(cluster: WeakCluster(cluster), body: body)
+            catalog[name] = ComponentProgram(cluster: cluster, body: body)
         }
         for addOn in AddOns.all {
             for (name, body) in addOn.programs {
-                catalog[name] = ComponentProgram(cluster: WeakCluster(cluster)) {
+                catalog[name] = ComponentProgram(cluster: cluster) {
                     try await body(
                         AddOnContainer($1, client: inClusterClient($0, $1, direct: false)))
                 }
@@ -117,7 +117,7 @@ enum SystemPrograms {
         let server = APIServerProcess(
             simulation: cluster.simulation, store: cluster.etcd, configuration: configuration,
             kubelets: KubeletDirectory(
-                cluster: WeakCluster(cluster), simulation: cluster.simulation),
+                cluster: cluster, simulation: cluster.simulation),
             webhooks: cluster.webhooks)
         await withTaskGroup(of: Void.self) { group in
             group.addTask { await server.run() }
@@ -244,14 +244,13 @@ enum SystemPrograms {
 
 /// Runs one component as a container's program.
 private struct ComponentProgram: Program {
-    let cluster: WeakCluster
+    let cluster: Cluster
     let body: Body
 
     /// **Throws** what keeps the component from starting.
     typealias Body = @Sendable (Cluster, Process) async throws -> Void
 
     func run(_ process: Process) async -> Int32 {
-        guard let cluster = cluster.value else { return 1 }
         process.endOnRequest()
         do {
             try await Klog.$output.withValue(process.log) { try await body(cluster, process) }
@@ -262,13 +261,6 @@ private struct ComponentProgram: Program {
         }
         return 0
     }
-}
-
-/// A weak reference to a cluster, so that its own components do not keep it alive.
-struct WeakCluster: Sendable {
-    weak let value: Cluster?
-
-    init(_ cluster: Cluster) { value = cluster }
 }
 
 /// Adds the token that the kubelet keeps fresh in a pod's files.

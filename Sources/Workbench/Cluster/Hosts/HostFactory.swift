@@ -49,7 +49,7 @@ struct HostFactory {
             ] + Self.programs.keys.sorted())
         containerPrograms = SystemPrograms.catalog(of: cluster)
         for (name, make) in Self.programs {
-            hostPrograms[name] = HostProgram(cluster: WeakCluster(cluster), make: make)
+            hostPrograms[name] = HostProgram(cluster: cluster, make: make)
         }
         for (name, program) in CNIPlugins.programs(calico: try calico()) {
             // The prefix keeps the plugin `bridge` apart from bridge(8).
@@ -84,8 +84,8 @@ struct HostFactory {
     /// Calico's plugin annotates pods under its own identity.
     private func calico() throws -> CalicoPlugin {
         let chain = try cluster.pki.authority.issue(commonName: "calico-cni", for: .client).chain
-        return CalicoPlugin(ipam: ipam) { [cluster = WeakCluster(cluster)] sandbox in
-            guard let cluster = cluster.value, let host = sandbox.network.host else { return }
+        return CalicoPlugin(ipam: ipam) { [cluster] sandbox in
+            guard let host = sandbox.network.host else { return }
             let client = KubeClient(
                 transport: cluster.transport(from: host, certificateChain: chain),
                 simulation: cluster.simulation, userAgent: "calico-cni/v3.25.0")
@@ -98,13 +98,11 @@ struct HostFactory {
 private struct HostProgram: Program {
     typealias Maker = @Sendable (Cluster, ClusterNode) -> any Program
 
-    let cluster: WeakCluster
+    let cluster: Cluster
     let make: Maker
 
     func run(_ process: Process) async -> Int32 {
-        guard let cluster = cluster.value, let node = cluster.node(process.machine.hostname) else {
-            return 1
-        }
+        guard let node = cluster.node(process.machine.hostname) else { return 1 }
         return await make(cluster, node).run(process)
     }
 }
