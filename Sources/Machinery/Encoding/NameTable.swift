@@ -30,6 +30,13 @@ package struct NameTable<Value> {
     @inlinable package var names: [String] { slots.compactMap { $0.hash == 0 ? nil : $0.name } }
     @inlinable package var values: [Value] { slots.compactMap { $0.value } }
 
+    /// Whether one table is a copy of the other, and neither was changed since. O(1).
+    @inlinable package func sharesStorage(with other: NameTable) -> Bool {
+        slots.withUnsafeBufferPointer { own in
+            other.slots.withUnsafeBufferPointer { own.baseAddress == $0.baseAddress }
+        }
+    }
+
     /// The value called `name`; assigning nil removes it.
     @inlinable package subscript(name: String) -> Value? {
         get {

@@ -1,0 +1,111 @@
+import Encoding
+
+/// Follows how a file system differs from the files that it began with, for storing on a real disk.
+///
+/// ```
+///   base    /etc/hosts  /etc/motd  /bin/ls            the overlay's records
+///   now     /etc/hosts*            /bin/ls  /srv/a    /etc/hosts: file   /etc/motd: absent   /srv/a: file
+/// ```
+/// `FileSystem.restore` applies the records, also to another base. The overlay reads nodes directly,
+/// so no journal counts it as a reader. It does not look into mounts.
+///
+/// **Invariants**
+/// 1. A path has a record only if its content, mode or owner is not that of the base.
+/// 2. `update` visits only the directories that were written to since the last call.
+package struct FileOverlay: Sendable {
+    /// One step from the records of the last update to those of now.
+    package enum Edit: Sendable {
+        /// Drops the records of a path and of all below it.
+        case dropTree(String)
+        /// Drops the record of a path.
+        case drop(String)
+        /// Sets the record of a path; `earlier` is the one that it replaces.
+        case set(String, FileRecord, earlier: FileRecord?)
+    }
+
+    private let base: FileNode
+    private let volatile: Set<String>
+    private let mirror: String?
+    private var last: FileNode
+    private var changeCount: Int?
+
+    /// An overlay without records; the present files of `base` are its base.
+    ///
+    /// It leaves out the `volatile` directories, and the `OutsideFile`s below `mirror`.
+    package init(base: FileSystem, volatile: Set<String> = [], mirror: String? = nil) {
+        (self.base, last) = (base.rootNode, base.rootNode)
+        (self.volatile, self.mirror) = (volatile, mirror)
+    }
+
+    /// Whether `files` is unchanged since the last `update` or `accept`. O(1).
+    package func isCurrent(with files: FileSystem) -> Bool { changeCount == files.changeCount }
+
+    /// Takes the present state of `files` as stored, as after a `restore`.
+    package mutating func accept(_ files: FileSystem) {
+        last = files.rootNode
+        changeCount = files.changeCount
+    }
+
+    /// Returns the edits that bring the records up to date with `files`.
+    package mutating func update(to files: FileSystem) -> [Edit] {
+        var edits: [Edit] = []
+        compare(Place(path: "/", base: base, last: last, now: files.rootNode), &edits)
+        accept(files)
+        return edits
+    }
+
+    /// One path in the three trees.
+    private struct Place {
+        var path: String
+        var base: FileNode?
+        var last: FileNode?
+        var now: FileNode?
+        var isMirrored = false
+
+        /// The record that the path has while `node` is there.
+        func record(of node: FileNode?) -> FileRecord? {
+            if isMirrored, node?.isFromOutside == true { return nil }
+            let record = FileRecord(node)
+            return record.matches(FileRecord(base)) ? nil : record
+        }
+    }
+
+    private func compare(_ place: Place, _ edits: inout [Edit]) {
+        let (last, now) = (place.last?.entries, place.now?.entries)
+        guard (last == nil) == (now == nil) else {
+            edits.append(.dropTree(place.path))
+            var fresh = place
+            fresh.last = place.base
+            return describe(fresh, &edits)
+        }
+        let (earlier, record) = (place.record(of: place.last), place.record(of: place.now))
+        if record != earlier {
+            edits.append(record.map { .set(place.path, $0, earlier: earlier) } ?? .drop(place.path))
+        }
+        guard let last, let now, !now.sharesStorage(with: last) else { return }
+        for entry in entries(of: place) { compare(entry, &edits) }
+    }
+
+    /// Sets the records of a tree that has none.
+    private func describe(_ place: Place, _ edits: inout [Edit]) {
+        if let record = place.record(of: place.now) {
+            edits.append(.set(place.path, record, earlier: nil))
+        }
+        guard place.now?.entries != nil else { return }
+        for entry in entries(of: place) { describe(entry, &edits) }
+    }
+
+    /// The entries that the directory has now or had last, in no particular order.
+    private func entries(of place: Place) -> [Place] {
+        guard let now = place.now?.entries else { return [] }
+        let (base, last) = (place.base?.entries, place.last?.entries)
+        let gone = (last?.names ?? []).filter { now[$0] == nil }
+        return (now.names + gone).compactMap { name in
+            let path = Path.join(place.path, name)
+            if volatile.contains(path) { return nil }
+            return Place(
+                path: path, base: base?[name], last: last?[name], now: now[name],
+                isMirrored: place.isMirrored || place.path == mirror)
+        }
+    }
+}
