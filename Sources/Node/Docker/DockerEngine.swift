@@ -36,6 +36,9 @@ package final class DockerEngine: Sendable {
         runtime = NodeRuntime(host.simulation, configuration)
     }
 
+    /// The images that were built, loaded or pulled here.
+    package var images: any ImageStore { runtime }
+
     /// Ends all containers, as a loss of power does.
     package func halt() { runtime.halt() }
 

@@ -12,6 +12,8 @@ package struct Image: Sendable {
     package var config: Config
     /// Shared by all containers of the image; each copies what it changes.
     package var files: FileSystem
+    /// The built-in image that this one is, or was made from.
+    package var base: ImageReference?
 
     /// The image's defaults for its containers, such as entrypoint, environment and user.
     package struct Config: Sendable {

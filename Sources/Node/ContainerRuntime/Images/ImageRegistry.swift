@@ -1,11 +1,15 @@
 package import Simulation
 
 /// Simulates all image registries: the images of a source, and those that were registered or pushed.
-package final class ImageRegistry: Sendable {
+package final class ImageRegistry: ImageStore {
     private let simulation: Simulation
     private struct State {
         /// Repository to its images by tag.
         var repositories: [String: [String: Image]] = [:]
+        /// The images of `repositories` that are built in, and those that users have added.
+        var registered: [ImageReference: Image] = [:]
+        var stored: [ImageReference: Image] = [:]
+        var changeCount = 0
         var source: (any ImageSource)?
         var isReachable = true
         /// Images that were requested but not found since the last `takeMissed`.
@@ -19,14 +23,33 @@ package final class ImageRegistry: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// Offers an image under its own name and under further tags.
+    /// Offers a built-in image under its own name and under further tags.
     package func register(_ image: Image, tags: [String] = []) {
         for tag in [image.reference.tag] + tags {
             var tagged = image
             tagged.reference.tag = tag
+            tagged.base = tagged.reference
             state.value.repositories[image.reference.repository, default: [:]][tag] = tagged
+            state.value.registered[tagged.reference] = tagged
         }
     }
+
+    /// Offers the files and the configuration of `model` under another name.
+    package func add(_ name: ImageReference, like model: Image) {
+        var image = Image(
+            name, sizeBytes: model.sizeBytes, config: model.config, files: model.files)
+        image.base = model.base
+        store(image, under: name)
+    }
+
+    package func store(_ image: Image, under name: ImageReference) {
+        state.value.repositories[name.repository, default: [:]][name.tag] = image
+        state.value.stored[name] = image
+        state.value.changeCount += 1
+    }
+
+    package var storedImages: [ImageReference: Image] { state.value.stored }
+    package var imageChangeCount: Int { state.value.changeCount }
 
     /// Offers the images of `source`.
     package func use(_ source: any ImageSource) { state.value.source = source }
@@ -39,7 +62,7 @@ package final class ImageRegistry: Sendable {
                 "denied: requested access to the resource is denied; tag the image with a name of your own"
             )
         }
-        register(image)
+        store(image, under: image.reference)
     }
 
     /// The repositories that can be pulled and their tags, both sorted by name.
@@ -67,7 +90,15 @@ package final class ImageRegistry: Sendable {
             reference.digest == nil
             ? tags?[reference.tag]
             : tags?.sorted { $0.key < $1.key }.first { $0.value.digest == reference.digest }?.value
-        return own ?? state.value.source?.image(reference)
+        return own ?? builtInImage(reference)
+    }
+
+    /// The image that Kubarium has under this name, whatever users have added.
+    package func builtInImage(_ reference: ImageReference) -> Image? {
+        if let image = state.value.registered[reference] { return image }
+        var image = state.value.source?.image(reference)
+        image?.base = reference
+        return image
     }
 
     /// Downloads an image, which takes as long as its size needs; only asks for its digest if the

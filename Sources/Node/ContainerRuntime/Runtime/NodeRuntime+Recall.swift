@@ -54,14 +54,12 @@ extension NodeRuntime {
         enter(sandbox, containers.compactMap { recalled($0, config.uid, sandboxID) })
     }
 
-    /// Nil for one whose image no registry has.
+    /// Nil for one whose image neither the node nor a registry has.
     private func recalled(
         _ container: RecalledContainer, _ podUID: String, _ sandboxID: String
     ) -> Container? {
-        preload(container.image)
-        guard let reference = ImageReference(container.image),
-            let image = configuration.registry.image(reference)
-        else { return nil }
+        if image(container.image) == nil { preload(container.image) }
+        guard let image = image(container.image) else { return nil }
         var status = CRI.ContainerStatus(
             id: container.id, sandboxID: sandboxID, podUID: podUID, name: container.name,
             attempt: container.attempt, state: .exited,

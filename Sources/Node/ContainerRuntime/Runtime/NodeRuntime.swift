@@ -16,7 +16,7 @@ import Userland
 /// 1. A sandbox is never removed before its containers.
 /// 2. A container writes to its own copy of the files; images never change.
 /// 3. The runtime outlives the kubelet: a restarted kubelet finds the containers unchanged.
-package final class NodeRuntime: RuntimeService, Sendable {
+package final class NodeRuntime: RuntimeService, ImageStore {
     /// The node's resources that the runtime uses, such as registry, programs, network and
     /// hardware.
     package struct Configuration: Sendable {
@@ -80,7 +80,10 @@ package final class NodeRuntime: RuntimeService, Sendable {
         var sandboxes = NameTable<Sandbox>()
         var containers = NameTable<Container>()
         var pods: [String: PodIndex] = [:]
-        var images: [ImageReference: Image] = [:] { didSet { imageList = nil } }
+        var images: [ImageReference: Image] = [:] {
+            didSet { (imageList, imageChangeCount) = (nil, imageChangeCount + 1) }
+        }
+        var imageChangeCount = 0
         /// What `images()` answered last; the kubelet asks for each report of the node's status.
         var imageList: [CRI.ImageStatus]?
         var isServing = true
@@ -392,7 +395,14 @@ package final class NodeRuntime: RuntimeService, Sendable {
     }
 
     /// Puts an image on the node that was built or loaded there.
-    package func store(_ image: Image) { state.value.images[image.reference] = image }
+    package func store(_ image: Image) { store(image, under: image.reference) }
+
+    package func store(_ image: Image, under name: ImageReference) {
+        state.value.images[name] = image
+    }
+
+    package var storedImages: [ImageReference: Image] { state.value.images }
+    package var imageChangeCount: Int { state.value.imageChangeCount }
 
     /// The image of this name, if the node has it.
     package func image(_ name: String) -> Image? {
