@@ -203,7 +203,7 @@ let workbench: [Target] =
             "Proxy", "Scheduler", "Simulation", "Userland",
             "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
             "CMalloc", "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
-            "UserFiles",
+            "UserFiles", "CSQLite", grdb,
         ], tests: ["ManifestFuzz"])
     + component(
         "Gateway", in: "Workbench",

@@ -74,7 +74,7 @@ struct HostPathDriver: Sendable {
         case "DeleteSnapshot": try? files.removeAll(directory("snapshots", request["snapshot_id"]))
         case "ControllerExpandVolume": _ = try existing("volumes", request["volume_id"])
         case "ControllerPublishVolume":
-            // The directory is missing after a restart of a kept cluster, whose machines have new disks.
+            // The directory is missing after a restart with `--store`, which keeps no files.
             try create(directory("volumes", request["volume_id"]), from: nil)
             return [
                 "publish_context": ["server": .string(container.process.flag("address").last ?? "")]

@@ -27,6 +27,43 @@ struct AddOnInstaller: Sendable {
         }
     }
 
+    /// Like `install`, for a kept cluster; then waits for its pods. Both get a limited time.
+    ///
+    /// A learner may have left the control plane broken, and needs a prompt to repair it. So this
+    /// throws only if etcd cannot write; any other failure becomes a note for the user.
+    func resume(since boot: SimulatedInstant) async throws {
+        if let problem = await failure(within: Defaults.recallLimit, of: { try await install() }) {
+            try checkStore()
+            let skipped = cluster.topology.addOns.isEmpty ? "" : "; --addons has no effect"
+            guard cluster.apiServer == nil else {
+                return cluster.addStartNote("the cluster is not whole: \(problem)\(skipped)")
+            }
+            return cluster.addStartNote(
+                "the API server has not started\(skipped); on the master, look at `crictl ps -a`, "
+                    + "`systemctl status kubelet` and \(StaticPods.directory)")
+        }
+        try? await waitForRecalled(since: boot)
+        try checkStore()
+    }
+
+    /// Why `work` has not succeeded within `limit`; nil if it has.
+    private func failure(
+        within limit: Duration, of work: @escaping @Sendable () async throws -> Void
+    ) async -> String? {
+        await withTaskGroup(of: String?.self) { group in
+            group.addTask {
+                do { try await work() } catch { return "\(error)" }
+                return nil
+            }
+            group.addTask {
+                try? await cluster.simulation.sleep(for: limit)
+                return "the control plane does not answer"
+            }
+            defer { group.cancelAll() }
+            return await group.next() ?? nil
+        }
+    }
+
     /// A kubelet may not give itself a role; kubeadm does, with the first node.
     private func markControlPlane(_ client: KubeClient) async throws {
         let labels: Value = [
@@ -105,7 +142,7 @@ struct AddOnInstaller: Sendable {
     ///
     /// Until then, pod statuses are from the previous run. The wait is limited because a cluster
     /// that a learner has changed may never become fully ready.
-    func waitForRecalled(since boot: SimulatedInstant) async throws {
+    private func waitForRecalled(since boot: SimulatedInstant) async throws {
         let client = cluster.client("admin", userAgent: "kubeadm/v1.36.2")
         let end = cluster.simulation.now.advanced(by: Defaults.recallLimit)
         while cluster.simulation.now < end {

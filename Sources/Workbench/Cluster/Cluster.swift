@@ -47,6 +47,9 @@ package final class Cluster: Sendable {
     /// Those that run in pods.
     let podEtcds: PodEtcds
     private let webhookSlot: Confined<ClusterWebhooks?>
+    private let directory: String?
+    private let diskSlot: Confined<KeptDisks?>
+    private let notes: Confined<[String]>
 
     /// Builds everything and starts nothing.
     ///
@@ -68,6 +71,8 @@ package final class Cluster: Sendable {
         if let refusal = Self.refusal(of: topology, storage) { throw ClusterError(refusal) }
         etcdGroup = try EtcdGroup(topology, network, directory: storage.directory)
         webhookSlot = Confined(simulation, nil)
+        directory = storage.directory
+        (diskSlot, notes) = (Confined(simulation, nil), Confined(simulation, []))
         do {
             // Beside a group it is only a place holder.
             store = try EtcdMember(
@@ -137,6 +142,15 @@ package final class Cluster: Sendable {
 
     var isOnExternalStore: Bool { external != nil }
 
+    /// Whether a data folder keeps the machines' files.
+    package var keepsDisks: Bool { directory != nil }
+
+    /// Nil without a data folder, and before `boot`.
+    var disks: KeptDisks? {
+        get { diskSlot.value }
+        set { diskSlot.value = newValue }
+    }
+
     /// The machines that the cluster starts with.
     package var nodes: [ClusterNode] { Array(hosts.value.prefix(topology.nodes.count)) }
 
@@ -199,15 +213,28 @@ package final class Cluster: Sendable {
     package typealias BootProgress = @Sendable (_ done: Int, _ total: Int) -> Void
 
     /// Starts all nodes and drives the simulation until the cluster is up: every node Ready and
-    /// everything in kube-system Running. A kept cluster only gets a minute for that.
+    /// everything in kube-system Running. A kept cluster only gets a minute for that, and starts
+    /// even if its control plane does not (`startNotes`).
     ///
-    /// **Throws** if that has not come true after ten minutes of the cluster's time.
+    /// **Order** The files that the machines have now count as those of a fresh cluster; a data folder
+    /// adds its own to them.
+    ///
+    /// **Throws** if a new cluster is not up after ten minutes of its time, or if the storage cannot
+    /// be used.
     package func boot(onProgress: @escaping BootProgress = { _, _ in }) throws(ClusterError) {
         onProgress(0, 1)
         defer { onProgress(1, 1) }
+        if let directory { try restoreDisks(from: directory) }
+        if external != nil {
+            addStartNote(
+                "--store keeps only the cluster's objects; volumes, the machines' files and your "
+                    + "own images are lost at exit (--data-dir keeps them)")
+        }
         let reboot = Reboot(cluster: self)
         try etcdGroup?.start()
-        let (boot, isReboot) = (simulation.now, reboot.recallPods(try reboot.keptPods()))
+        let (boot, hasPods) = (simulation.now, reboot.recallPods(try reboot.keptPods()))
+        // Kept files may stop the control plane, even if no pod of it is recorded any more.
+        let isReboot = hasPods || disks?.hasChangedFiles == true
         try outside.start()
         if let external {
             simulation.spawn("world record") { [simulation] in
@@ -218,14 +245,19 @@ package final class Cluster: Sendable {
         let installer = AddOnInstaller(cluster: self, onProgress: onProgress)
         do {
             try simulation.run(limit: Defaults.bootLimit * 2) {
+                guard !isReboot else { return try await installer.resume(since: boot) }
                 try await installer.install()
-                guard !isReboot else { return try await installer.waitForRecalled(since: boot) }
                 try await installer.waitUntilUp()
             }
         } catch { throw ClusterError("the cluster did not come up: \(error)") }
     }
 
-    /// Releases the data folder, and ends the simulation so that all can be freed.
+    /// Sentences that the user should read after `boot`: what is not kept, or has not come up.
+    package var startNotes: [String] { notes.value }
+
+    func addStartNote(_ note: String) { notes.value.append(note) }
+
+    /// Saves the disks, releases the data folder, and ends the simulation so that all can be freed.
     ///
     /// What the ending programs do reaches no data folder and no journal.
     ///
@@ -233,6 +265,8 @@ package final class Cluster: Sendable {
     /// Afterwards nothing of the cluster may be used.
     package func shutDown() {
         guard !simulation.isShutDown else { return }
+        _ = saveDisks()
+        disks?.close()
         store.close()
         etcdGroup?.close()
         for machine in machines { machine.files.journal = nil }

@@ -17,6 +17,10 @@ enum Defaults {
     static let rebootTime: Duration = .seconds(30)
     /// How long a cluster that comes up again waits for its pods.
     static let recallLimit: Duration = .seconds(60)
+    /// **Unit**: bytes; a data folder stores files in blocks, and writes only those that change.
+    static let keptBlockBytes = 32 << 10
+    /// The directory of the master that `--workspace` mirrors.
+    static let home = "/root"
     /// How long `kubeadm join` waits for the kubelet's certificate.
     static let joinLimit: Duration = .minutes(4)
     /// **Unit**: bytes. `LargeHeap` prepares a quarter of the machine's memory, but at most this.

@@ -11,11 +11,8 @@ package import Simulation
 ///                                                  │
 ///           kubelets: new sandboxes, containers once more, RESTARTS + 1, same pods
 /// ```
-/// On real machines the container runtime finds its containers on its own disk. Only etcd's disk is
-/// kept here, so the runtimes are told what the pods' last statuses say.
-///
-/// Differs: only etcd's disk survives a cluster restart; logs and the files of hosts, containers
-/// and `emptyDir` volumes do not.
+/// On real machines the container runtime finds its containers on its own disk. Here the runtimes are
+/// told what the pods' last statuses say. `KeptDisks` restores the machines' files and images.
 struct Reboot {
     let cluster: Cluster
 

@@ -60,7 +60,8 @@ struct MasterHost {
         (catalog["ssh"], catalog["scp"]) = (SSHProgram(login: login), SCPProgram(login: login))
         let node = cluster.controlPlane
         do throws(FileError) {
-            try login.prepare(node)
+            // A data folder would keep what a first login lays out, and so hide a later release's.
+            for host in cluster.keepsDisks ? cluster.machines : [node] { try login.prepare(host) }
             try node.files.put("/root/.bashrc", bashrc)
         } catch { throw ClusterError("cannot lay out the master's programs: \(error.text)") }
         return node.machine.with(programs: catalog)

@@ -33,6 +33,8 @@ extension ServeCommand {
                 simulation: simulation, topology: topology, storage: storage)
             let bar = ProgressBar("start")
             try cluster.boot { bar.show($0, of: $1) }
+            cluster.startNotes.forEach(Self.warn)
+            cluster.onSaveFailure(Self.warn)
             simulation.onEndlessWork { work in
                 print("kubarium: \(work)")
                 fflush(nil)
@@ -53,6 +55,7 @@ extension ServeCommand {
                 if let served { print(served.announcement) }
                 fflush(nil)
             }
+            if let problem = cluster.saveDisks() { throw Failure(problem, code: 1) }
             throw ExitCode(code)
         } catch let error as GatewayError {
             throw Failure(error.description, code: 1)
@@ -61,6 +64,10 @@ extension ServeCommand {
         } catch let error as PKIError {
             throw Failure(error.description, code: 1)
         }
+    }
+
+    @Sendable private static func warn(_ sentence: String) {
+        try? FileHandle.standardError.write(contentsOf: Data("kubarium: \(sentence)\n".utf8))
     }
 
     private func tokens() throws(Failure) -> String? {

@@ -73,6 +73,9 @@ package final class ClusterNode: Sendable {
         return engine
     }
 
+    /// Nil until `docker` has run.
+    var startedDocker: DockerEngine? { state.value.docker }
+
     /// Whether `docker` has the image on this machine; the kubelet cannot use it from there.
     package func hasDockerImage(_ name: String) -> Bool {
         state.value.docker?.hasImage(name) ?? false

@@ -64,7 +64,7 @@ struct HostFiles {
 
     private func writeControlPlane(to files: FileSystem) throws(FileError) {
         for (file, yaml) in StaticPods.manifests(topology) {
-            try files.put("/etc/kubernetes/manifests/" + file, yaml, mode: 0o600)
+            try files.put("\(StaticPods.directory)/\(file)", yaml, mode: 0o600)
         }
         if let tokens = topology.tokenFile {
             try files.put(StaticPods.tokenFile, tokens, mode: 0o600)

@@ -13,8 +13,7 @@ import Userland
 /// The token proves to the machine that `cluster-info` is the cluster's, and to the cluster that the
 /// kubelet may have a certificate (`KubeletCredentials`).
 ///
-/// Differs: `kubeadm join` and `kubeadm reset` work on workers only. `--data-dir` keeps no files of
-/// hosts, so a joined machine must join again after a restart.
+/// Differs: `kubeadm join` and `kubeadm reset` work on workers only.
 extension KubeadmProgram {
     func join(_ arguments: [String], _ call: Call) async throws {
         if arguments.contains("--control-plane") {

@@ -4,6 +4,8 @@ import PodNetwork
 
 /// The control plane's pods, as kubeadm writes them to `/etc/kubernetes/manifests`.
 enum StaticPods {
+    static let directory = "/etc/kubernetes/manifests"
+
     /// File names and texts; the kubelet of the control plane runs what it finds.
     static func manifests(_ topology: Topology) -> [(file: String, yaml: String)] {
         components(topology).map { ($0.name + ".yaml", $0.yaml()) }
@@ -21,8 +23,7 @@ enum StaticPods {
     }
 
     private static func etcd(_ address: String, _ topology: Topology) -> String {
-        let quota = topology.etcdQuotaBytes.map { ["--quota-backend-bytes=\($0)"] } ?? []
-        return pod(
+        pod(
             component: "etcd", image: "registry.k8s.io/etcd:3.6.8-0", cpu: "100m", memory: "100Mi",
             annotation: "kubeadm.kubernetes.io/etcd.advertise-client-urls: https://\(address):2379",
             command: [
@@ -31,7 +32,9 @@ enum StaticPods {
                 "--data-dir=/var/lib/etcd", "--key-file=/etc/kubernetes/pki/etcd/server.key",
                 "--listen-client-urls=https://127.0.0.1:2379,https://\(address):2379",
                 "--name=\(topology.controlPlane.name)",
-            ] + quota + ["--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt"],
+            ] + chosenFlags(ofEtcd: topology) + [
+                "--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt"
+            ],
             mounts: [("etcd-data", "/var/lib/etcd"), ("etcd-certs", "/etc/kubernetes/pki/etcd")])
     }
 
@@ -41,7 +44,7 @@ enum StaticPods {
             image: "registry.k8s.io/kube-apiserver:\(topology.kubernetesVersion)", cpu: "250m",
             annotation: "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: "
                 + "\(address):\(topology.apiPort)",
-            command: chosenFlags(
+            command: withChosenFlags(
                 topology,
                 in: [
                     "kube-apiserver", "--advertise-address=\(address)", "--allow-privileged=true",
@@ -62,8 +65,23 @@ enum StaticPods {
     /// Where the API server finds the tokens that somebody has chosen.
     static let tokenFile = "/etc/kubernetes/pki/tokens.csv"
 
+    /// The flags that the pods have because of options on Kubarium's command line.
+    static func chosenFlags(_ topology: Topology) -> [(component: String, flag: String)] {
+        (topology.etcdHosts.isEmpty ? chosenFlags(ofEtcd: topology) : []).map { ("etcd", $0) }
+            + chosenFlags(ofAPIServer: topology).map { ("kube-apiserver", $0) }
+    }
+
     /// Puts the flags that somebody has chosen in their place: kubeadm sorts flags by name.
-    private static func chosenFlags(_ topology: Topology, in command: [String]) -> [String] {
+    private static func withChosenFlags(_ topology: Topology, in command: [String]) -> [String] {
+        let all = command.dropFirst() + chosenFlags(ofAPIServer: topology)
+        return Array(command.prefix(1)) + all.sorted()
+    }
+
+    private static func chosenFlags(ofEtcd topology: Topology) -> [String] {
+        topology.etcdQuotaBytes.map { ["--quota-backend-bytes=\($0)"] } ?? []
+    }
+
+    private static func chosenFlags(ofAPIServer topology: Topology) -> [String] {
         var flags: [String] = []
         for (name, plugins) in [
             ("disable", topology.disableAdmissionPlugins),
@@ -72,8 +90,7 @@ enum StaticPods {
             flags.append("--\(name)-admission-plugins=\(plugins.joined(separator: ","))")
         }
         if topology.tokenFile != nil { flags.append("--token-auth-file=\(tokenFile)") }
-        let all = command.dropFirst() + flags
-        return Array(command.prefix(1)) + all.sorted()
+        return flags
     }
 
     private static func controllerManager(_ topology: Topology) -> String {

@@ -1,0 +1,134 @@
+import ContainerRuntime
+import Docker
+import Machine
+import Simulation
+
+/// Keeps the machines' files and the images in a data folder; volumes are files of machines.
+///
+/// ```
+///   start:   what a fresh cluster lays out  +  the rows of machines.db  ──▶  the machines
+///   later:   what has changed since the last save  ──▶  one commit
+/// ```
+/// Only differences are stored, so a later release brings its own programs, and the rows of a machine
+/// that `--nodes` leaves out wait for its return.
+///
+/// **Invariants**
+/// 1. A save is one moment of the whole cluster: it runs between two jobs, and is one commit.
+/// 2. A save takes no simulated time, draws no random number, and counts as no read of a file.
+///
+/// Differs: a restart on `--data-dir` loses `emptyDir` volumes, the logs of containers and services,
+/// and the containers of `docker`; a real reboot keeps them.
+final class KeptDisks: Sendable {
+    private struct State {
+        /// In the order of `machines`.
+        var overlays: [FileOverlay] = []
+        var images: KeptImages?
+        var hasChangedFiles = false
+        /// `changeCount` at the last checkpoint.
+        var seenChanges: Int?
+        var hasFailed = false
+        var onFailure: (@Sendable (String) -> Void)?
+    }
+
+    /// What a reboot empties: the kernel's directories and tmpfs, the sockets of CSI drivers, and the
+    /// addresses of sandboxes that are gone.
+    private static let volatile: Set = [
+        "/dev", "/proc", "/run", "/sys", "/var/run", "/var/lib/kubelet/plugins_registry",
+        "/var/lib/cni/networks",
+    ]
+    private static let registryName = "the registry"
+
+    private let file: DiskFile
+    private let machines: [ClusterNode]
+    private let registry: ImageRegistry
+    private let state: Confined<State>
+
+    /// Opens the file in `directory`, and adds what it holds to the fresh machines and the registry.
+    ///
+    /// **Throws** a sentence that names the file if it cannot be used.
+    init(directory: String, _ cluster: Cluster) throws(ClusterError) {
+        file = try DiskFile(directory: directory)
+        (machines, registry) = (cluster.machines, cluster.images)
+        state = Confined(cluster.simulation, State())
+        try file.load { rows in
+            var images = try KeptImages(rows, registry: registry, cluster.simulation)
+            for node in machines {
+                var overlay = FileOverlay(
+                    base: node.files, volatile: Self.volatile, mirror: Defaults.home)
+                try node.files.restore(
+                    FileRows.records(in: rows[Self.store(of: node)] ?? []),
+                    on: node.machine.hardware.disk)
+                overlay.accept(node.files)
+                state.value.overlays.append(overlay)
+                if images.hasImages(of: Self.dockerName(on: node)) { _ = node.docker }
+            }
+            for (owner, store) in imageStores { try images.restore(store, of: owner, from: rows) }
+            state.value.images = images
+            state.value.hasChangedFiles = machines.contains { rows[Self.store(of: $0)] != nil }
+        }
+    }
+
+    /// Whether a machine has started with other files than those of a fresh cluster.
+    var hasChangedFiles: Bool { state.value.hasChangedFiles }
+
+    /// Writes what has changed since the last save.
+    ///
+    /// **Throws** a sentence; the next save then writes these changes, too.
+    func save() throws(ClusterError) {
+        // A copy, which becomes the state only after the commit.
+        var next = state.value
+        var edits: [DiskFile.Edit] = []
+        for (index, node) in machines.enumerated()
+        where !next.overlays[index].isCurrent(with: node.files) {
+            edits += FileRows.edits(
+                next.overlays[index].update(to: node.files), in: Self.store(of: node))
+        }
+        for (owner, store) in imageStores
+        where next.images?.isCurrent(with: store, of: owner) == false {
+            edits += next.images?.update(to: store, of: owner) ?? []
+        }
+        try file.commit(edits)
+        next.hasFailed = false
+        state.value = next
+    }
+
+    /// Saves if something has changed since the last call, and reports the first of several failures.
+    func checkpoint() {
+        let count = changeCount
+        guard exchange(&state.value.seenChanges, with: count) != count else { return }
+        do { try save() } catch {
+            guard !exchange(&state.value.hasFailed, with: true) else { return }
+            let report = state.value.onFailure
+            report?(error.description)
+        }
+    }
+
+    /// Sets who is told when `checkpoint` fails.
+    func onFailure(_ report: @escaping @Sendable (String) -> Void) {
+        state.value.onFailure = report
+    }
+
+    /// A number that grows with each change of a file or an image. O(machines).
+    private var changeCount: Int {
+        machines.reduce(registry.imageChangeCount) { count, node in
+            count + node.files.changeCount + node.runtime.imageChangeCount
+                + (node.startedDocker?.images.imageChangeCount ?? 0)
+        }
+    }
+
+    func close() { file.close() }
+
+    private var imageStores: [(owner: String, store: any ImageStore)] {
+        var stores: [(owner: String, store: any ImageStore)] = [(Self.registryName, registry)]
+        for node in machines {
+            stores.append(("containerd on \(node.plan.name)", node.runtime))
+            if let docker = node.startedDocker {
+                stores.append((Self.dockerName(on: node), docker.images))
+            }
+        }
+        return stores
+    }
+
+    private static func store(of node: ClusterNode) -> String { "files of \(node.plan.name)" }
+    private static func dockerName(on node: ClusterNode) -> String { "docker on \(node.plan.name)" }
+}

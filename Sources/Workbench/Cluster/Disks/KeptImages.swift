@@ -1,0 +1,133 @@
+import ContainerRuntime
+import Encoding
+import Machine
+import Simulation
+
+/// The images of the registry, of each node's runtime and of `docker`, as rows of a `DiskFile`.
+///
+/// A built-in image is stored by its name. The files of any other are a layer: their differences
+/// from the built-in image that it was made from. Images that share their files share the layer.
+struct KeptImages {
+    /// What the rows say about one `ImageStore`.
+    private struct Shelf {
+        /// The store's `imageChangeCount` at the last update.
+        var changeCount: Int?
+        /// The digests of the images that a fresh cluster has there; they need no row.
+        var preloaded: [ImageReference: String] = [:]
+        /// Each row's value and layer, by the image's name.
+        var rows: [String: (value: [UInt8], layer: Int?)] = [:]
+    }
+
+    private static let shelfPrefix = "images of "
+    private static func store(ofLayer number: Int) -> String { "layer \(number)" }
+
+    private let registry: ImageRegistry
+    private let simulation: Simulation
+    /// Also those of machines that this run does not have, so that their layers stay.
+    private var shelves: [String: Shelf] = [:]
+    /// The files of the layers that this run has restored or stored.
+    private var layers: [Int: FileSystem] = [:]
+
+    /// Reads which rows there are; changes no store.
+    init(
+        _ rows: [String: [DiskFile.Row]], registry: ImageRegistry, _ simulation: Simulation
+    ) throws {
+        (self.registry, self.simulation) = (registry, simulation)
+        for (store, rows) in rows where store.hasPrefix(Self.shelfPrefix) {
+            let owner = String(store.dropFirst(Self.shelfPrefix.count))
+            for row in rows {
+                let layer = try ImageRecord(wireBytes: row.value).own?.layer
+                shelves[owner, default: Shelf()].rows[row.name] = (row.value, layer)
+            }
+        }
+    }
+
+    /// Whether an image of `owner` is stored.
+    func hasImages(of owner: String) -> Bool { shelves[owner]?.rows.isEmpty == false }
+
+    /// Adds the stored images of `owner` to its fresh `store`.
+    mutating func restore(
+        _ store: any ImageStore, of owner: String, from rows: [String: [DiskFile.Row]]
+    ) throws {
+        shelves[owner, default: Shelf()].preloaded = store.storedImages.mapValues(\.digest)
+        for row in rows[Self.shelfPrefix + owner] ?? [] {
+            guard let name = ImageReference(row.name),
+                let image = try image(ImageRecord(wireBytes: row.value), rows)
+            else { continue }
+            store.store(image, under: name)
+        }
+        shelves[owner]?.changeCount = store.imageChangeCount
+    }
+
+    /// Nil for a built-in image that this release does not have.
+    private mutating func image(
+        _ record: ImageRecord, _ rows: [String: [DiskFile.Row]]
+    ) throws -> Image? {
+        var base = record.base.flatMap(registry.builtInImage)
+        guard let own = record.own else {
+            base?.reference = record.reference
+            return base
+        }
+        let files =
+            layers[own.layer] ?? FileSystem(copying: base?.files ?? FileSystem(simulation))
+        if layers.updateValue(files, forKey: own.layer) == nil {
+            try files.restore(FileRows.records(in: rows[Self.store(ofLayer: own.layer)] ?? []))
+        }
+        var image = Image(
+            record.reference, sizeBytes: own.sizeBytes, config: own.config, files: files)
+        (image.digest, image.base) = (own.digest, record.base)
+        return image
+    }
+
+    /// Whether `store` is unchanged since the last `update` or `restore`. O(1).
+    func isCurrent(with store: any ImageStore, of owner: String) -> Bool {
+        shelves[owner]?.changeCount == store.imageChangeCount
+    }
+
+    /// Returns the edits that bring the rows of `owner` up to date with its `store`.
+    mutating func update(to store: any ImageStore, of owner: String) -> [DiskFile.Edit] {
+        var edits: [DiskFile.Edit] = []
+        let (old, place) = (shelves[owner] ?? Shelf(), Self.shelfPrefix + owner)
+        var shelf = Shelf(changeCount: store.imageChangeCount, preloaded: old.preloaded)
+        for (reference, image) in store.storedImages.sorted(by: { "\($0.key)" < "\($1.key)" })
+        where old.preloaded[reference] != image.digest {
+            let (name, record) = (reference.description, record(of: image, &edits))
+            let value = record.wireBytes
+            shelf.rows[name] = (value, record.own?.layer)
+            if old.rows[name]?.value != value {
+                edits.append(.set(store: place, .init(name: name, part: 0, value: value)))
+            }
+        }
+        for name in old.rows.keys.sorted() where shelf.rows[name] == nil {
+            edits.append(.drop(store: place, name: name))
+        }
+        shelves[owner] = shelf
+        let released = Set(old.rows.values.compactMap(\.layer))
+            .subtracting(shelf.rows.values.compactMap(\.layer))
+        for number in released.isEmpty ? [] : released.subtracting(usedLayers).sorted() {
+            layers[number] = nil
+            edits.append(.dropTree(store: Self.store(ofLayer: number), path: "/"))
+        }
+        return edits
+    }
+
+    private var usedLayers: [Int] { shelves.values.flatMap { $0.rows.values.compactMap(\.layer) } }
+
+    /// Adds the rows of the image's layer to `edits` if the layer is new.
+    private mutating func record(of image: Image, _ edits: inout [DiskFile.Edit]) -> ImageRecord {
+        var record = ImageRecord(reference: image.reference, base: image.base)
+        let base = image.base.flatMap(registry.builtInImage)
+        if base?.digest == image.digest, base?.files === image.files { return record }
+        let known = layers.first { $0.value === image.files }?.key
+        let number = known ?? ((usedLayers + layers.keys).max() ?? 0) + 1
+        if known == nil {
+            layers[number] = image.files
+            var overlay = FileOverlay(base: base?.files ?? FileSystem(simulation))
+            edits += FileRows.edits(
+                overlay.update(to: image.files), in: Self.store(ofLayer: number))
+        }
+        record.own = .init(
+            layer: number, digest: image.digest, sizeBytes: image.sizeBytes, config: image.config)
+        return record
+    }
+}
