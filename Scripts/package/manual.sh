@@ -29,7 +29,7 @@ cat <<'END'
 A folder with labs/ and transcripts/ to use instead of the installed ones.
 .TP
 .B KUBARIUM_STATE
-The folder for progress and unfinished sessions; by default ~/.local/state/kubarium.
+The folder for progress, attempts and the trash; by default ~/.local/state/kubarium.
 .SH EXIT STATUS
 0 passed, 1 failed, 2 wrong usage. A session ends with the status of its last command.
 END

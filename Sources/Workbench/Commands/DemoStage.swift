@@ -176,7 +176,7 @@ final class DemoStage {
     }
 
     private func replay(before end: Int) {
-        do { labSession = try Self.open(lab, workbench) } catch {
+        do { exchange(&labSession, with: try Self.open(lab, workbench)).shutDown() } catch {
             screen.say("\(error)", near: "")
             return
         }

@@ -60,10 +60,15 @@ package final class LearnerSession {
         editor = SessionEditor(simulation, log: log)
         self.onTerminal = onTerminal
         let faults = ClusterFaults(cluster)
-        master = try MasterHost(
-            cluster: cluster, control: control, editor: editor, faults: faults
-        ).machine(with: configuration.programs)
-        try cluster.boot(onProgress: configuration.onBoot)
+        do {
+            master = try MasterHost(
+                cluster: cluster, control: control, editor: editor, faults: faults
+            ).machine(with: configuration.programs)
+            try cluster.boot(onProgress: configuration.onBoot)
+        } catch {
+            cluster.shutDown()
+            throw error
+        }
         let store = cluster.etcd
         let status = try? simulation.run { try await store.status() }
         origin = SessionOrigin(instant: simulation.now, revision: status?.revision ?? 0)
@@ -73,6 +78,12 @@ package final class LearnerSession {
     }
 
     package var simulation: Simulation { cluster.simulation }
+
+    /// Ends the cluster without any output, so that it is freed. Nothing may use the session later.
+    package func shutDown() {
+        editor.use(nil)
+        cluster.shutDown()
+    }
 
     /// Everything that has come in so far.
     package var inputLog: [InputLogEntry] { log.entries }

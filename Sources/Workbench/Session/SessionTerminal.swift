@@ -44,11 +44,12 @@ package final class SessionTerminal: ShellSeat, Sendable {
     /// Empty for the first terminal.
     package let name: String
     package let interrupts: InterruptStack
+    private let simulation: Simulation
     private let state: Confined<State>
     private let readers: WaitQueue
 
     package init(_ simulation: Simulation, name: String = "") {
-        self.name = name
+        (self.simulation, self.name) = (simulation, name)
         interrupts = InterruptStack(simulation)
         state = Confined(simulation, State())
         readers = WaitQueue(simulation)
@@ -59,13 +60,14 @@ package final class SessionTerminal: ShellSeat, Sendable {
     // MARK: - For programs
 
     package func show(_ bytes: [UInt8]) {
-        guard let last = bytes.last else { return }
+        guard let last = bytes.last, !simulation.isShutDown else { return }
         state.value.isAtLineStart = last == 10
         if state.value.output.count < Defaults.terminalOutputBytes { state.value.output += bytes }
         state.value.onShown?(.output(bytes))
     }
 
     package func readLine(prompt: String) async throws(TerminalReadError) -> String? {
+        if simulation.isShutDown { throw .cancelled }
         // The prompt of a continuation line stays as it is: that is how transcripts know it.
         let isPlain = name.isEmpty || prompt.isEmpty || prompt == "> "
         let shown = isPlain ? prompt : "(\(name)) " + prompt

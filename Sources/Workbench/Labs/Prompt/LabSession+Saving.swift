@@ -6,6 +6,7 @@ import UserFiles
 ///
 /// ```
 ///   files of the home ──▶ workspace folder         progress ──▶ progress.json
+///   the machines' files, images ──▶ data folder
 ///   the recording ──▶ this attempt's file, --proof FILE
 ///   a step is done ──▶ one more proof ──▶ a class's teacher
 /// ```
@@ -32,7 +33,7 @@ extension LabSession {
     /// Writes all that the last command has changed.
     package func save() {
         giveFilesOut()
-        var problems: [String] = []
+        var problems = session.cluster.saveDisks().map { [$0] } ?? []
         do {
             try saveAttempt()
             if let warning = try store?.merge(progress.book) { say("## \(warning)\n") }

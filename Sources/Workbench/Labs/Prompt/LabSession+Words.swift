@@ -48,8 +48,7 @@ extension LabSession {
         guard let model = ImageReference(words[3]).flatMap(session.cluster.images.image) else {
             return texts.noSuchImage(words[3])
         }
-        session.cluster.images.register(
-            Image(name, sizeBytes: model.sizeBytes, config: model.config, files: model.files))
+        session.cluster.images.add(name, like: model)
         return texts.addedImage(words[1], like: words[3])
     }
 

@@ -92,6 +92,7 @@ package final class LabSession {
         }
         state = SessionState(made, workbench, for: recording, storage: storage, generation: 0)
         replay(recording.entries, until: nil)
+        for note in session.cluster.startNotes { say("## \(note)\n") }
         attachWorkspace(remembering: nil)
     }
 
@@ -196,7 +197,13 @@ package final class LabSession {
     }
 
     private func shutDownDropped() {
-        dropped = []
+        for session in exchange(&dropped, with: []) { session.shutDown() }
+    }
+
+    /// Frees all its clusters. Nothing may use it later.
+    package func shutDown() {
+        dropped += [state, aside.take()].compactMap { $0?.session }
+        shutDownDropped()
     }
 
     func feed(_ input: SessionInput, to terminal: String) {
