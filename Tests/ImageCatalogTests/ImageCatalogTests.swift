@@ -63,10 +63,12 @@ struct ImageCatalogTests {
             ).contains(true))
     }
 
-    @Test("docs/images.md lists the rows")
+    @Test("docs/reference/images.md lists the rows")
     func page() throws {
-        let file = URL(fileURLWithPath: #filePath).appendingPathComponent("../../../docs/images.md")
-            .standardized
+        let file = URL(fileURLWithPath: #filePath).appendingPathComponent(
+            "../../../docs/reference/images.md"
+        )
+        .standardized
         let text = try String(contentsOf: file, encoding: .utf8)
         let rows = try ImageCatalog.names.map { name in
             let row = try ImageCatalog.row(name)

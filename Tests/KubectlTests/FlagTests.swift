@@ -9,7 +9,7 @@ import Testing
 ///
 /// A flag is *acted on* if the command asks for it in one of its sample lines below. Flags without
 /// an effect carry a reason in their declaration (`harmless`, `refused`), and those that are taken
-/// silently must stand in docs/kubectl.md.
+/// silently must stand in docs/reference/kubectl.md.
 @Suite("kubectl's flags")
 struct FlagTests {
     /// Lines that lead each command past all that it does; `FLAG` is where the flag goes.
@@ -335,12 +335,12 @@ struct FlagTests {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
             .deletingLastPathComponent().deletingLastPathComponent()
         let page = try String(
-            contentsOf: root.appendingPathComponent("docs/kubectl.md"), encoding: .utf8)
+            contentsOf: root.appendingPathComponent("docs/reference/kubectl.md"), encoding: .utf8)
         let flags =
             GlobalFlags.all + Self.all.filter { !$0.path.contains(" top ") }.flatMap(\.flags)
         for flag in flags {
             guard case .harmless = flag.treatment else { continue }
-            #expect(page.contains("`--\(flag.name)`"), "docs/kubectl.md does not name it")
+            #expect(page.contains("`--\(flag.name)`"), "docs/reference/kubectl.md does not name it")
         }
     }
 }

@@ -7,7 +7,7 @@ import Transcript
 
 @testable import Labs
 
-/// What each release has written, as it lies in `testdata/release-N`; `docs/releases.md` says
+/// What each release has written, as it lies in `testdata/release-N`; `docs/reference/releases.md` says
 /// what is promised about it.
 @Suite("What earlier releases wrote")
 struct ReleaseTests {

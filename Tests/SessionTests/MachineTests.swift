@@ -32,7 +32,7 @@ struct MachineTests {
         for failure in failures { Issue.record("\(failure)") }
     }
 
-    @Test("the table of administrators' commands in docs/fidelity.md is true")
+    @Test("the table of administrators' commands in docs/reference/fidelity.md is true")
     func commands() throws {
         let console = try console()
         for line in try lines("node-commands.txt") {

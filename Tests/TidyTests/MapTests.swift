@@ -14,7 +14,7 @@ struct MapTests {
 
     @Test("architecture.md has a row for every module")
     func rows() throws {
-        let page = try text("docs/architecture.md")
+        let page = try text("docs/internals/architecture.md")
         let missing = try modules(of: TidyTests.sources()).filter { !page.contains("| `\($0)` |") }
         #expect(missing.isEmpty)
     }

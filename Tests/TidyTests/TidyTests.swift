@@ -129,7 +129,7 @@ struct TidyTests {
 
     @Test("fidelity.md lists every place that says how it differs")
     func fidelity() throws {
-        let page = Self.root.appendingPathComponent("docs/fidelity.md")
+        let page = Self.root.appendingPathComponent("docs/reference/fidelity.md")
         let text = try String(contentsOf: page, encoding: .utf8)
         let expected = try Self.differences() + Self.nodeCommands()
         let listed = text.components(separatedBy: "<!-- generated -->\n").last ?? ""

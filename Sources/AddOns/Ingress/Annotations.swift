@@ -3,7 +3,7 @@ import Encoding
 
 /// What the `nginx.ingress.kubernetes.io/` annotations of an Ingress ask for.
 ///
-/// Differs: the Ingress controller rejects an Ingress with an annotation that `docs/add-ons.md` does not list.
+/// Differs: the Ingress controller rejects an Ingress with an annotation that `docs/reference/add-ons.md` does not list.
 struct Annotations: Sendable {
     var rewriteTarget: String?
     var usesRegex = false

@@ -6,7 +6,7 @@ package import Simulation
 /// The images of public registries that courses use. Their files and programs are our own.
 ///
 /// Differs: image sizes and digests are plausible, but not those of the real images. An image that
-/// `docs/images.md` calls a stand-in only starts and passes its probes, and says so.
+/// `docs/reference/images.md` calls a stand-in only starts and passes its probes, and says so.
 package final class ImageCatalog: ImageSource {
     /// The unparsed YAML of each row, by the familiar name of its repository.
     static let texts: [String: Substring] = {

@@ -11,7 +11,7 @@ import Userland
 /// | --- | --- |
 /// | `from` | the row whose fields it inherits; a row named `.x` exists only for that |
 /// | `base` | `busybox`, `alpine`, `debian` or `scratch`; a tag with `alpine` turns Debian into Alpine |
-/// | `is` | a few words for `docs/images.md` |
+/// | `is` | a few words for `docs/reference/images.md` |
 /// | `mb` | the size to pull |
 /// | `tags`, `variants` | see `TagSet`; the variant `N` is any number |
 /// | `when` | other fields for single tags |

@@ -4,7 +4,7 @@ import PodNetwork
 
 /// The layout of a cluster: nodes, addresses, networks, versions.
 ///
-/// `docs/architecture.md` describes the default cluster.
+/// `docs/internals/architecture.md` describes the default cluster.
 package struct Topology: Sendable {
     package struct Node: Sendable {
         package var name: String

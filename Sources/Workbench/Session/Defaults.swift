@@ -26,7 +26,7 @@ package enum Defaults {
     /// How many files of a workspace folder are brought into the session.
     package static let workspaceFiles = 2000
     /// Counts the releases whose sessions show other texts or are written in another way; the first
-    /// line of a recording has it. `docs/releases.md` lists them.
+    /// line of a recording has it. `docs/reference/releases.md` lists them.
     package static let release = 3
     /// How many files are mirrored once the session has added its own.
     package static let mirroredFiles = 4000

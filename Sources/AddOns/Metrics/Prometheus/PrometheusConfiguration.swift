@@ -6,7 +6,7 @@ import PromQL
 
 /// `prometheus.yml` and the rule files that it names.
 ///
-/// Differs: Prometheus refuses other fields of its configuration than those in `docs/add-ons.md`, and
+/// Differs: Prometheus refuses other fields of its configuration than those in `docs/reference/add-ons.md`, and
 /// sends alerts to no Alertmanager.
 struct PrometheusConfiguration: Sendable {
     var jobs: [ScrapeJob] = []

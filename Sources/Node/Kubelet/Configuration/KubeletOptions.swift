@@ -14,7 +14,7 @@ package struct KubeletStartError: Error {
 /// The kubelet's command line, and the file that `--config` names. A flag overrides the file.
 ///
 /// Upstream: kubernetes cmd/kubelet/app/options/options.go, pkg/kubelet/kubeletconfig/configfiles.
-/// Differs: the kubelet acts on the settings listed in `docs/nodes.md`, and logs that others have no effect.
+/// Differs: the kubelet acts on the settings listed in `docs/reference/nodes.md`, and logs that others have no effect.
 package struct KubeletOptions {
     private var flags: [String: String] = [:]
 

@@ -36,7 +36,7 @@ final class DiskFile: Sendable {
     }
 
     private static let name = "machines.db"
-    /// The version of the data folder (docs/releases.md).
+    /// The version of the data folder (docs/reference/releases.md).
     private static let version = 2
     /// The letters `kdsk`.
     private static let applicationID = 1_801_745_259

@@ -15,7 +15,7 @@ import Userland
 /// (`Cluster/network`), and TLS shows certificates of the public authority.
 ///
 /// Differs: the simulated Internet serves only etcd releases and our own manifests, repositories and
-/// charts, which `docs/material.md` lists.
+/// charts, which `docs/reference/material.md` lists.
 final class OutsideWorld: Sendable {
     /// One host of the Internet.
     struct Site: Sendable {
