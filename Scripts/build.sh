@@ -14,14 +14,13 @@ shift
 scratch=.build configuration=release level=-O2
 options=(--static-swift-stdlib -debug-info-format none)
 # The compiler's checks of its own intermediate code take a seventh of its time.
-unchecked=()
+unverified=()
 for flag in -disable-llvm-verify -sil-verify-none; do
-    unchecked+=(-Xswiftc -Xfrontend -Xswiftc "$flag")
+    unverified+=(-Xswiftc -Xfrontend -Xswiftc "$flag")
 done
 case $mode in
 release)
-    # The tests run with Swift's checks of exclusive access; here they would cost every request.
-    options+=(-Xswiftc -enforce-exclusivity=unchecked "${unchecked[@]}")
+    options+=("${unverified[@]}")
     # Looking up a generic type by its mangled name searches all conformances: 6 % of a start.
     options+=(-Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors)
     # Nothing loads the program as a library, so its symbols need not be exported.
@@ -29,12 +28,12 @@ release)
     ;;
 quick)
     scratch=.build/quick
-    options+=(-Xswiftc -Onone "${unchecked[@]}")
+    options+=(-Xswiftc -Onone "${unverified[@]}")
     options+=(-Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen)
     ;;
 debug)
     configuration=debug level=-O0
-    options=(-debug-info-format none -Xswiftc -index-ignore-system-modules "${unchecked[@]}")
+    options=(-debug-info-format none -Xswiftc -index-ignore-system-modules "${unverified[@]}")
     ;;
 *) echo "usage: build.sh release|quick|debug [options of swift build]" >&2 && exit 2 ;;
 esac

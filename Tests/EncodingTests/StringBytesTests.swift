@@ -42,16 +42,6 @@ struct StringBytesTests {
         }
     }
 
-    @Test("a string that is built from bytes behaves like one that the standard library decodes")
-    func building() {
-        for bytes in Self.texts.map({ Array($0.utf8) }) + [[0x61, 0xff], [0xc3]] {
-            let built = bytes.withUnsafeBufferPointer { String(utf8: $0) }
-            let decoded = String(decoding: bytes, as: UTF8.self)
-            #expect(built == decoded && built.hashValue == decoded.hashValue)
-            #expect(Array((built + "!").utf8) == Array(decoded.utf8) + [0x21])
-        }
-    }
-
     @Test("parts are joined with and without a byte before each")
     func joining() {
         #expect(String(joining: Self.texts) == Self.texts.joined())

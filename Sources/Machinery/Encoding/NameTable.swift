@@ -58,7 +58,6 @@ package struct NameTable<Value> {
     /// `number` modulo the number of slots.
     @inlinable func wrapped(_ number: Int) -> Int { number & (slots.count &- 1) }
 
-    @_effects(releasenone)
     @inlinable func place(of name: String) -> Int? {
         if isEmpty { return nil }
         let hash = Self.hash(name)

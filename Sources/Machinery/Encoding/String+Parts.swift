@@ -19,7 +19,10 @@ extension String {
                 var end = start
                 while end < bytes.count, bytes[end] != separator { end &+= 1 }
                 if end > start || !omittingEmpty {
-                    parts.append(String(utf8: UnsafeBufferPointer(rebasing: bytes[start..<end])))
+                    parts.append(
+                        String(
+                            decoding: UnsafeBufferPointer(rebasing: bytes[start..<end]),
+                            as: UTF8.self))
                 }
                 start = end + 1
             }

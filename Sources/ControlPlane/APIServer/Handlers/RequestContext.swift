@@ -65,7 +65,9 @@ package struct RequestContext: Sendable {
     package var fieldManager: String {
         if let manager = request.parameter("fieldManager"), !manager.isEmpty { return manager }
         let agent = userAgent.withBytes { bytes in
-            String(utf8: UnsafeBufferPointer(rebasing: bytes.prefix { $0 != UInt8(ascii: "/") }))
+            String(
+                decoding: UnsafeBufferPointer(rebasing: bytes.prefix { $0 != UInt8(ascii: "/") }),
+                as: UTF8.self)
         }
         return agent.isEmpty
             ? "unknown" : agent.utf8.count > 128 ? String(agent.prefix(128)) : agent

@@ -1,10 +1,11 @@
+import Synchronization
 import API
 
 /// A built-in type, as `Schema` describes it.
 final class SchemaMergeType: MergeType {
     private let name: String
     /// Read on first use: a cluster needs few of the types, and some contain themselves.
-    private let found = LazyReference<Fields>()
+    private let found = AtomicLazyReference<Fields>()
 
     private final class Fields: Sendable {
         let type: TypeSchema
@@ -28,7 +29,7 @@ final class SchemaMergeType: MergeType {
     }
 
     private var fields: Fields? {
-        found.value ?? Schema.shared.type(named: name).map { found.keep(Fields($0)) }
+        found.load() ?? Schema.shared.type(named: name).map { found.storeIfNil(Fields($0)) }
     }
 
     /// Structs without a tag that would leave them out when empty.

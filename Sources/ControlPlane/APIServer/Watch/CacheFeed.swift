@@ -172,7 +172,8 @@ final class CacheFeed: Sendable {
             for index in bytes.indices where bytes[index] == UInt8(ascii: "/") && slashes < 4 {
                 slashes += 1
                 guard slashes >= 3 else { continue }
-                let prefix = String(utf8: UnsafeBufferPointer(rebasing: bytes[...index]))
+                let prefix = String(
+                    decoding: UnsafeBufferPointer(rebasing: bytes[...index]), as: UTF8.self)
                 if let cache = state.value.caches[prefix] { return cache }
             }
             return nil

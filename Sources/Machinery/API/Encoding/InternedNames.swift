@@ -39,6 +39,6 @@ enum InternedNames {
                 slot = (slot + 1) & 4095
             }
         }
-        return String(utf8: bytes)
+        return String(decoding: bytes, as: UTF8.self)
     }
 }

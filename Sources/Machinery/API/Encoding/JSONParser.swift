@@ -275,7 +275,7 @@ extension JSONParser {
             if byte == UInt8(ascii: "\"") {
                 let text = UnsafeBufferPointer(rebasing: bytes[start..<position])
                 position += 1
-                return interned ? InternedNames.name(text) : String(utf8: text)
+                return interned ? InternedNames.name(text) : String(decoding: text, as: UTF8.self)
             }
             if byte == UInt8(ascii: "\\") { return try escapedString(from: start) }
             if byte < 0x20 { throw .invalid(byte, "in string literal", at: position) }

@@ -49,7 +49,6 @@ package struct JSONWriter: ~Copyable {
             as: UTF8.self)
     }
 
-    @_effects(releasenone)
     private mutating func write(_ value: Value, depth: Int) {
         switch value {
         case .null: output.append("null" as StaticString)
@@ -69,7 +68,6 @@ package struct JSONWriter: ~Copyable {
         }
     }
 
-    @_effects(releasenone)
     private mutating func write(_ items: UnsafeBufferPointer<Value>, depth: Int) {
         // Indented text depends on its depth, and a sorted copy is freed while the writer runs.
         if items.count >= WrittenObjects.itemsMin, indent == 0, !sortsKeys { written.start() }
@@ -88,7 +86,6 @@ package struct JSONWriter: ~Copyable {
         output.append(UInt8(ascii: "]"))
     }
 
-    @_effects(releasenone)
     private mutating func write(_ members: UnsafeBufferPointer<Object.Member>, depth: Int) {
         output.append(UInt8(ascii: "{"))
         for index in members.indices {
@@ -110,20 +107,13 @@ package struct JSONWriter: ~Copyable {
     }
 
     /// Most strings have nothing to escape, and are copied whole.
-    @_effects(releasenone)
     private mutating func write(_ text: String) {
         output.append(UInt8(ascii: "\""))
-        if let (low, high, count) = text.inlineASCII, Self.isPlain(low, count: count),
-            Self.isPlain(high, count: count - 8)
-        {
-            output.append(low, high, count: count)
-        } else {
-            text.withBytes { bytes in
-                let isPlain = stride(from: 0, to: bytes.count, by: 8).allSatisfy {
-                    Self.isPlain(bytes.word(at: $0), count: bytes.count - $0)
-                }
-                if isPlain { output.append(bytes) } else { writeEscaped(bytes) }
+        text.withBytes { bytes in
+            let isPlain = stride(from: 0, to: bytes.count, by: 8).allSatisfy {
+                Self.isPlain(bytes.word(at: $0), count: bytes.count - $0)
             }
+            if isPlain { output.append(bytes) } else { writeEscaped(bytes) }
         }
         output.append(UInt8(ascii: "\""))
     }
@@ -132,7 +122,6 @@ package struct JSONWriter: ~Copyable {
     ///
     /// It tests all bytes at once: subtracting from a smaller byte sets that byte's highest bit.
     private static func isPlain(_ word: UInt64, count: Int) -> Bool {
-        if count <= 0 { return true }
         let ones: UInt64 = 0x0101_0101_0101_0101
         func equal(_ word: UInt64, _ scalar: Unicode.Scalar) -> UInt64 {
             (word ^ ones &* UInt64(scalar.value)) &- ones

@@ -44,14 +44,6 @@ struct OutputBytes: ~Copyable {
         count += times
     }
 
-    /// Appends the first `length` bytes of two words.
-    mutating func append(_ low: UInt64, _ high: UInt64, count length: Int) {
-        reserve(16)
-        UnsafeMutableRawPointer(start + count).storeBytes(
-            of: (low, high), as: (UInt64, UInt64).self)
-        count += length
-    }
-
     /// Appends bytes that were written before.
     mutating func appendAgain(_ earlier: Range<Int>) {
         reserve(earlier.count)

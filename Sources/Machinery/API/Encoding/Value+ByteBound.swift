@@ -1,6 +1,5 @@
 extension Value {
     /// More bytes than this value takes in protobuf or, nothing being escaped, in JSON.
-    @_effects(releasenone)
     package func byteBound() -> Int {
         switch self {
         case .null, .bool, .int, .double: return 20

@@ -12,7 +12,6 @@ struct CanonicalCheck {
     let schema: Schema
     let fillsZeros: Bool
 
-    @_effects(releasenone)
     func isCanonical(_ object: Object, _ form: CanonicalForm, like known: Object? = nil) -> Bool {
         if let known, object.sharesMembers(with: known) { return true }
         var (cursor, written) = (0, 0)
@@ -28,7 +27,6 @@ struct CanonicalCheck {
         return !fillsZeros || written == form.schema.alwaysWritten.count
     }
 
-    @_effects(releasenone)
     private func isCanonical(
         _ value: Value, _ field: CanonicalForm.Field, like known: Value?
     ) -> Bool {
@@ -50,7 +48,6 @@ struct CanonicalCheck {
         }
     }
 
-    @_effects(releasenone)
     private func isCanonical(_ value: Value, _ type: FieldForm, like known: Value? = nil) -> Bool {
         switch (type, value) {
         case (.string, .string), (.bool, .bool): return true
@@ -73,7 +70,6 @@ struct CanonicalCheck {
         }
     }
 
-    @_effects(releasenone)
     private func areCanonical(_ items: [Value], _ type: FieldForm, like known: [Value]?) -> Bool {
         guard let known else { return items.allSatisfy { isCanonical($0, type) } }
         if items.sharesStorage(with: known) { return true }
@@ -84,7 +80,6 @@ struct CanonicalCheck {
         return true
     }
 
-    @_effects(releasenone)
     private func isSorted(_ object: Object, _ item: FieldForm) -> Bool {
         for index in object.indices {
             if index > 0, !object[index - 1].name.precedesByBytes(object[index].name) {

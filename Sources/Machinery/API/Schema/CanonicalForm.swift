@@ -1,3 +1,5 @@
+import Synchronization
+
 /// A compact form of a type for `CanonicalCheck`: an array of fields, type references resolved.
 ///
 /// `TypeSchema` describes a field in full; reading a pod looks at some three hundred fields and
@@ -55,13 +57,13 @@ indirect enum FieldForm: Sendable {
 /// A type by name, looked up once. Types may contain themselves, as JSONSchemaProps does.
 final class FormReference: Sendable {
     private let name: String
-    private let found = LazyReference<CanonicalForm>()
+    private let found = AtomicLazyReference<CanonicalForm>()
 
     init(_ name: String) { self.name = name }
 
     /// Nil if `schema`, always the same for one reference, has no such type.
     func form(in schema: Schema) -> CanonicalForm? {
-        if let form = found.value { return form }
-        return schema.entry(named: name).map { found.keep($0.canonicalForm) }
+        if let form = found.load() { return form }
+        return schema.entry(named: name).map { found.storeIfNil($0.canonicalForm) }
     }
 }

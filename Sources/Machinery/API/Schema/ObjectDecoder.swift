@@ -131,7 +131,6 @@ struct ObjectDecoder {
     }
 
     /// Whether the members are known, stand in the type's order and hold nothing to drop or add.
-    @_effects(releasenone)
     private func isInOrder(_ object: Object, _ type: TypeSchema) -> Bool {
         var (cursor, written) = (0, 0)
         for index in object.indices {
@@ -207,7 +206,6 @@ struct ObjectDecoder {
 
     // MARK: Zero values
 
-    @_effects(releasenone)
     private func isDropped(_ value: Value, _ field: FieldSchema) -> Bool {
         if field.message == .schemaOrArray, value.object == nil, value.array?.isEmpty ?? true {
             return true

@@ -1,3 +1,5 @@
+import Synchronization
+
 /// One type of a `Schema`, parsed on first use.
 ///
 /// A cluster needs only some of the types, and a command such as `kubectl version` almost none.
@@ -5,7 +7,7 @@ final class SchemaEntry: Sendable {
     /// `core/v1.Pod`.
     let name: String
     private let read: @Sendable () -> TypeSchema
-    private let form = LazyReference<CanonicalForm>()
+    private let form = AtomicLazyReference<CanonicalForm>()
 
     init(_ name: String, _ read: @escaping @Sendable () -> TypeSchema) {
         (self.name, self.read) = (name, read)
@@ -14,5 +16,5 @@ final class SchemaEntry: Sendable {
     var schema: TypeSchema { canonicalForm.schema }
 
     /// What `CanonicalCheck` knows of the type.
-    var canonicalForm: CanonicalForm { form.value ?? form.keep(CanonicalForm(of: read())) }
+    var canonicalForm: CanonicalForm { form.load() ?? form.storeIfNil(CanonicalForm(of: read())) }
 }

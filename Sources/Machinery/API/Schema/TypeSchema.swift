@@ -39,7 +39,6 @@ package final class TypeSchema: Sendable {
     package func position(of name: String) -> Int? { positions[name] }
 
     /// The same among the fields from `start` on; faster where it is one of the next.
-    @_effects(releasenone)
     func position(of name: String, from start: Int) -> Int? {
         names.withUnsafeBufferPointer { names in
             name.firstPosition(in: start..<names.count) { names[$0] }

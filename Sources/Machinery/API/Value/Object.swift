@@ -63,7 +63,6 @@ package struct Object: Sendable {
 
     /// The value called `name`; assigning nil removes it, assigning to a new name appends it.
     package subscript(name: String) -> Value? {
-        @_effects(releasenone)
         get { position(of: name).map { members[$0].value } }
         set { put(newValue, name, at: position(of: name)) }
         // In place: a copy of the member would make a change inside it copy its whole path.
@@ -93,7 +92,6 @@ package struct Object: Sendable {
         if members.count == Self.few + 1 { noteOrder() }
     }
 
-    @_effects(releasenone)
     private func position(of name: String) -> Int? {
         if isSorted { return bisected(name) }
         // By position, which retains no member.
@@ -147,7 +145,6 @@ extension Object: RandomAccessCollection {
 }
 
 extension Object: Hashable {
-    @_effects(releasenone)
     package static func == (left: Object, right: Object) -> Bool {
         guard left.count == right.count else { return false }
         if left.sharesMembers(with: right) { return true }
@@ -171,7 +168,6 @@ extension Object: Hashable {
     func sharesMembers(with other: Object) -> Bool { members.sharesStorage(with: other.members) }
 
     /// As `self[name]`, looked for at `position` first, where a like object has it.
-    @_effects(releasenone)
     func member(_ name: String, near position: Int) -> Value? {
         if position < members.count, members[position].name.hasSameBytes(as: name) {
             return members[position].value

@@ -14,7 +14,6 @@ extension Value {
     }
 
     /// As `sharing`, but nil if the whole value is written like `model`.
-    @_effects(releasenone)
     private func differing(from model: Value, depth: Int) -> Value? {
         if isIdentical(to: model) { return nil }
         switch (self, model) {
@@ -40,7 +39,6 @@ extension Value {
     }
 
     /// Whether both are written as the same bytes; `==` ignores the order of members.
-    @_effects(releasenone)
     private func isWritten(like other: Value) -> Bool {
         if isIdentical(to: other) { return true }
         switch (self, other) {

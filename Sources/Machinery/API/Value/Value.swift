@@ -4,10 +4,6 @@ import Encoding
 ///
 /// The store, the watch cache, informers and controllers all hold the same tree. Copying a value
 /// copies a reference; changing it copies only the path to the change.
-///
-/// Functions that every request uses to read a tree are marked `@_effects(releasenone)`, so that
-/// their callers need not retain each part first. The compiler does not check that mark: such a
-/// function must not free anything that existed before the call.
 package enum Value: Hashable, Sendable {
     case null
     case bool(Bool)
@@ -25,7 +21,6 @@ extension Value {
     /// Assigning nil removes the member. Assigning to a member of a non-object turns the value into
     /// an object, so that `pod["metadata"]["labels"]["app"] = "web"` builds what it needs.
     package subscript(name: String) -> Value? {
-        @_effects(releasenone)
         get { if case .object(let object) = self { object[name] } else { nil } }
         set {
             var object = self.object ?? Object()
@@ -46,7 +41,6 @@ extension Value {
     package var array: [Value]? { if case .array(let items) = self { items } else { nil } }
     package var object: Object? { if case .object(let object) = self { object } else { nil } }
     /// Whether both are one scalar, byte by byte, or one list or object in memory; never for fractions.
-    @_effects(releasenone)
     package func isIdentical(to other: Value) -> Bool {
         switch (self, other) {
         case (.null, .null): true
@@ -60,7 +54,6 @@ extension Value {
     }
 
     /// Strings are equal if their bytes are, as in Go.
-    @_effects(releasenone)
     package static func == (left: Value, right: Value) -> Bool {
         switch (left, right) {
         case (.double(let left), .double(let right)): left == right
@@ -121,7 +114,6 @@ extension Value {
 extension Value? {
     /// Reading and building through missing members: `value["spec"]["nodeName"]`.
     package subscript(name: String) -> Value? {
-        @_effects(releasenone)
         get { if case .some(let value) = self { value[name] } else { nil } }
         set {
             var value = take() ?? .object(Object())

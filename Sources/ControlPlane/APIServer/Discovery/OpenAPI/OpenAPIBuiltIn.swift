@@ -1,3 +1,4 @@
+import Synchronization
 import API
 import Encoding
 
@@ -9,10 +10,10 @@ final class OpenAPIBuiltIn: Sendable {
     static let shared = OpenAPIBuiltIn()
 
     private final class Slot: Sendable {
-        private let made = LazyReference<Made>()
+        private let made = AtomicLazyReference<Made>()
 
         func document(_ name: String) -> OpenAPIDocuments.Document {
-            (made.value ?? made.keep(Made(name))).document
+            (made.load() ?? made.storeIfNil(Made(name))).document
         }
     }
 
