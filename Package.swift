@@ -71,6 +71,7 @@ let x509: Target.Dependency = .product(name: "X509", package: "swift-certificate
 let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
 let arguments: Target.Dependency = .product(
     name: "ArgumentParser", package: "swift-argument-parser")
+let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
 let asn1: Target.Dependency = .product(name: "SwiftASN1", package: "swift-asn1")
 
 let machinery: [Target] =
@@ -81,7 +82,7 @@ let machinery: [Target] =
         .systemLibrary(
             name: "CZlib", path: "Sources/Machinery/CZlib", providers: [.apt(["zlib1g-dev"])]),
     ]
-    + component("Simulation", in: "Machinery", tests: ["TestSupport"])
+    + component("Simulation", in: "Machinery", imports: [heap], tests: ["TestSupport"])
     + component("Encoding", in: "Machinery", imports: ["CZlib", crypto])
     + component(
         "API", in: "Machinery", imports: ["Encoding", "Simulation"], tests: ["TestSupport"])
@@ -291,6 +292,7 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-crypto", from: "4.5.2"),
         .package(url: "https://github.com/apple/swift-certificates", from: "1.21.1"),
         .package(url: "https://github.com/apple/swift-asn1", from: "1.7.4"),
+        .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
         .package(url: "https://github.com/groue/GRDB.swift", from: "7.10.0"),
         .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),

@@ -53,7 +53,8 @@ struct CompressionTests {
 
     @Test("the checksum is the one of RFC 1952")
     func checksum() {
-        #expect(CRC32("123456789".utf8).value == 0xcbf4_3926)
+        #expect(
+            Gzip.compress(Array("123456789".utf8)).suffix(8).prefix(4) == [0x26, 0x39, 0xf4, 0xcb])
     }
 
     @Test("a damaged file is refused for what is wrong with it")

@@ -8,6 +8,8 @@ import X509
 ///
 /// It walks from the leaf to one of its roots by issuer name and signature; the cryptography and
 /// the parsing are swift-certificates'. Its reasons are OpenSSL's, because curl prints them.
+/// The library's own `Verifier` does not fit: it is asynchronous, which a TLS handshake here is not,
+/// and it allows for no clock skew.
 package struct CertificateVerifier: Sendable {
     private let roots: [Certificate]
 

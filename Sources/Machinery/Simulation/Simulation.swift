@@ -360,7 +360,8 @@ package final class Simulation: Sendable {
             !executor.hasReadyJobs,
             case .routine? = state.value.timers.first()?.timer.purpose
         else { return }
-        let until = max(now, min(end, state.value.timers.nextOrdinaryInstant ?? end))
+        let ordinary = state.value.timers.nextOrdinaryInstant()
+        let until = max(now, min(end, ordinary ?? end))
         // Taken out of the state, because a routine's `pause` may read the simulation.
         var timers = exchange(&state.value.timers, with: TimerQueue())
         let routines = timers.skipTurns(in: since...until)

@@ -35,7 +35,7 @@ extension TimerQueue {
                 for turn in turns { insert(turn.entry) }
                 return false
             }
-            removeFirst()
+            remove(first: entry)
             turns.append(DueTurn(entry: entry, routine: routine, end: end))
             lastEnd = max(lastEnd, end)
         }

@@ -1,43 +1,44 @@
+import HeapModule
+
 /// Timers in the order in which they fire: by instant, then by the order in which they were set.
 struct TimerQueue {
-    struct Entry {
+    struct Entry: Comparable {
         var instant: SimulatedInstant
         var sequence: UInt64
         var timer: Timer
+
+        static func == (left: Entry, right: Entry) -> Bool { left.sequence == right.sequence }
+
+        static func < (left: Entry, right: Entry) -> Bool {
+            left.instant != right.instant
+                ? left.instant < right.instant : left.sequence < right.sequence
+        }
     }
 
-    /// A binary heap: the parent of `heap[i]` is `heap[(i - 1) / 2]` and fires no later.
-    private var heap: [Entry] = []
+    /// The timers that end an idle span have a heap of their own, so that their first is at hand.
+    private var ordinary = Heap<Entry>()
+    private var others = Heap<Entry>()
     private var nextSequence: UInt64 = 0
 
     /// The instant of the first timer that has not been cancelled.
-    mutating func nextInstant() -> SimulatedInstant? {
-        dropCancelled()
-        return heap.isEmpty ? nil : heap[0].instant
-    }
+    mutating func nextInstant() -> SimulatedInstant? { first()?.instant }
 
     /// The first timer that has not been cancelled.
     mutating func first() -> Entry? {
-        dropCancelled()
-        return heap.first
+        let other = Self.first(of: &others)
+        guard let entry = Self.first(of: &ordinary) else { return other }
+        return min(entry, other ?? entry)
     }
 
-    private mutating func dropCancelled() {
-        while !heap.isEmpty, heap[0].timer.isCancelled { removeFirst() }
-    }
+    /// The instant of the first timer that ends an idle span.
+    mutating func nextOrdinaryInstant() -> SimulatedInstant? { Self.first(of: &ordinary)?.instant }
 
-    /// The instant of the first timer that ends an idle span. O(n).
-    var nextOrdinaryInstant: SimulatedInstant? {
-        firstOrdinaryInstant(below: 0)
-    }
-
-    private func firstOrdinaryInstant(below parent: Int) -> SimulatedInstant? {
-        guard parent < heap.count else { return nil }
-        if heap[parent].timer.isOrdinary, !heap[parent].timer.isCancelled {
-            return heap[parent].instant
+    private static func first(of heap: inout Heap<Entry>) -> Entry? {
+        while let entry = heap.min {
+            guard entry.timer.isCancelled else { return entry }
+            heap.removeMin()
         }
-        let right = firstOrdinaryInstant(below: 2 * parent + 2)
-        return firstOrdinaryInstant(below: 2 * parent + 1).map { min($0, right ?? $0) } ?? right
+        return nil
     }
 
     mutating func insert(_ timer: Timer, at instant: SimulatedInstant) {
@@ -46,44 +47,19 @@ struct TimerQueue {
     }
 
     mutating func insert(_ entry: Entry) {
-        heap.append(entry)
-        heap.withUnsafeMutableBufferPointer { heap in
-            var child = heap.count - 1
-            while child > 0, Self.precedes(child, (child - 1) / 2, in: heap) {
-                heap.swapAt(child, (child - 1) / 2)
-                child = (child - 1) / 2
-            }
-        }
-    }
-
-    /// Compares by position, which retains no timer.
-    private static func precedes(
-        _ left: Int, _ right: Int, in heap: UnsafeMutableBufferPointer<Entry>
-    ) -> Bool {
-        heap[left].instant != heap[right].instant
-            ? heap[left].instant < heap[right].instant : heap[left].sequence < heap[right].sequence
+        if entry.timer.isOrdinary { ordinary.insert(entry) } else { others.insert(entry) }
     }
 
     /// Takes the first timer that is due at `instant`.
     mutating func popDue(at instant: SimulatedInstant) -> Timer? {
-        guard let next = nextInstant(), next <= instant else { return nil }
-        return removeFirst()
+        guard let entry = first(), entry.instant <= instant else { return nil }
+        remove(first: entry)
+        return entry.timer
     }
 
-    @discardableResult
-    mutating func removeFirst() -> Timer {
-        heap.withUnsafeMutableBufferPointer { heap in
-            let count = heap.count - 1
-            heap.swapAt(0, count)
-            var (parent, child) = (0, 1)
-            while child < count {
-                if child + 1 < count, Self.precedes(child + 1, child, in: heap) { child += 1 }
-                guard Self.precedes(child, parent, in: heap) else { return }
-                heap.swapAt(parent, child)
-                (parent, child) = (child, 2 * child + 1)
-            }
-        }
-        return heap.removeLast().timer
+    /// Removes the entry that `first()` has just returned.
+    mutating func remove(first entry: Entry) {
+        if entry.timer.isOrdinary { ordinary.removeMin() } else { others.removeMin() }
     }
 }
 

@@ -29,7 +29,7 @@ package enum Gzip {
         // Method 8 is DEFLATE; no flags, no time; the last byte says that a Unix wrote it.
         let head = magic + [8, 0, 0, 0, 0, 0, 0, 3]
         let length = UInt32(truncatingIfNeeded: bytes.count)
-        return head + Deflate.compress(bytes) + littleEndian(CRC32(bytes).value)
+        return head + Deflate.compress(bytes) + littleEndian(checksum(bytes))
             + littleEndian(length)
     }
 
@@ -65,13 +65,17 @@ package enum Gzip {
             let start = try streamStart(bytes, position)
             let (piece, end) = try inflate(bytes, start, limit - output.count)
             guard end + 8 <= bytes.count else { throw .unexpectedEnd }
-            if word(bytes, end) != CRC32(piece).value { throw .wrongChecksum }
+            if word(bytes, end) != checksum(piece) { throw .wrongChecksum }
             let length = UInt32(truncatingIfNeeded: piece.count)
             if word(bytes, end + 4) != length { throw .wrongLength }
             output += piece
             position = end + 8
         }
         return output
+    }
+
+    private static func checksum(_ bytes: [UInt8]) -> UInt32 {
+        UInt32(truncatingIfNeeded: crc32_z(0, bytes, bytes.count))
     }
 
     private static func inflate(
