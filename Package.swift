@@ -203,7 +203,7 @@ let workbench: [Target] =
             "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI", "PodNetwork",
             "Proxy", "Scheduler", "Simulation", "Userland",
             "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
-            "CMalloc", "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
+            "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
             "UserFiles", "CSQLite", grdb,
         ], tests: ["ManifestFuzz"])
     + component(
@@ -246,7 +246,8 @@ let workbench: [Target] =
     + component(
         "Commands", in: "Workbench",
         imports: [
-            "API", "Cluster", "Encoding", "Labs", "PodNetwork", "REPL", "Session", "Simulation",
+            "API", "CMalloc", "Cluster", "Encoding", "Labs", "PodNetwork", "REPL", "Session",
+            "Simulation",
             "Transcript", "UserFiles", arguments,
         ], tests: nil,
         resources: [.copy("../../../labs"), .copy("../../../transcripts"), .copy("../../../page")])

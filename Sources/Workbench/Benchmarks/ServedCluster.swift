@@ -26,7 +26,6 @@ final class ServedCluster: Sendable {
     ///
     /// **Throws** what a boot, a socket or `body` throws.
     static func with<Result>(_ body: (ServedCluster) throws -> Result) throws -> Result {
-        LargeHeap.prepare()
         // TLS clients judge certificates by their own clock.
         let simulation = Simulation(
             seed: 1, start: RealTimeDriver.wallClock.advanced(by: .minutes(-2)))

@@ -59,7 +59,6 @@ package final class Cluster: Sendable {
     package init(
         simulation: Simulation, topology: Topology = .document, storage: ClusterStorage = .memory
     ) throws(ClusterError) {
-        if topology.holdsManyPods { LargeHeap.prepare() }
         self.simulation = simulation
         self.topology = topology
         positions = Dictionary(zip(topology.machines.map(\.name), 0...)) { first, _ in first }

@@ -23,10 +23,6 @@ enum Defaults {
     static let home = "/root"
     /// How long `kubeadm join` waits for the kubelet's certificate.
     static let joinLimit: Duration = .minutes(4)
-    /// **Unit**: bytes. `LargeHeap` prepares a quarter of the machine's memory, but at most this.
-    static let largeHeapBytesMax = 4 << 30
-    /// **Unit**: bytes of the largest block that comes from the heap; glibc allows no more.
-    static let heapBlockBytesMax: Int32 = 32 << 20
     static let kubeletHealthPort = 10248
     static let controllerManagerPort = 10257
     static let schedulerPort = 10259

@@ -112,7 +112,7 @@ package struct Topology: Sendable {
     var isLarge: Bool { nodes.count > 50 }
 
     /// Whether the workers have room for a thousand pods, whose heap is worth huge pages.
-    var holdsManyPods: Bool { nodes.count > 10 }
+    package var holdsManyPods: Bool { nodes.count > 10 }
 
     /// How many nodes `kubectl get nodes` shows.
     package var nodeCount: Int { hasNodes ? nodes.count : 0 }

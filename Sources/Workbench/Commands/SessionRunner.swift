@@ -1,3 +1,4 @@
+import Cluster
 import ArgumentParser
 import Foundation
 import Labs
@@ -76,6 +77,7 @@ struct SessionRunner {
 
     private func open(_ recording: SessionRecording) throws(Failure) -> LabSession {
         let storage = try options.storage()
+        if options.topology.holdsManyPods { LargeHeap.prepare() }
         do {
             var workbench = LabWorkbench(
                 library: library, texts: language.texts, topology: options.topology)

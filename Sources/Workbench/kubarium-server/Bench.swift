@@ -4,6 +4,7 @@ import Foundation
 
 extension BenchCommand {
     func perform() throws {
+        LargeHeap.prepare()
         do {
             let benchmarks =
                 BenchmarkSuite.benchmarks + CommandBenchmarks(language: language.language).all
