@@ -205,7 +205,7 @@ let workbench: [Target] =
             "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
             "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
             "UserFiles", "CSQLite", grdb,
-        ], tests: ["ManifestFuzz"])
+        ], tests: ["ManifestFuzz", "TestSupport"])
     + component(
         "Gateway", in: "Workbench",
         imports: [
@@ -234,14 +234,14 @@ let workbench: [Target] =
         imports: [
             "API", "Cluster", "ContainerRuntime", "Encoding", "Etcdctl", "GoCommandLine", "Kubectl",
             "Machine", "Session", "Simulation", "Transcript", "UserFiles", "Userland",
-        ], testdata: ["routes", "testdata"])
+        ], tests: ["TestSupport"], testdata: ["routes", "testdata"])
     + component(
         "REPL", in: "Workbench",
         imports: [
             "API", "APIServer", "CReadline", "Cluster", "Encoding", "Etcdctl", "Kubectl", "Labs",
             "Machine",
             "Session", "Simulation", "UserFiles", "Userland",
-        ])
+        ], tests: ["TestSupport"])
     // The labs travel as resources when this package is a dependency of another.
     + component(
         "Commands", in: "Workbench",
@@ -254,7 +254,7 @@ let workbench: [Target] =
     + component(
         "Classroom", in: "Workbench",
         imports: ["API", "Encoding", "Labs", "PKI", "REPL", "Simulation", "UserFiles", websocket]
-            + nio, testdata: ["testdata"])
+            + nio, tests: ["TestSupport"], testdata: ["testdata"])
     + component(
         "Benchmarks", in: "Workbench",
         imports: [
@@ -276,10 +276,6 @@ let workbench: [Target] =
                 "Labs", "ManifestFuzz", "PKI", "RaftSimulation", "RequestFuzz", "Session",
                 "Simulation", "UserFiles", arguments,
             ]),
-        .testTarget(
-            name: "Material", dependencies: ["Session", "Simulation", "TestSupport"],
-            path: "Tests/Material",
-            exclude: ["exercises"], swiftSettings: settings),
         .testTarget(name: "TidyTests", path: "Tests/TidyTests", swiftSettings: settings),
     ]
 

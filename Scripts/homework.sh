@@ -13,8 +13,11 @@ folder=$(realpath -m "${2:-$(mktemp -d)}")
 cd "$(dirname "$0")/.."
 mkdir -p "$folder"
 
-HOMEWORK=$folder .build/debug/kubariumPackageTests.xctest \
-    --testing-library swift-testing --filter LearnerRouteTests 2>&1 | grep -a '✘\|Test run with'
+routes=()
+for lab in $(tr , ' ' <<<"${LABS:-$(ls Tests/LabsTests/routes)}"); do
+    routes+=(Tests/LabsTests/routes/"$lab"*)
+done
+"$kubarium" check --homework "$folder" --pause "${PAUSE:-20}" --seed "${SEED:-1}" "${routes[@]}"
 
 verify() {
     local name=${1##*/} verdict

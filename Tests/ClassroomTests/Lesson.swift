@@ -1,3 +1,4 @@
+import TestSupport
 import API
 import Foundation
 import Labs
@@ -24,7 +25,7 @@ final class Lesson {
         var settings = ClassSettings(
             library: LabLibrary(root: Self.root, language: .english), address: nil, port: 0,
             folder: path, limits: .init(learners: 2, megabytes: 500, seconds: 60))
-        settings.program = Self.root + "/.build/debug/kubarium"
+        settings.program = BuiltProgram.url.path
         return settings
     }
 

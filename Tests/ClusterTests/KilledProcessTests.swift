@@ -1,17 +1,10 @@
+import TestSupport
 import Foundation
 import Testing
 
 /// The real thing: a process with `--data-dir`, and SIGKILL.
 @Suite("A killed process")
 struct KilledProcessTests {
-    /// The executable beside the test bundle.
-    private static var executable: URL? {
-        let candidates = [Bundle.main.bundleURL, Bundle.main.executableURL].compactMap { $0 }
-        let folders = candidates.flatMap { [$0, $0.deletingLastPathComponent()] }
-        return folders.map { $0.appendingPathComponent("kubarium") }
-            .first { FileManager.default.isExecutableFile(atPath: $0.path) }
-    }
-
     /// Whenever the kill comes, in the middle of whichever write: the claim holds for what was
     /// printed until then, so that the verdict does not depend on the moment.
     @Test("loses nothing that it has said is created")
@@ -77,8 +70,7 @@ struct KilledProcessTests {
         in directory: String, _ options: [String] = []
     ) throws -> (process: Process, input: FileHandle, output: FileHandle) {
         let process = Process()
-        let executable = try #require(Self.executable, "build the product kubarium first")
-        process.executableURL = executable
+        process.executableURL = BuiltProgram.url
         process.arguments = ["--nodes", "1", "--data-dir", directory] + options
         let (input, output) = (Pipe(), Pipe())
         (process.standardInput, process.standardOutput) = (input, output)

@@ -6,16 +6,12 @@ import Testing
 /// `kubarium etcdctl` as a process, against our own etcd.
 @Suite("kubarium etcdctl", .serialized)
 struct EtcdctlCommandTests {
-    private static let program = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .deletingLastPathComponent().deletingLastPathComponent()
-        .appendingPathComponent(".build/debug/kubarium").path
-
     @Test("a value comes from standard input, however long", arguments: [0, 6, 300_000])
     func standardInput(length: Int) async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()
             let own = try OwnEtcd(keys)
-            let etcdctl = [Self.program] + keys.etcdctl(own.port)
+            let etcdctl = [BuiltProgram.url.path] + keys.etcdctl(own.port)
             let value = String(repeating: "v", count: length)
             let put = try CommandLine.run(etcdctl + ["put", "k"], input: value)
             #expect(put.output == "OK\n" && put.code == 0)

@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import Testing
 
@@ -12,7 +13,7 @@ struct GradeCommandTests {
         _ arguments: [String], input: String = ""
     ) throws -> (errors: String, code: Int32) {
         let process = Process()
-        process.executableURL = Self.root.appendingPathComponent(".build/debug/kubarium")
+        process.executableURL = BuiltProgram.url
         process.arguments = arguments
         process.environment = ["KUBARIUM_HOME": Self.root.path, "LANG": "C"]
         let (lines, errors) = (Pipe(), Pipe())
@@ -50,7 +51,7 @@ struct GradeCommandTests {
 
     private func run(_ arguments: [String]) throws -> (output: String, code: Int32) {
         let process = Process()
-        process.executableURL = Self.root.appendingPathComponent(".build/debug/kubarium")
+        process.executableURL = BuiltProgram.url
         process.arguments = arguments
         process.environment = ["KUBARIUM_HOME": Self.root.path, "LANG": "C"]
         let pipe = Pipe()

@@ -1,3 +1,4 @@
+import Foundation
 import Labs
 import Session
 import Testing
@@ -168,9 +169,11 @@ private struct Route: Sendable, CustomTestStringConvertible {
 @Suite("Other correct routes")
 struct RouteTests {
     @Test("every lab has five correct routes, and mistakes besides")
-    func minimum() {
+    func minimum() throws {
         for lab in RealLab.chosen {
-            let routes = LearnerRoute.all.filter { $0.lab == lab }
+            let text = try String(
+                contentsOfFile: CheckCommandTests.routes(of: lab), encoding: .utf8)
+            let routes = try #require(LearnerRoute.parse(text))
             // A route with mistakes expects advice; a correct one expects only news of progress.
             let correct = routes.filter { route in
                 route.lines.allSatisfy { !$0.hasPrefix("?? ") || $0.hasSuffix(" done") }

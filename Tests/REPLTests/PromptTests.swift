@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import Testing
 
@@ -11,7 +12,7 @@ struct PromptTests {
         _ arguments: [String], environment extra: [String: String] = [:],
         _ body: (PseudoTerminal, _ folder: String) throws -> Void
     ) throws {
-        let program = try #require(PseudoTerminal.kubarium, "build the product kubarium first")
+        let program = BuiltProgram.url.path
         let folder = NSTemporaryDirectory() + "kubarium-pty-\(UInt64.random(in: 0...UInt64.max))"
         try FileManager.default.createDirectory(
             atPath: folder + "/work", withIntermediateDirectories: true)

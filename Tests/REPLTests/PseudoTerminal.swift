@@ -13,14 +13,6 @@ final class PseudoTerminal {
         var description: String
     }
 
-    /// The executable beside the test bundle.
-    static var kubarium: String? {
-        let candidates = [Bundle.main.bundleURL, Bundle.main.executableURL].compactMap { $0 }
-        let folders = candidates.flatMap { [$0, $0.deletingLastPathComponent()] }
-        return folders.map { $0.appendingPathComponent("kubarium").path }
-            .first { FileManager.default.isExecutableFile(atPath: $0) }
-    }
-
     /// Starts a program in a session of its own, whose terminal is ours.
     init(_ arguments: [String], environment: [String: String]) throws {
         master = open("/dev/ptmx", O_RDWR | O_NOCTTY)

@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import Testing
 
@@ -8,7 +9,7 @@ struct RecordedLabTests {
 
     @Test("record says how it works, and its files can be linted, verified, run and handed in")
     func recordedLab() throws {
-        let program = try #require(PseudoTerminal.kubarium, "build the product kubarium first")
+        let program = BuiltProgram.url.path
         let folder = NSTemporaryDirectory() + "kubarium-record-" + UUID().uuidString
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(atPath: folder) }

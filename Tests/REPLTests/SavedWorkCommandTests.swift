@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import Testing
 
@@ -12,7 +13,7 @@ final class SavedWorkCommandTests {
     private let program: String
 
     init() throws {
-        program = try #require(PseudoTerminal.kubarium, "build the product kubarium first")
+        program = BuiltProgram.url.path
         try FileManager.default.createDirectory(
             atPath: folder + "/w", withIntermediateDirectories: true)
     }

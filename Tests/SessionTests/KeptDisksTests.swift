@@ -1,8 +1,8 @@
+import Transcript
 import Cluster
 import Foundation
 import Machine
 import Simulation
-import TestSupport
 import Testing
 
 @testable import Session
@@ -34,7 +34,8 @@ final class KeptDisksTests {
 
     private func play(_ script: String, at console: SessionConsole) throws {
         let path = Self.tests.appending(path: "testdata/kept/\(script).txt").path
-        for failure in try SessionScript(path: path).failures(typing: { console.type($0[0]) }) {
+        let text = try String(contentsOfFile: path, encoding: .utf8)
+        for failure in try SessionScript(text).failures(typing: { console.type($0[0]) }) {
             Issue.record("\(failure)")
         }
     }

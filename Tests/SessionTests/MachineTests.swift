@@ -1,6 +1,6 @@
+import Transcript
 import Foundation
 import Simulation
-import TestSupport
 import Testing
 
 @testable import Session
@@ -26,9 +26,8 @@ struct MachineTests {
             .sorted())
     func session(file: String) throws {
         let console = try console()
-        let failures = try SessionScript(path: "\(Self.folder)/machines/\(file)").failures {
-            console.type($0[0])
-        }
+        let text = try String(contentsOfFile: "\(Self.folder)/machines/\(file)", encoding: .utf8)
+        let failures = try SessionScript(text).failures { console.type($0[0]) }
         for failure in failures { Issue.record("\(failure)") }
     }
 

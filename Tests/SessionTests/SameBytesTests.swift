@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import Testing
 
@@ -16,17 +17,8 @@ struct SameBytesTests {
 
         """
 
-    /// The executable beside the test bundle.
-    static var executable: URL? {
-        let candidates = [Bundle.main.bundleURL, Bundle.main.executableURL].compactMap { $0 }
-        let folders = candidates.flatMap { [$0, $0.deletingLastPathComponent()] }
-        return folders.map { $0.appendingPathComponent("kubarium") }
-            .first { FileManager.default.isExecutableFile(atPath: $0.path) }
-    }
-
     @Test("eight processes at once, and others beside them, print what one alone does")
     func eightProcesses() throws {
-        let executable = try #require(Self.executable, "build the product kubarium first")
         let folder = FileManager.default.temporaryDirectory
             .appendingPathComponent("kubarium-same-\(ProcessInfo.processInfo.processIdentifier)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
@@ -37,7 +29,7 @@ struct SameBytesTests {
             let output = folder.appendingPathComponent(name)
             try Data().write(to: output)
             let process = Process()
-            process.executableURL = executable
+            process.executableURL = BuiltProgram.url
             process.arguments = ["--seed", "\(seed)"]
             process.standardInput = try FileHandle(forReadingFrom: input)
             process.standardOutput = try FileHandle(forWritingTo: output)

@@ -1,0 +1,174 @@
+import ArgumentParser
+import Cluster
+import Foundation
+import Labs
+import Transcript
+import UserFiles
+
+/// `kubarium check PATH...`: plays routes and exercises, so that a change of them needs no build.
+struct CheckCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "check",
+        abstract: "Play routes through labs, and exercises, and say which fail.",
+        discussion: """
+            A file whose first line that is no comment begins with "== " holds routes; its name, \
+            such as 03-downward-env.txt, names their lab. Any other file holds exercises. \
+            Kubarium speaks English to routes unless --lang is given. Exit code 1 if one fails.
+            """)
+
+    @Argument(help: "Files, or folders whose .txt files are played.")
+    var paths: [String]
+    @Option(help: "The lab of all routes: its number, or a file that `record` wrote.")
+    var lab: String?
+    @Option(
+        help: ArgumentHelp(
+            "Type the routes with a person's pauses, expect nothing, and save each screen and proof here.",
+            valueName: "folder"))
+    var homework: String?
+    @Option(
+        help: ArgumentHelp(
+            "With --homework, the longest pause. (default: 20)", valueName: "seconds"))
+    var pause: UInt16?
+    @Option(help: "With --homework, the seed of the pauses. (default: 1)")
+    var seed: UInt64?
+    @OptionGroup var language: LanguageOptions
+
+    /// One of the files, and what is wrong with it.
+    private struct Report {
+        let path: String
+        var summary = ""
+        /// **Shape**: a route's place in the file to its problems; exercises have only place 0.
+        var problems: [Int: [String]] = [:]
+    }
+
+    func validate() throws {
+        if homework == nil, pause != nil || seed != nil {
+            throw ValidationError("--pause and --seed need --homework")
+        }
+    }
+
+    func run() throws {
+        var reports = try paths.flatMap(Self.files).map { Report(path: $0) }
+        var routes: [Route] = []
+        var exercises: [(file: Int, content: Exercises)] = []
+        // All files are read first, so that a mistake in the last one is told at once.
+        for (file, path) in reports.map(\.path).enumerated() {
+            let text = try UserFile.text(path)
+            if let parsed = LearnerRoute.parse(text) {
+                let (library, lab) = try chosenLanguage.lab(lab ?? Self.labName(of: path))
+                routes += parsed.enumerated().map {
+                    Route(file: file, place: $0, route: $1, lab: lab, library: library)
+                }
+                reports[file].summary = Self.counted(parsed.count, "route")
+            } else {
+                let content = try self.exercises(text, at: path)
+                exercises.append((file, content))
+                reports[file].summary = Self.counted(content.count, "exercise")
+            }
+        }
+        let (bar, total) = (ProgressBar("check"), routes.count + exercises.count)
+        var done = 0
+        func note(_ problems: [String], file: Int, place: Int) {
+            if !problems.isEmpty { reports[file].problems[place] = problems }
+            done += 1
+            bar.show(done, of: total)
+        }
+        try play(routes) { note($1, file: $0.file, place: $0.place) }
+        Exercises.play(exercises.map(\.content)) {
+            note($1.problems, file: exercises[$0].file, place: 0)
+        }
+        for report in reports {
+            for problem in report.problems.sorted(by: { $0.key < $1.key }).flatMap(\.value) {
+                print("\(report.path): \(problem)")
+            }
+            print(
+                "\(report.path): \(report.problems.isEmpty ? "passed" : "failed") (\(report.summary))"
+            )
+        }
+        if reports.contains(where: { !$0.problems.isEmpty }) { throw ExitCode(1) }
+    }
+
+    private static func counted(_ count: Int, _ noun: String) -> String {
+        "\(count) \(noun)\(count == 1 ? "" : "s")"
+    }
+
+    private static func files(at path: String) throws(Failure) -> [String] {
+        guard let names = try? FileManager.default.contentsOfDirectory(atPath: path) else {
+            return [path]
+        }
+        let folder = path.hasSuffix("/") ? path : path + "/"
+        let files = names.filter { $0.hasSuffix(".txt") }.sorted().map { folder + $0 }
+        if files.isEmpty {
+            throw Failure("\(path) has no .txt file; name a file of routes or exercises")
+        }
+        return files
+    }
+
+    private func exercises(_ text: String, at path: String) throws(Failure) -> Exercises {
+        let advice = "a route begins with \"== NAME\", and an exercise with \"$ COMMAND\""
+        guard text.hasPrefix("$ ") || text.contains("\n$ ") || text.contains("\r$ ") else {
+            throw Failure("\(path) has nothing to play; \(advice)")
+        }
+        if lab != nil || homework != nil {
+            throw Failure("\(path) holds exercises; --lab and --homework are for routes")
+        }
+        let beside = URL(fileURLWithPath: path).deletingLastPathComponent().path + "/helpers.sh"
+        let helpers =
+            FileManager.default.fileExists(atPath: beside) ? try UserFile.text(beside) : nil
+        do { return try Exercises(text, helpers: helpers) } catch {
+            throw Failure("\(path), line \(error.line): it belongs to no command; \(advice)")
+        }
+    }
+}
+
+// MARK: - Routes
+
+extension CheckCommand {
+    private struct Route {
+        let file: Int
+        let place: Int
+        let route: LearnerRoute
+        let lab: Lab
+        let library: LabLibrary
+    }
+
+    /// What routes expect to be said is in one language, whatever the locale is.
+    private var chosenLanguage: LanguageOptions {
+        var options = language
+        options.lang = options.lang ?? .english
+        return options
+    }
+
+    private static func labName(of path: String) -> String {
+        URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
+    }
+
+    private func play(_ routes: [Route], finished: (Route, [String]) -> Void) throws(Failure) {
+        guard let library = routes.first?.library else { return }
+        let player = RoutePlayer(
+            LabWorkbench(library: library, texts: chosenLanguage.texts),
+            pauses: homework.map { _ in .init(longest: Double(pause ?? 20), seed: seed ?? 1) })
+        do {
+            try player.play(routes.map { ($0.route, $0.lab) }) { index, result in
+                let route = routes[index]
+                let problems = result.problems + (result.homework.map { save($0, of: route) } ?? [])
+                finished(route, problems.map { "\(route.route.name): \($0)" })
+            }
+        } catch { throw Failure(error.description, code: 1) }
+    }
+
+    /// Returns what went wrong.
+    private func save(_ work: CheckResult.Homework, of route: Route) -> [String] {
+        guard let homework else { return [] }
+        try? FileManager.default.createDirectory(
+            atPath: homework, withIntermediateDirectories: true)
+        return [("txt", work.screen), ("proof", work.proof)].compactMap { kind, text in
+            let path = "\(homework)/\(route.lab.name)-\(route.file + 1)-\(route.place + 1).\(kind)"
+            do {
+                try FileKeeper.write(
+                    Array(text.utf8), toPath: path, mode: nil, cause: "kubarium check")
+                return nil
+            } catch { return "\(path) cannot be written: \(error)" }
+        }
+    }
+}

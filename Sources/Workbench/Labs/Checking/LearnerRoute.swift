@@ -1,0 +1,38 @@
+import Encoding
+
+/// One way through a lab, as a learner types it.
+///
+/// ```
+/// == looks around first
+/// kubectl get nodes
+/// kubectl apply -f dow.yaml
+/// solve
+///
+/// == the name of the file is wrong
+/// kubectl create -f down.yaml
+/// ?? there is no file
+/// kubectl create -f dow.yaml
+/// solve
+/// ```
+/// `solve` types the solution of what is open, `solve STEP` up to that step. `?? TEXT` stands for
+/// something that Kubarium must have said since the last command. A route that begins with `lab`
+/// opens the lab itself, in a session that was used before. Every route must end with the lab done.
+package struct LearnerRoute: Sendable {
+    package let name: String
+    var lines: [String] = []
+
+    /// The routes of a file; nil if its first line that is no comment does not begin a route.
+    package static func parse(_ text: String) -> [LearnerRoute]? {
+        var routes: [LearnerRoute] = []
+        for line in SavedText.lines(text) where !line.isEmpty && !line.hasPrefix("# ") {
+            if line.hasPrefix("== ") {
+                routes.append(LearnerRoute(name: String(line.dropFirst(3))))
+            } else if routes.isEmpty {
+                return nil
+            } else {
+                routes[routes.count - 1].lines.append(String(line))
+            }
+        }
+        return routes.isEmpty ? nil : routes
+    }
+}

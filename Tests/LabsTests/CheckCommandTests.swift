@@ -1,0 +1,92 @@
+import Foundation
+import TestSupport
+import Testing
+
+@Suite("kubarium check")
+struct CheckCommandTests {
+    static func routes(of lab: String) -> String {
+        "\(RealLab.root)/Tests/LabsTests/routes/\(lab).txt"
+    }
+
+    private static func check(_ arguments: [String]) throws -> (output: String, code: Int32) {
+        try BuiltProgram.run(["check"] + arguments, environment: ["KUBARIUM_HOME": RealLab.root])
+    }
+
+    /// Runs `body` with a new folder that has `files`.
+    private func with(
+        _ files: [String: String], _ body: @escaping @Sendable (String) throws -> Void
+    ) async throws {
+        let folder = FileManager.default.temporaryDirectory.path + "/check-" + UUID().uuidString
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(atPath: folder) }
+        for (name, text) in files {
+            try text.write(toFile: "\(folder)/\(name)", atomically: false, encoding: .utf8)
+        }
+        try await onOwnThread { try body(folder) }
+    }
+
+    @Test("every route ends with its lab done")
+    func allRoutes() async throws {
+        try await onOwnThread {
+            let (output, code) = try Self.check(RealLab.chosen.map(Self.routes))
+            #expect(code == 0, "\(output)")
+            #expect(output.ranges(of: ": passed (").count == RealLab.chosen.count)
+        }
+    }
+
+    @Test("every exercise of the course material shows what it claims")
+    func allExercises() async throws {
+        try await onOwnThread {
+            let (output, code) = try Self.check([RealLab.root + "/Tests/Material/exercises"])
+            #expect(code == 0, "\(output)")
+        }
+    }
+
+    @Test("a route that fails and a claim that is false are named, also in files with CR LF")
+    func failures() async throws {
+        let routes = [
+            "== solves", "solve", "== gives up", "ls", "== expects praise", "ls", "?? bravo",
+            "solve",
+        ]
+        try await with([
+            "00-first-steps.txt": "\u{FEFF}" + routes.joined(separator: "\r\n"),
+            "bad.txt": "# sums\r\n$ echo $((1 + 1))\r\n= 3\r\n", "good.txt": "$ echo a\n= a\n! b\n",
+        ]) { folder in
+            let (output, code) = try Self.check([folder])
+            #expect(code == 1)
+            #expect(output.contains("00-first-steps.txt: gives up: the lab is not done"))
+            #expect(output.contains("00-first-steps.txt: expects praise: bravo was not said"))
+            #expect(!output.contains(": solves:"))
+            #expect(output.contains("00-first-steps.txt: failed (3 routes)\n"))
+            #expect(output.contains("bad.txt: # sums\n$ echo $((1 + 1))\nexpected: = 3\n2\n"))
+            #expect(output.hasSuffix("good.txt: passed (1 exercise)\n"))
+        }
+    }
+
+    @Test(
+        "a file that cannot be played is refused with the cause",
+        arguments: [
+            ("", "has nothing to play"), ("ls\n== late\nsolve\n", "has nothing to play"),
+            ("\nhello\n$ ls\n", "line 2: it belongs to no command"),
+            ("== of no lab\nsolve\n", "mine"),
+        ])
+    func refused(text: String, cause: String) async throws {
+        try await with(["mine.txt": text]) { folder in
+            let (output, code) = try Self.check([folder])
+            #expect(code == 2 && output.contains(cause), "\(output)")
+        }
+    }
+
+    @Test("--homework saves a screen and a proof that verify accepts")
+    func homework() async throws {
+        try await with(["mine.txt": "== solves\nsolve\n"]) { folder in
+            let arguments = [folder + "/mine.txt", "--lab", "3", "--homework", folder + "/out"]
+            #expect(try Self.check(arguments).code == 0)
+            for kind in ["txt", "proof"] {
+                let file = "\(folder)/out/03-downward-env-1-1.\(kind)"
+                let (output, code) = try BuiltProgram.run(["verify", "3", file])
+                #expect(code == 0, "\(output)")
+            }
+        }
+    }
+}

@@ -1,0 +1,28 @@
+import Foundation
+
+/// The `kubarium` that was built with the tests.
+///
+/// `make test ONLY=...` builds the programs only for tests that name this type.
+package enum BuiltProgram {
+    /// The checkout.
+    package static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+        .deletingLastPathComponent().deletingLastPathComponent().path
+
+    /// It lies beside the tests' own executable.
+    package static let url = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
+        .deletingLastPathComponent().appendingPathComponent("kubarium")
+
+    /// Runs it on the checkout's labs; returns its standard output and error as one text.
+    package static func run(
+        _ arguments: [String], environment: [String: String] = [:]
+    ) throws -> (output: String, code: Int32) {
+        let (process, pipe) = (Process(), Pipe())
+        (process.executableURL, process.arguments) = (url, arguments)
+        process.environment = ["KUBARIUM_HOME": root, "LANG": "C"].merging(environment) { $1 }
+        (process.standardOutput, process.standardError) = (pipe, pipe)
+        try process.run()
+        let output = pipe.fileHandleForReading.readDataToEndOfFile()
+        process.waitUntilExit()
+        return (String(decoding: output, as: UTF8.self), process.terminationStatus)
+    }
+}
