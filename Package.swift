@@ -279,6 +279,10 @@ let workbench: [Target] =
         .testTarget(name: "TidyTests", path: "Tests/TidyTests", swiftSettings: settings),
     ]
 
+/// The test targets that `make test ONLY=...` has chosen; nil for all. SwiftPM links all test
+/// targets into one program, so the others must be missing from the package to stay unbuilt.
+let chosenTests = Context.environment["KUBARIUM_TESTS"]?.split(separator: ",").map(String.init)
+
 let package = Package(
     name: "kubarium",
     products: ["kubarium", "kubarium-server"].map { .executable(name: $0, targets: [$0]) },
@@ -295,6 +299,8 @@ let package = Package(
         .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
         .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
     ],
-    targets: machinery + controlPlane + node + addOns + workbench,
+    targets: (machinery + controlPlane + node + addOns + workbench).filter {
+        !$0.isTest || chosenTests?.contains($0.name) ?? true
+    },
     swiftLanguageModes: [.v6]
 )
