@@ -66,7 +66,7 @@ final class KeyboardTests {
         try keyboard.type([3])
         var input = pollfd(fd: session, events: Int16(POLLIN), revents: 0)
         poll(&input, 1, 10_000)
-        for _ in 0..<Defaults.interruptPumps { keyboard.pump() }
+        for _ in 0...Defaults.interruptPumps { keyboard.pump() }
         #expect(readAll() == [3])
     }
 }
