@@ -23,6 +23,8 @@ final class SavedWorkCommandTests {
         [
             "TERM": "xterm", "LANG": "C.UTF-8", "INPUTRC": "/dev/null",
             "KUBARIUM_STATE": folder + "/state",
+            // `restore` also lists the trash among the temporary files, which other tests fill.
+            "TMPDIR": folder,
         ]
     }
 
