@@ -1,3 +1,4 @@
+import Cluster
 import Encoding
 import Foundation
 import Session
@@ -20,6 +21,17 @@ struct SavedWorkTests {
         window.type(
             "kubectl create configmap one", "kubectl create configmap two",
             "kubectl create configmap three")
+    }
+
+    @Test("a cluster that is replaced is freed", arguments: ["undo", "reset", "lab 2"])
+    func freed(by word: String) throws {
+        let window = try desk.window(lab: lab)
+        window.type("kubectl create configmap one", "kubectl create configmap other")
+        weak var replaced: Cluster?
+        replaced = window.labSession.session.cluster
+        #expect(replaced != nil)
+        window.type(word, "ls")
+        #expect(replaced == nil)
     }
 
     // MARK: - Attempts
