@@ -34,6 +34,32 @@ struct SavedWorkTests {
         #expect(replaced == nil)
     }
 
+    @Test("a file that is moved, or brought back by undo, keeps its permissions")
+    func permissions() throws {
+        func mode(_ name: String) -> mode_t {
+            var status = stat()
+            return stat("\(desk.work)/\(name)", &status) == 0 ? status.st_mode & 0o777 : 0
+        }
+        for (name, mode) in [("key", 0o600), ("run.sh", 0o755)] as [(String, mode_t)] {
+            try desk.put(name, name)
+            chmod("\(desk.work)/\(name)", mode)
+        }
+        let window = try desk.window(lab: lab)
+        window.type("mv key moved; mv run.sh moved.sh")
+        #expect([mode("moved"), mode("moved.sh")] == [0o600, 0o755])
+        window.type("undo", "rm key run.sh", "undo")
+        #expect([mode("key"), mode("run.sh"), mode("moved.sh")] == [0o600, 0o755, 0])
+    }
+
+    @Test("reset brings back a file that came from outside during the step and was then removed")
+    func resetOfNewFile() throws {
+        let window = try desk.window(lab: lab)
+        window.type("ls")
+        try desk.put("new", "new.txt")
+        window.type("rm new.txt", "reset")
+        #expect(desk.files["new.txt"] == "new")
+    }
+
     // MARK: - Attempts
 
     @Test("a worse attempt, a forgotten window and a later command leave the best proof")

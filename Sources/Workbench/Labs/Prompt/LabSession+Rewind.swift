@@ -140,7 +140,7 @@ extension LabSession {
                 mirror.takeBack(
                     files.changed, sparing: spared, from: home, cause: "undo: \(undone)")
             } else {
-                left = mirror.offer(files.changed.filter { !spared.contains($0) }, from: home)
+                left = mirror.offer(files.changed.filter { !unknown.contains($0) }, from: home)
             }
         }
         let lost = unknown.subtracting(files.spared).filter {

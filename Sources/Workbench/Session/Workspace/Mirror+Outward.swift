@@ -1,3 +1,4 @@
+import Encoding
 import Foundation
 package import Machine
 import UserFiles
@@ -75,7 +76,9 @@ extension Mirror {
             if old == .folder {
                 try keeper.removeEmptyFolder(workspace.folder.place(name))
             } else if let contents = present.contents, old?.has(contents) == true {
-                try keeper.remove(workspace.folder.place(name))
+                let place = try workspace.folder.place(name)
+                if let file = try place.read() { remember(file.mode, of: contents) }
+                try keeper.remove(place)
             } else {
                 notes.append(stays + "it was changed there")
             }
@@ -85,6 +88,13 @@ extension Mirror {
         }
         // What has stayed comes back into the session as new.
         memory.known[name] = nil
+    }
+
+    /// Of several files with one content, only the permissions that all had are remembered.
+    private mutating func remember(_ mode: UInt32, of contents: [UInt8]) {
+        guard !contents.isEmpty else { return }
+        if memory.modes.count >= 2 * Defaults.mirroredFiles { memory.modes = [:] }
+        memory.modes[Digest.sha256.hex(contents), default: 0o777] &= mode
     }
 
     // MARK: - Writing
@@ -123,8 +133,9 @@ extension Mirror {
             // The session has not been given a bit that was changed outside; `takeIn` will see it.
             accept(name, .file(contents, isExecutable: old?.isExecutable ?? isExecutable))
         case .absent:
-            try keeper.write(contents, to: workspace.folder.place(name, creating: true))
-            accept(name, .file(contents, isExecutable: false))
+            let mode = memory.modes.isEmpty ? nil : memory.modes[Digest.sha256.hex(contents)]
+            try keeper.write(contents, to: workspace.folder.place(name, creating: true), mode: mode)
+            accept(name, .file(contents, isExecutable: (mode ?? 0) & 0o100 != 0))
         case .file(let present, let isExecutable) where old?.has(present) == true:
             try keeper.write(contents, to: workspace.folder.place(name))
             accept(name, .file(contents, isExecutable: old?.isExecutable ?? isExecutable))

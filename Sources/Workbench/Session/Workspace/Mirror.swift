@@ -42,6 +42,9 @@ package struct Mirror: Sendable {
         var known: [String: Known] = [:]
         /// What commands wrote and the folder did not take; offered again after each command.
         var refused: Set<String> = []
+        /// The permissions of files that commands removed, by the digest of their content. The session
+        /// does not know them, and a file that is moved or brought back must not lose them.
+        var modes: [String: UInt32] = [:]
     }
 
     enum Known: Hashable, Sendable, Codable {
