@@ -22,12 +22,16 @@ final class ProcessSnapshots<Mark, Message: Codable> {
     private(set) var marks: [Mark] = []
     /// An unnamed file that all processes share; empty unless a message is on its way.
     private lazy var mailbox = tmpfile().map { FileHandle(fileDescriptor: fileno($0)) }
+    /// The processor time before which nothing would be replayed. **Unit**: microseconds.
+    private var start = 0
+
+    /// Says that the work so far would not be replayed, and so is no reason for a snapshot.
+    func countFromNow() { start = clock() }
 
     /// Whether replaying the time since the last snapshot would keep the learner waiting.
     var isDue: Bool {
-        // The processor time of a forked process starts at zero.
         marks.count < Defaults.snapshotsMax
-            && Duration.microseconds(clock()) >= Defaults.snapshotInterval
+            && Duration.microseconds(clock() - start) >= Defaults.snapshotInterval
     }
 
     /// Takes a snapshot and returns nil; returns again with the message of each `restore`.
@@ -41,6 +45,8 @@ final class ProcessSnapshots<Mark, Message: Codable> {
             if child == 0 {
                 creadline_end_with_parent()
                 marks.append(mark)
+                // The processor time of a forked process starts at zero.
+                start = 0
                 break
             }
             let code = Self.wait(for: child)

@@ -28,6 +28,8 @@ final class SessionSnapshots {
 
     /// Takes a snapshot if one is due. True if the session has just returned to it.
     func takeIfDue() -> Bool {
+        // A snapshot keeps its cluster's memory, so starting clusters must not lead to one.
+        if labSession.commands.isEmpty { snapshots.countFromNow() }
         guard labSession.canRewind, snapshots.isDue else { return false }
         let session = labSession.session
         let mark = Mark(
