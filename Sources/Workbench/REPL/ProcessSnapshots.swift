@@ -72,6 +72,12 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         _exit(0)
     }
 
+    /// If the whole job was stopped, this process learns of the child's stop only after SIGCONT.
+    private static func hasContinued(_ child: pid_t) -> Bool {
+        var info = siginfo_t()
+        return waitid(P_PID, id_t(child), &info, WCONTINUED | WNOHANG) == 0 && info.si_signo != 0
+    }
+
     /// Returns the child's exit code, or 128 plus its signal.
     private static func wait(for child: pid_t) -> Int32 {
         var status: Int32 = 0
@@ -83,7 +89,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
             switch status & 0x7f {
             case 0: return status >> 8 & 0xff
             // Ctrl-Z in an editor has stopped the child; the learner's shell sees only the parent.
-            case 0x7f: raise(SIGSTOP)
+            case 0x7f: if !hasContinued(child) { raise(SIGSTOP) }
             case let signal: return 128 + signal
             }
         }
