@@ -22,12 +22,16 @@ final class ProcessSnapshots<Mark, Message: Codable> {
     private(set) var marks: [Mark] = []
     /// An unnamed file that all processes share; empty unless a message is on its way.
     private lazy var mailbox = tmpfile().map { FileHandle(fileDescriptor: fileno($0)) }
+    /// The processor time before which nothing would be replayed. **Unit**: microseconds.
+    private var start = 0
+
+    /// Says that the work so far would not be replayed, and so is no reason for a snapshot.
+    func countFromNow() { start = clock() }
 
     /// Whether replaying the time since the last snapshot would keep the learner waiting.
     var isDue: Bool {
-        // The processor time of a forked process starts at zero.
         marks.count < Defaults.snapshotsMax
-            && Duration.microseconds(clock()) >= Defaults.snapshotInterval
+            && Duration.microseconds(clock() - start) >= Defaults.snapshotInterval
     }
 
     /// Takes a snapshot and returns nil; returns again with the message of each `restore`.
@@ -41,6 +45,8 @@ final class ProcessSnapshots<Mark, Message: Codable> {
             if child == 0 {
                 creadline_end_with_parent()
                 marks.append(mark)
+                // The processor time of a forked process starts at zero.
+                start = 0
                 break
             }
             let code = Self.wait(for: child)
@@ -66,6 +72,12 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         _exit(0)
     }
 
+    /// If the whole job was stopped, this process learns of the child's stop only after SIGCONT.
+    private static func hasContinued(_ child: pid_t) -> Bool {
+        var info = siginfo_t()
+        return waitid(P_PID, id_t(child), &info, WCONTINUED | WNOHANG) == 0 && info.si_signo != 0
+    }
+
     /// Returns the child's exit code, or 128 plus its signal.
     private static func wait(for child: pid_t) -> Int32 {
         var status: Int32 = 0
@@ -77,7 +89,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
             switch status & 0x7f {
             case 0: return status >> 8 & 0xff
             // Ctrl-Z in an editor has stopped the child; the learner's shell sees only the parent.
-            case 0x7f: raise(SIGSTOP)
+            case 0x7f: if !hasContinued(child) { raise(SIGSTOP) }
             case let signal: return 128 + signal
             }
         }
