@@ -1,0 +1,49 @@
+"""The manual is true: its examples run, its links lead somewhere, and the files that it names exist."""
+
+import os
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+from commands import unknown_commands
+from examples import examples, wrong_examples
+from pages import ROOT, all_pages
+from references import Repository, dead_links
+
+WORD_LIMIT = 40_000
+PAGES = all_pages()
+GUIDES = [page for page in PAGES if page.name.startswith(("README", "CONTRIBUTING", "docs/learn/", "docs/teach/"))]
+
+
+class ManualTests(unittest.TestCase):
+    def assert_no_problems(self, problems_by_page):
+        if problems := [problem for problems in problems_by_page for problem in problems]:
+            self.fail("\n" + "\n".join(problems))
+
+    def test_console_examples_print_what_the_guides_show(self):
+        with ThreadPoolExecutor(os.cpu_count()) as pool:
+            self.assert_no_problems(pool.map(wrong_examples, GUIDES))
+
+    def test_each_first_page_has_console_examples(self):
+        names = {page.name for page in GUIDES if examples(page)}
+        first_pages = {"README.md", "README.zh.md", "docs/learn/README.md", "docs/learn/README.zh.md"}
+        self.assertLessEqual(first_pages | {"docs/teach/README.md"}, names)
+
+    def test_subcommands_options_and_make_targets_exist(self):
+        self.assert_no_problems(map(unknown_commands, GUIDES))
+
+    def test_links_lead_to_files_and_headings(self):
+        self.assert_no_problems(map(dead_links, PAGES))
+
+    def test_named_files_exist(self):
+        self.assert_no_problems(map(Repository(ROOT).missing_files, PAGES))
+
+    def test_the_page_of_labs_lists_every_lab_with_its_title(self):
+        text = (ROOT / "docs/learn/labs.md").read_text(encoding="utf-8")
+        for lab in sorted(ROOT.glob("labs/*/lab.md")):
+            head = dict(line.split(": ", 1) for line in lab.read_text(encoding="utf-8").split("\n\n")[0].splitlines())
+            row = f"| {int(lab.parent.name.split('-')[0])} | {head['title']} |"
+            self.assertTrue(row in text, f"docs/learn/labs.md lacks the row {row}")
+
+    def test_readme_and_docs_stay_under_the_word_limit(self):
+        pages = [page for page in PAGES if page.name.startswith(("README", "docs/"))]
+        self.assertLess(sum(len(page.path.read_text(encoding="utf-8").split()) for page in pages), WORD_LIMIT)
