@@ -129,29 +129,29 @@ struct LintTests {
     @Test("a step that passes by itself, short ladders, unseen hints, other languages are told")
     func labFile() throws {
         let lab = try ExampleLab(
-            changing: "lab.md", "check: configmap/prices has {.data.tea} = 12\nhint: A config",
-            to: "check: configmap/kube-root-ca.crt is there\nhint when configmap/price is there: A")
+            changing: "lab.md", "goal: configmap/prices has {.data.tea} = 12\nhint: A Config",
+            to: "goal: configmap/kube-root-ca.crt is there\nhint when configmap/price is there: A")
         #expect(
             try lab.findings().map(\.description) == [
-                "labs/90-prices/lab.md:19: the check holds before anything is done: "
+                "labs/90-prices/lab.md:21: the check holds before anything is done: "
                     + "configmap/kube-root-ca.crt is there",
-                "labs/90-prices/lab.md:19: the step exercise needs the name kube-root-ca.crt, "
+                "labs/90-prices/lab.md:21: the step exercise needs the name kube-root-ca.crt, "
                     + "but no earlier text mentions it",
-                "labs/90-prices/lab.md:19: the step exercise passes by itself: "
+                "labs/90-prices/lab.md:21: the step exercise passes by itself: "
                     + "nothing in it must be done",
-                "labs/90-prices/lab.md:22: this hint is never shown: no state of the step meets "
+                "labs/90-prices/lab.md:25: this hint is never shown: no state of the step meets "
                     + "the condition configmap/price is there",
-                "labs/90-prices/lab.zh.md:19: the step exercise has other check here than in lab.md",
-                "labs/90-prices/lab.zh.md:19: the step exercise has other hint here than in lab.md",
+                "labs/90-prices/lab.zh.md:21: the step exercise has other goal here than in lab.md",
+                "labs/90-prices/lab.zh.md:21: the step exercise has other hint here than in lab.md",
             ])
     }
 
     @Test("a name that a learner would have to guess is told, in each language")
     func names() throws {
-        let lab = try ExampleLab(changing: "lab.md", "own: `prices`, in", to: "own, in")
+        let lab = try ExampleLab(changing: "lab.md", "ConfigMap `prices`, in", to: "ConfigMap, in")
         #expect(
             try lab.findings().map(\.description) == [
-                "labs/90-prices/lab.md:19: the step exercise needs the name prices, "
+                "labs/90-prices/lab.md:21: the step exercise needs the name prices, "
                     + "but no earlier text mentions it"
             ])
         for (line, names) in [
@@ -168,7 +168,7 @@ struct LintTests {
         let found = try lab.findings().map(\.description)
         #expect(found.count == 1)
         #expect(
-            found.first == "labs/90-prices/lab.md:19: at seed 3: not met yet: "
+            found.first == "labs/90-prices/lab.md:21: at seed 3: not met yet: "
                 + "configmap/prices has {.data.tea} = 13", "\(found)")
         let broken = try ExampleLab(changing: "shop.yaml", "kind: ConfigMap", to: "kind: ConfigMop")
         let messages = try broken.findings().map(\.description)
