@@ -8,7 +8,7 @@ from examples import program
 from pages import ROOT, Page
 
 OPTION = re.compile(r"--[a-z][a-z-]*")
-COMMAND = re.compile(r"(?:^|[;&|] *)(?:sudo |\w+=\S* )*(?:\S*/)?(kubarium|make)(?= )((?: +[^ ;&|>#]+)*)")
+COMMAND = re.compile(r"(?:^|[;&|] *)(?:sudo |\w+=\S* )*(?:[^\s=]*/)?(kubarium|make)(?= )((?: +[^ ;&|>#]+)*)")
 
 
 @cache

@@ -1,6 +1,5 @@
 """Runs a page's console examples, and compares what they print with the page. CONTRIBUTING.md has the rule."""
 
-import difflib
 import os
 import re
 import shutil
@@ -15,6 +14,7 @@ from pages import ROOT, Page
 PROMPT = re.compile(r"(?:\(\w+\) )?\[root@[\w-]+ [^\]]+\]\$ (.*)")
 ELISION = "..."
 COMMAND_SECONDS = 180
+REPORTED_LINES = 30
 # Exit code 1 is a verdict, as of `grade`. Higher codes are wrong usage, a missing program or a crash.
 HIGHEST_EXIT_CODE = 1
 
@@ -59,18 +59,21 @@ def line_matches(shown: str, printed: str) -> bool:
     return re.fullmatch(".*".join(map(re.escape, shown.split(ELISION))), printed) is not None
 
 
-def matches(shown: list[str], printed: list[str]) -> bool:
-    """Whether `printed` is `shown`, where `...` stands for any lines, or within a line for any text."""
+def mismatch(shown: list[str], printed: list[str]) -> str | None:
+    """Says where `printed` departs from `shown`, in which `...` is any lines, or within a line any text."""
     # The numbers of printed lines that the shown lines so far can cover.
     covered = {0}
     for line in shown:
+        first = min(covered)
         if line == ELISION:
-            covered = set(range(min(covered), len(printed) + 1))
+            covered = set(range(first, len(printed) + 1))
         else:
             covered = {count + 1 for count in covered if count < len(printed) and line_matches(line, printed[count])}
         if not covered:
-            return False
-    return len(printed) in covered
+            return "\n".join([f"does not print `{line}`; from there on it prints:", *printed[first:][:REPORTED_LINES]])
+    if rest := printed[max(covered) :]:
+        return "\n".join(["prints more than the page shows:", *rest[:REPORTED_LINES]])
+    return None
 
 
 def lay_out(page: Page, base: Path) -> Path:
@@ -120,12 +123,9 @@ def wrong_examples(page: Page) -> list[str]:
         home = lay_out(page, Path(base))
         for example in examples(page):
             code, printed = run(example, home)
-            if not matches(example.shown, printed):
-                difference = difflib.unified_diff(example.shown, printed, "the page", "the program", lineterm="")
-                text = "prints something else:\n" + "\n".join(difference)
-            elif not 0 <= code <= HIGHEST_EXIT_CODE:
+            text = mismatch(example.shown, printed)
+            if not text and not 0 <= code <= HIGHEST_EXIT_CODE:
                 text = f"ends with exit code {code}"
-            else:
-                continue
-            problems.append(page.problem(example.line, f"`{example.command}` {text}"))
+            if text:
+                problems.append(page.problem(example.line, f"`{example.command}` {text}"))
     return problems

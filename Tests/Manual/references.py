@@ -10,7 +10,7 @@ from pages import CODE_SPAN, Page, repository_paths
 LINK = re.compile(r"\]\(([^)\s]+)(?: \"[^\"]*\")?\)|^\[[^\]]+\]: +(\S+)", re.MULTILINE)
 HEADING = re.compile(r"^#{1,6} +(.+)", re.MULTILINE)
 PATH = re.compile(r"\.?\w[\w+.-]*(/[\w+.-]+)*/?", re.ASCII)
-PLACEHOLDER = re.compile(r"\b(N|NN|NAME|FILE|DIR|LAB)\b")
+PLACEHOLDER = re.compile(r"\b(N|NN|NAME|FILE|DIR|LAB|STEP)\b")
 SOURCE_FILE = re.compile(r"\w\.(swift|py|sh|md)$")
 # Folders of sources and tests begin with a capital; Kubernetes' paths, such as pod/web, do not.
 SOURCE_FOLDER = re.compile(r"[A-Z][A-Za-z]+/")

@@ -5,7 +5,7 @@ import unittest
 from pathlib import Path
 
 from commands import unknown_commands
-from examples import matches, wrong_examples
+from examples import mismatch, wrong_examples
 from pages import Page, all_pages
 from references import Repository, dead_links
 
@@ -23,12 +23,12 @@ class CheckerTests(unittest.TestCase):
     def test_a_wrong_output_at_the_prompt_is_found(self):
         page = self.page("```console\n$ kubarium\n[root@server4-master ~]$ hostname\nserver9\n```\n")
         [problem] = wrong_examples(page)
-        self.assertIn("page.md:2: `kubarium` prints something else", problem)
-        self.assertIn("\n-server9\n+server4-master", problem)
+        expected = "page.md:2: `kubarium` does not print `server9`; from there on it prints:\nserver4-master"
+        self.assertEqual(problem, expected)
 
     def test_a_wrong_output_of_the_shell_is_found(self):
         [problem] = wrong_examples(self.page("```console\n$ echo one\none\n$ echo two\nthree\n```\n"))
-        self.assertIn("page.md:4: `echo two` prints something else", problem)
+        self.assertIn("page.md:4: `echo two` does not print `three`", problem)
 
     def test_an_elision_does_not_hide_wrong_usage(self):
         page = self.page("```console\n$ kubarium labs --no-such-option\n...\n```\n")
@@ -49,9 +49,9 @@ class CheckerTests(unittest.TestCase):
     def test_three_dots_stand_for_any_lines_or_any_text_in_a_line(self):
         printed = ["a", "b 12s c", "a", "d"]
         for shown in (["..."], ["a", "...", "b ... c", "..."], ["...", "a", "d"]):
-            self.assertTrue(matches(shown, printed), shown)
+            self.assertIsNone(mismatch(shown, printed), shown)
         for shown in ([], ["a"], ["...", "a"], ["a", "b ... d"], ["...", "d", "...", "a"], ["a", "b .2s c", "..."]):
-            self.assertFalse(matches(shown, printed), shown)
+            self.assertIsNotNone(mismatch(shown, printed), shown)
 
     def test_unknown_subcommands_options_and_targets_are_found(self):
         page = self.page(
