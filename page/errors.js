@@ -12,8 +12,10 @@ function showFailure(problem) {
 addEventListener(
   "error",
   ({ target, message, filename, error }) => {
-    if (target !== window) showFailure(`${target.src ?? target.href} or a file that it needs did not load`);
-    else if (error && filename.startsWith(location.origin)) showFailure(message);
+    if (target instanceof Element) {
+      const { src, href } = /** @type {{src?: string, href?: string}} */ (target);
+      showFailure(`${src ?? href} or a file that it needs did not load`);
+    } else if (error && filename.startsWith(location.origin)) showFailure(message);
   },
   true,
 );

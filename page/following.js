@@ -11,6 +11,7 @@ export function followOutput({ terminal, onKeys, isAtBottom }) {
   let gestureAt = Number.NEGATIVE_INFINITY;
   /** @type {(type: string, isGesture: (event: any) => boolean) => void} */
   const listen = (type, isGesture) => {
+    /** @param {Event} event */
     const note = (event) => {
       if (isGesture(event)) gestureAt = performance.now();
     };
