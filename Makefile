@@ -1,19 +1,22 @@
 # Kubarium: everything a fresh Debian machine with a Swift toolchain needs, and the commands to use it.
 #
 #   make run     install what is missing, build, open the prompt (ARGS='run 3' for a lab)
-#   make test    the same, and run every test
+#   make test    the same, and run every test; make test ONLY=Scheduler for one module (or ONLY=JQ,CEL)
+#   make lint    check the Swift, Python, shell and JavaScript files; make linters installs the tools
 #   make build   build with full optimization: .build/release/kubarium and kubarium-server
 #   make install build and install below PREFIX (/usr/local)
 #   make package build a Debian package and a tar archive in dist/
 
 export SWIFT ?= swift
 PREFIX ?= /usr/local
+# Debian's own Python sees the modules of Debian's packages.
+PYTHON = /usr/bin/python3
 XTERM_PACKAGES = libjs-xterm node-xterm
 CLASS_PACKAGES = $(XTERM_PACKAGES) python3-websocket
 
-.PHONY: run build server install package package-test test bench soak lint format generate setup
+.PHONY: run build server install package package-test test bench soak lint linters format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler
-.PHONY: compare-prometheus bench-real bench-class browser-test homework
+.PHONY: compare-prometheus bench-real bench-class browser-test homework check-generated
 .NOTPARALLEL:
 
 run: setup
@@ -30,25 +33,25 @@ install: server
 	@Scripts/setup.sh $(XTERM_PACKAGES)
 	@Scripts/package/install.sh "$(DESTDIR)$(PREFIX)"
 
-package: setup
-	@Scripts/setup.sh $(XTERM_PACKAGES)
+package:
+	@Scripts/setup.sh $(XTERM_PACKAGES) dpkg-dev libicu-dev xz-utils
 	@Scripts/package/package.sh
 
 package-test:
 	@Scripts/package/test.sh $(ARGS)
 
-test: setup
+test:
+	@Scripts/setup.sh python3
 	@Scripts/test.sh
 
-# Debian's own Python sees the modules of Debian's packages.
 browser-test:
 	@Scripts/setup.sh $(CLASS_PACKAGES) chromium-driver python3-selenium
 	@Scripts/build.sh debug --build-tests
-	@/usr/bin/python3 -B -W ignore -m unittest discover -s Tests/Browser
+	@$(PYTHON) -B -W ignore -m unittest discover -s Tests/Browser
 
 bench-class: server
 	@Scripts/setup.sh $(CLASS_PACKAGES) procps
-	@KUBARIUM=.build/release/kubarium-server /usr/bin/python3 -B Tests/Browser/load.py
+	@KUBARIUM=.build/release/kubarium-server $(PYTHON) -B Tests/Browser/load.py
 
 bench: build
 	@.build/release/kubarium bench
@@ -89,10 +92,17 @@ compare-prometheus: build
 lint: setup
 	@Scripts/lint.sh
 
+linters:
+	@Scripts/lint/install.sh
+
 generate:
-	@python3 -B Scripts/schema/make-schema.py
-	@Scripts/make-bootstrap.py >Sources/ControlPlane/APIServer/Bootstrap/BootstrapRBACData.swift
+	@Scripts/setup.sh python3-yaml
+	@$(PYTHON) -B Scripts/schema/make-schema.py
+	@$(PYTHON) -B Scripts/make-bootstrap.py >Sources/ControlPlane/APIServer/Bootstrap/BootstrapRBACData.swift
 	@$(SWIFT) format --in-place --recursive --parallel Sources/Machinery/API
+
+check-generated:
+	@Scripts/check-generated.sh
 
 format:
 	@$(SWIFT) format --in-place --recursive --parallel Sources Tests Package.swift

@@ -1,8 +1,10 @@
 #!/usr/bin/env bash
-# The rules that a machine can check: formatting. Imports and warnings are checked by the build
-# itself (Package.swift makes warnings errors; the build passes the import check).
+# The rules that a machine can check: the linters of lint/check.sh, and the formatting of Swift.
+# Swift's imports and warnings are checked by the build itself (Package.swift makes warnings errors;
+# the build passes the import check).
 set -euo pipefail
 cd "$(dirname "$0")/.."
+Scripts/lint/check.sh
 swift=${SWIFT:-swift}
 if ! "$swift" format lint --strict --recursive --parallel Sources Tests Package.swift 2>/tmp/kubarium-lint.$$; then
     head -40 /tmp/kubarium-lint.$$ >&2
