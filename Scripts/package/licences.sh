@@ -20,12 +20,14 @@ for package in "${libraries[@]}"; do
     install -m 644 "/usr/share/doc/$package/copyright" "$texts/${package%-dev}-copyright"
 done
 
+# An archive of the sources and a Docker build have no git history.
+revision=$(git describe --always --dirty 2>/dev/null || .build/release/kubarium-server --version)
 cat >"$1/copyright" <<END
 Kubarium's sources are under the Apache License 2.0 (LICENSE). This program contains GNU readline,
 so as a whole it is under the GNU General Public License, version 3. The folder licences has that
 text and those of all other parts.
 
-It was built with 'make package' from Kubarium $(git describe --always --dirty 2>/dev/null), the Swift packages that
+It was built with 'make package' from Kubarium $revision, the Swift packages that
 Package.swift names, and these Debian source packages:
 
 $(dpkg-query -W -f '  ${source:Package} ${source:Version}\n' "${libraries[@]}" node-xterm)

@@ -16,6 +16,7 @@ Scripts/build.sh release --product kubarium-server -Xlinker "-L$static"
 
 version=$(.build/release/kubarium-server --version)
 architecture=$(dpkg --print-architecture)
+depends=$(Scripts/package/depends.sh .build/release/kubarium-server)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 tree=$work/kubarium-$version
@@ -38,7 +39,7 @@ Maintainer: ${DEBFULLNAME:-The Kubarium authors}${DEBEMAIL:+ <$DEBEMAIL>}
 Section: education
 Priority: optional
 Installed-Size: $(du -sk "$work/deb/usr" | cut -f1)
-Depends: libc6 (>= $(getconf GNU_LIBC_VERSION | cut -d' ' -f2)), libgcc-s1, libstdc++6
+Depends: $depends
 Description: simulated Kubernetes cluster with labs
  Kubarium runs a whole Kubernetes cluster in one process and opens a shell on
  its master. It needs no containers, no root and no network.

@@ -1,18 +1,32 @@
 #!/usr/bin/env bash
-# test.sh [debian] [installed] [dependency]: tries the ways to install Kubarium; all by default.
+# test.sh [PART]...: tries the ways to install Kubarium; all by default.
 #
-#   debian      the archive, then the package, from dist/ in an empty Debian 12; needs root
+#   debian12    the archive, then the package, from dist/ in an empty Debian 12; needs root
+#   debian13    the same in Debian 13
+#   labs        all labs and routes with the package, in the last of these Debians, or else in Debian 12
 #   installed   make install
 #   dependency  another Swift package that names the last commit, by tag and by branch
+#
+# DEBOOTSTRAP_CACHE names a folder that keeps the empty Debians for the next run.
 set -euo pipefail
+umask 022
 cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
-trap 'kill $(jobs -p) 2>/dev/null || true; rm -rf --one-file-system "$work"' EXIT
+trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf --one-file-system "$work"' EXIT
 root=$work/root
 fail() { echo "package-test: $*" >&2; exit 1; }
 
 # A command in the empty Debian, as nobody and without variables. Its /proc ends with it.
 inside=(unshare --mount-proc="$root/proc" chroot --userspec=65534:65534 "$root" env -i -C /tmp)
+
+# wait_for COMMAND...: succeeds when COMMAND does; fails if the last job ends first, or after two minutes.
+wait_for() {
+    local end=$((SECONDS + 120))
+    until "$@"; do
+        kill -0 $! 2>/dev/null && [ $SECONDS -lt $end ] || return 1
+        sleep 0.2
+    done
+}
 
 # try_labs COMMAND...: a learner's first step, and a whole lab.
 try_labs() {
@@ -28,8 +42,7 @@ try_serve() {
     shift
     rm -f "$config"
     "$@" serve --port 0 --kubeconfig config &
-    for _ in $(seq 100); do [ -s "$config" ] || sleep 0.2; done
-    [ -s "$config" ] || fail "serve has not started"
+    wait_for test -s "$config" || fail "serve has not started"
     local kubectl=(kubectl --kubeconfig "$config" --cache-dir "$work/cache")
     "${kubectl[@]}" run web --image=nginx
     "${kubectl[@]}" wait --for=condition=Ready pod/web --timeout=60s
@@ -37,24 +50,56 @@ try_serve() {
     wait $! || true
 }
 
-# try_class COMMAND...: a class starts, which it does only if it has the page's terminal.
+# try_class COMMAND...: a class starts, and serves its page and the page's terminal.
 try_class() {
-    "$@" class --port 0 >"$work/class" 2>&1 &
-    for _ in $(seq 100); do grep -q Ctrl-C "$work/class" || sleep 0.2; done
-    grep -q Ctrl-C "$work/class" || fail "class has not started: $(cat "$work/class")"
+    local url
+    : >"$work/class"
+    "$@" class --port 0 --lang en >"$work/class" 2>&1 &
+    wait_for grep -q Ctrl-C "$work/class" || fail "class has not started: $(cat "$work/class")"
+    url=$(sed -n 's|^Learners: *\(http://127.0.0.1:[0-9]*\).*|\1|p' "$work/class")
+    serves "$url/" 'id="terminal"'
+    serves "$url/learner.js" terminal.js
+    serves "$url/xterm-modules.js" "^'/xterm'(require"
+    serves "$url/xterm.css" xterm-viewport
     kill $!
     wait $! || true
 }
 
-test_debian() {
-    [ "$(id -u)" -eq 0 ] || fail "debootstrap and chroot need root"
-    command -v debootstrap >/dev/null || fail "install debootstrap"
-    compgen -G 'dist/*.deb' >/dev/null || fail "run make package first"
-    [ -z "$(find dist -type f -size +40000000c)" ] || fail "a download is over 40 MB"
-    local mirror
+# serves URL PATTERN
+serves() {
+    curl --silent --show-error --fail --noproxy '*' --max-time 60 --output "$work/answer" "$1" ||
+        fail "class does not serve $1"
+    grep -q "$2" "$work/answer" || fail "$1 does not contain $2"
+}
+
+# bootstrap SUITE: makes $root an empty Debian.
+bootstrap() {
+    local mirror cached=${DEBOOTSTRAP_CACHE:+$DEBOOTSTRAP_CACHE/$1}
+    rm -rf --one-file-system "$root"
+    if [ -d "$cached" ]; then
+        cp -a "$cached/." "$root"
+        return
+    fi
     mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
     [ -n "$mirror" ] || fail "apt knows no mirror of Debian; run apt-get update"
-    debootstrap --variant=minbase bookworm "$root" "$mirror" >"$work/log" || fail "$(tail "$work/log")"
+    # debootstrap mounts /proc and /sys. In a namespace of their own they end with it, even if it is killed.
+    unshare --mount debootstrap --variant=minbase "$1" "$root" "$mirror" >"$work/log" ||
+        fail "$(tail "$work/log")"
+    if [ -n "$cached" ]; then
+        mkdir -p "$DEBOOTSTRAP_CACHE"
+        cp -aT "$root" "$cached.part"
+        mv "$cached.part" "$cached"
+    fi
+}
+
+# try_debian SUITE: the archive, then the package, which stays installed in $root.
+try_debian() {
+    [ "$(id -u)" -eq 0 ] || fail "debootstrap and chroot need root"
+    command -v debootstrap >/dev/null || fail "install debootstrap"
+    command -v curl >/dev/null || fail "install curl"
+    compgen -G 'dist/*.deb' >/dev/null || fail "run make package first"
+    [ -z "$(find dist -type f -size +40000000c)" ] || fail "a download is over 40 MB"
+    bootstrap "$1"
 
     tar -C "$root/opt" --strip-components=1 -xf dist/*.tar.xz
     [ "$(du -sb "$root/opt" | cut -f1)" -lt 120000000 ] || fail "the installation is over 120 MB"
@@ -70,8 +115,18 @@ test_debian() {
     try_labs "${inside[@]}" kubarium
     try_serve "$root/tmp/config" "${inside[@]}" kubarium
     try_class "${inside[@]}" kubarium
-    # The tests run a debug build, so only this notices a fault of the optimizer.
+}
+
+test_debian12() { try_debian bookworm; }
+
+test_debian13() { try_debian trixie; }
+
+# The tests run a debug build, so only this notices a fault of the optimizer.
+test_labs() {
+    [ -x "$root/usr/bin/kubarium" ] || try_debian bookworm
     "${inside[@]}" kubarium verify --all
+    cp -R --parents --no-preserve=mode Tests/LabsTests/routes "$root/tmp"
+    "${inside[@]}" kubarium check Tests/LabsTests/routes
 }
 
 test_installed() {
@@ -97,9 +152,14 @@ END
 }
 
 command -v kubectl >/dev/null || fail "install kubectl (Debian's kubernetes-client will do)"
-[ $# -gt 0 ] || set -- debian installed dependency
-for part in "$@"; do
-    declare -F "test_$part" >/dev/null || fail "no part $part; choose debian, installed or dependency"
+parts=(debian12 debian13 labs installed dependency)
+[ $# -gt 0 ] || set -- "${parts[@]}"
+# "debian" stands for the three parts that try the packages.
+read -ra chosen <<<"$(sed 's/\bdebian\b/debian12 debian13 labs/' <<<"$*")"
+for part in "${chosen[@]}"; do
+    declare -F "test_$part" >/dev/null || fail "no part $part; choose from: ${parts[*]}"
+done
+for part in "${chosen[@]}"; do
     "test_$part"
     echo "package-test: $part passed"
 done
