@@ -1,0 +1,29 @@
+# Kubarium for machines without Linux. The volume keeps the learner's files and progress.
+#
+#   docker build -t kubarium .
+#   docker run -it --rm -v kubarium:/home/learner kubarium          the prompt
+#   docker run -it --rm -v kubarium:/home/learner kubarium run 3    any other command
+
+FROM swift:6.3-bookworm AS toolchain
+RUN apt-get update && apt-get install -y --no-install-recommends make
+
+# The dev container. `make linters` needs micromamba.
+FROM toolchain AS development
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+
+FROM toolchain AS package
+WORKDIR /kubarium
+COPY . .
+RUN make package
+
+FROM debian:12-slim
+# Linux sends process 1 only the signals that it handles, so tini starts Kubarium and Ctrl-C always works.
+RUN apt-get update && apt-get install -y --no-install-recommends tini && rm -rf /var/lib/apt/lists/*
+# The slim image leaves out /usr/share/doc, which holds the manual and the licences.
+RUN --mount=from=package,source=/kubarium/dist,target=/mnt \
+    dpkg --path-include='/usr/share/doc/kubarium*' --install /mnt/kubarium_*.deb \
+    && useradd --create-home --home-dir /home/learner --shell /bin/bash learner
+ENV LANG=C.UTF-8
+USER learner
+WORKDIR /home/learner
+ENTRYPOINT ["tini", "--", "kubarium"]
