@@ -10,7 +10,11 @@ trap 'rm -rf "$work"' EXIT
 # dpkg-shlibdeps runs only in a folder that looks like a source package.
 mkdir "$work/debian"
 touch "$work/debian/control"
-depends=$(env -C "$work" dpkg-shlibdeps --warnings=0 -O -e"$program" | sed -n 's/^shlibs:Depends=//p')
+if ! env -C "$work" dpkg-shlibdeps -O -e"$program" >"$work/fields" 2>"$work/log"; then
+    tail "$work/log" >&2
+    exit 1
+fi
+depends=$(sed -n 's/^shlibs:Depends=//p' "$work/fields")
 
 IFS=, read -ra entries <<<"${depends:?dpkg-shlibdeps has named no package}"
 for entry in "${entries[@]}"; do
