@@ -1,5 +1,4 @@
 """What the server allows a client that is not its page."""
-import time
 import unittest
 
 import websocket
@@ -67,13 +66,15 @@ class ServerTests(unittest.TestCase):
             ann.send("keys", "\r")
             ann.output("100000")
             ann.output(PROMPT)
-            for before, text in [("", f"\x1b[200~{lines}\x1b[201~"), ("sleep 1000\r", lines)]:
+            at_the_prompt = ("abc", "abc", f"\x1b[200~{lines}\x1b[201~")
+            in_a_command = ("echo $((6*7))a; sleep 1000\r", "42a", lines)
+            for before, shown, text in [at_the_prompt, in_a_command]:
                 ann.send("keys", before)
-                time.sleep(1)
+                ann.output(shown)
                 paste(text)
                 ann.send("keys", "\x03")
+                ann.output("^C")
                 ann.output(PROMPT)
-                time.sleep(1)
                 ann.send("keys", "echo $((6*7))z\r")
                 ann.output("42z")
                 ann.output(PROMPT)
