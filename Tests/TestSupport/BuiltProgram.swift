@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 
 /// The `kubarium` that was built with the tests.
 ///

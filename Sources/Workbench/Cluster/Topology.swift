@@ -139,7 +139,7 @@ package struct Topology: Sendable {
         guard (0...1000).contains(nodeCount) else { return "nodes is a number from 0 to 1000" }
         guard (1...7).contains(etcdMembers) else { return "etcd-members is a number from 1 to 7" }
         guard etcdMembers == 1 || nodeCount <= 7 else {
-            return "with several etcd members there are at most 7 nodes"
+            return "nodes is at most 7 with several etcd members"
         }
         return nil
     }
