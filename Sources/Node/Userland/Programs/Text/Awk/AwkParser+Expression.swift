@@ -159,6 +159,7 @@ extension AwkParser {
 
     private mutating func primary() throws(AppletFailure) -> Expression {
         let token = current
+        if case .keyword = token { throw unexpected() }
         advance()
         switch token {
         case .number(let value): return .number(value)
