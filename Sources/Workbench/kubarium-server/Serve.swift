@@ -11,6 +11,9 @@ import Simulation
 extension ServeCommand {
     func perform() throws {
         LargeHeap.prepare()
+        if session.workspace != nil {
+            Self.warn("--workspace has no effect on serve; your own kubectl reads your files")
+        }
         // Clients judge certificates and ages by their own clock. The cluster is started some
         // minutes ago, since coming up takes more of its own time than of ours.
         let cluster: Cluster
