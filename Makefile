@@ -60,7 +60,6 @@ bench-real: server
 	@Scripts/bench-real.sh .build/release/kubarium-server
 
 homework: server
-	@Scripts/build.sh debug --build-tests
 	@Scripts/homework.sh .build/release/kubarium-server $(ARGS)
 
 soak: build
