@@ -1,4 +1,4 @@
-import ArgumentParser
+package import ArgumentParser
 package import Cluster
 import Foundation
 package import Labs
@@ -64,7 +64,7 @@ package struct SessionOptions: ParsableArguments {
     @OptionGroup var store: StoreOptions
 
     @Option(help: "A folder that is mirrored in the master's home directory.")
-    var workspace: String?
+    package var workspace: String?
 
     @Option(
         help: """

@@ -19,7 +19,7 @@ import Encoding
 /// opens the lab itself, in a session that was used before. Every route must end with the lab done.
 package struct LearnerRoute: Sendable {
     package let name: String
-    var lines: [String] = []
+    package private(set) var lines: [String] = []
 
     /// The routes of a file; nil if its first line that is no comment does not begin a route.
     package static func parse(_ text: String) -> [LearnerRoute]? {
