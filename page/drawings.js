@@ -14,11 +14,12 @@ let chosenStation = null;
 
 export function request(trace, redraw) {
   if (!trace) return [el("h2", "Last request"), el("p.help", "Type a kubectl command to see its way through the cluster.")];
-  const lines = (name) => STATIONS[name].flatMap((stage) => trace.stages[stage] ?? []);
-  const reached = Object.keys(STATIONS).filter((name) => lines(name).length);
+  const refused = (name) => STATIONS[name].includes(trace.refusedBy);
+  const lines = (name) => [...STATIONS[name], ...(refused(name) ? ["error"] : [])].flatMap((stage) => trace.stages[stage] ?? []);
+  const reached = Object.keys(STATIONS).filter((name) => refused(name) || lines(name).length);
   const shown = reached.includes(chosenStation) ? chosenStation : reached.at(-1);
   const station = (name) => {
-    const mood = !reached.includes(name) ? "wait" : trace.status >= 400 && name === reached.at(-1) ? "bad" : "done";
+    const mood = !reached.includes(name) ? "wait" : refused(name) ? "bad" : "done";
     const onclick = () => {
       chosenStation = name;
       redraw();

@@ -227,17 +227,28 @@ package final class APIServerProcess: APITransport {
     /// Answers one request; every failure is a `Status` in the answer.
     package func handle(_ request: APIRequest) async -> APIResponse {
         var context = RequestContext(request, simulation)
-        context.trace = traces.begin(context)
+        guard let work = TypedWork.current, !work.isInServer else { return await respond(&context) }
+        context.trace = traces.begin(context, run: work.run)
+        let response = await work.inServer { await respond(&context) }
+        TypedWork.report(.request(context.effect(status: response.status, of: work)))
+        return response
+    }
+
+    private func respond(_ context: inout RequestContext) async -> APIResponse {
+        let request = context.request
         registry.metrics.begin(context.info)
         var response: APIResponse
         do throws(Status) {
             response = try await answer(&context)
         } catch {
+            if error.code == 401 {
+                context.record("authentication", "nobody knows these credentials")
+            }
             context.record("error", error.message)
             response = writer.error(error, for: request)
         }
         for warning in context.warnings.headers { response.headers.append("Warning", warning) }
-        context.trace?.status = response.status
+        context.trace?.end(status: response.status, isAllowed: context.decision?.isAllowed)
         if let turn = Routine.turn, request.method != "GET",
             turn.kind != .heartbeat || response.status != 200
         {

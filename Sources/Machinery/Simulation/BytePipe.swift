@@ -55,6 +55,8 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
         var buffer: [UInt8] = []
         var isWriterClosed = false
         var isReaderClosed = false
+        /// Whether a writer has sent more than typed text (`TypedWork`).
+        var isInformed = false
     }
     private let capacity: Int
     private let state: Confined<State>
@@ -70,6 +72,7 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
     }
 
     package func write(_ bytes: [UInt8]) async throws(WriteError) {
+        if !state.value.isInformed { state.value.isInformed = !TypedWork.isInventing }
         var rest = bytes[...]
         while !rest.isEmpty {
             if state.value.isReaderClosed || state.value.isWriterClosed { throw .broken }
@@ -90,6 +93,7 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
             try await readers.wait()
         }
         defer { writers.wakeAll() }
+        if state.value.isInformed { TypedWork.current?.inform() }
         if state.value.buffer.count <= limit {
             let all = state.value.buffer
             state.value.buffer = []

@@ -42,6 +42,8 @@ package enum Defaults {
 
     /// **Unit**: entries of the `History`; starting a pod takes about twenty.
     static let historyEntries = 12_000
+    /// How many different effects are kept between two commands.
+    static let effectsPerCommand = 20_000
     /// **Unit**: lines that one reconcile may record.
     static let findingsPerReconcile = 12
 }

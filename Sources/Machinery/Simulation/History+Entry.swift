@@ -22,6 +22,9 @@ extension History {
         package let instant: SimulatedInstant
         package let cause: Cause?
         package internal(set) var action: Action
+
+        /// Nil for a command or a reconcile.
+        package var write: Write? { if case .write(let write) = action { write } else { nil } }
     }
 
     /// What happened in an entry.
@@ -67,14 +70,18 @@ extension History {
         package let user: String
         /// The fields that an update changed.
         package let changes: Lines
+        /// The object's value trees before and after; nil where it did not exist.
+        package let old: (any Sendable)?
+        package let new: (any Sendable)?
 
         /// A write by `user` that etcd has stored at `revision`.
         package init(
             _ verb: Verb, _ subject: Subject, revision: Int64, user: String,
+            old: (any Sendable)? = nil, new: (any Sendable)? = nil,
             changes: @escaping Lines
         ) {
             (self.verb, self.subject, self.revision) = (verb, subject, revision)
-            (self.user, self.changes) = (user, changes)
+            (self.user, self.changes, self.old, self.new) = (user, changes, old, new)
         }
     }
 

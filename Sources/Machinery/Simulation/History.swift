@@ -76,10 +76,15 @@ package final class History: Sendable {
 }
 
 extension Simulation {
-    /// Runs `body` as the cause of all that it, and the tasks that it starts, write.
-    package func command<Result>(_ line: String, _ body: () async -> Result) async -> Result {
+    /// Runs `body` as the command `line`, typed on `host`: the cause of all that it, and the tasks
+    /// that it starts, write.
+    package func command<Result>(
+        _ line: String, on host: String = "", _ body: () async -> Result
+    ) async -> Result {
         let id = history.append(.command(line), because: nil, at: now)
-        return await Cause.$current.withValue(.command(id)) { await body() }
+        return await TypedWork.$current.withValue(TypedWork(command: id, on: host, log: effects)) {
+            await Cause.$current.withValue(.command(id)) { await body() }
+        }
     }
 
     /// Runs `body` as one reconcile of `subject` by `component`, once `reconciles` admits it.
@@ -112,6 +117,7 @@ extension Simulation {
     /// Records a write that the current task has caused. Heartbeats are left out.
     package func record(_ write: @autoclosure () -> History.Write) {
         guard history.isRecording, Routine.turn?.kind != .heartbeat else { return }
-        _ = history.append(.write(write()), because: Cause.current, at: now)
+        let id = history.append(.write(write()), because: Cause.current, at: now)
+        TypedWork.current?.add(.change(.object(write: id)))
     }
 }

@@ -33,11 +33,20 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
 package final class RandomStream: Sendable {
     private let own: Confined<SeededGenerator>
     private let forPeeks: Confined<SeededGenerator>
-    private var generator: Confined<SeededGenerator> { Peek.isActive ? forPeeks : own }
+    private let forChecks: Confined<SeededGenerator>
+
+    private var generator: Confined<SeededGenerator> {
+        switch Peek.current {
+        case nil: own
+        case .recorded: forChecks
+        case .unrecorded: forPeeks
+        }
+    }
 
     init(_ simulation: Simulation, seed: UInt64, name: String) {
         own = Confined(simulation, SeededGenerator(seed: seed, stream: name))
         forPeeks = Confined(simulation, SeededGenerator(seed: ~seed, stream: name))
+        forChecks = Confined(simulation, SeededGenerator(seed: ~seed &+ 1, stream: name))
     }
 
     package func int(in range: Range<Int>) -> Int { .random(in: range, using: &generator.value) }

@@ -22,6 +22,7 @@ package final class Simulation: Sendable {
     package let life: Int
     package let trace: Trace
     package let history: History
+    package let effects: EffectLog
     package let reconciles: ReconcileGate
     let executor = SimulationExecutor()
     private struct State {
@@ -60,6 +61,7 @@ package final class Simulation: Sendable {
         (self.seed, self.life) = (seed, life)
         trace = Trace(executor: executor)
         history = History(executor: executor)
+        effects = EffectLog(executor: executor)
         reconciles = ReconcileGate(executor: executor)
         state = Confined(executor, State(now: start, work: InstantWork(limit: jobsPerInstant)))
     }

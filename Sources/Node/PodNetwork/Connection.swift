@@ -13,6 +13,8 @@ package final class Connection: ByteSource, ByteSink, Sendable {
     package let local: Endpoint
     /// The peer's address as this end sees it: for a client of a Service, the Service's address.
     package let remote: Endpoint
+    /// At the server's end, the typed command that has opened the connection.
+    package let opener: TypedWork?
     let inbound: Wire
     let outbound: Wire
     private let onClose: @Sendable () -> Void
@@ -20,9 +22,9 @@ package final class Connection: ByteSource, ByteSink, Sendable {
 
     init(
         _ simulation: Simulation, local: Endpoint, remote: Endpoint, inbound: Wire, outbound: Wire,
-        onClose: @escaping @Sendable () -> Void
+        opener: TypedWork? = nil, onClose: @escaping @Sendable () -> Void
     ) {
-        self.onClose = onClose
+        (self.opener, self.onClose) = (opener, onClose)
         (self.local, self.remote, self.inbound, self.outbound) = (local, remote, inbound, outbound)
         tls = Confined(simulation, nil)
     }

@@ -153,6 +153,10 @@ package final class NetworkNamespace: Sendable {
 
     /// A local port for one outgoing connection.
     func ephemeralPort() -> Int {
+        // Above the range of all others, so that a check shifts no port that a command shows.
+        if Peek.isActive {
+            return network.simulation.random("ports of checks").int(in: 61_000..<65_536)
+        }
         defer {
             let next = state.value.nextEphemeralPort + 1
             state.value.nextEphemeralPort = next > 60_999 ? 32_768 : next

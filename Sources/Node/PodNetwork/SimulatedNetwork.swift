@@ -219,6 +219,8 @@ package final class SimulatedNetwork: Sendable {
         let route: Route
         do { route = try follow(&path, from: source) } catch {
             path.captured.show("S")
+            // It is reported at once, because most clients give up before the kernel does.
+            TypedWork.report(.connection(to: remote.description, error.outcome))
             try await waitOut(error)
             throw error
         }
@@ -227,8 +229,10 @@ package final class SimulatedNetwork: Sendable {
         try await sleep(route.latency * 2)
         guard let listener = route.namespace.listener(at: route.endpoint) else {
             captured.show("R.", isReply: true)
+            TypedWork.report(.connection(to: remote.description, .refused))
             throw .refused
         }
+        TypedWork.report(.connection(to: remote.description, .ok))
         captured.show("S.", isReply: true)
         captured.show(".")
         let there = Wire(simulation, latency: route.latency, tap: captured.tap(isReply: false))
@@ -236,6 +240,7 @@ package final class SimulatedNetwork: Sendable {
         listener.arrive(
             Connection(
                 simulation, local: route.endpoint, remote: client, inbound: there, outbound: back,
+                opener: TypedWork.current,
                 onClose: route.namespace.list(
                     Socket(local: route.endpoint, remote: client, owner: listener.owner))))
         return Connection(
@@ -287,5 +292,16 @@ package final class SimulatedNetwork: Sendable {
 
     private func sleep(_ duration: Duration) async throws(SocketError) {
         do { try await simulation.sleep(for: duration) } catch { throw .cancelled }
+    }
+}
+
+extension SocketError {
+    fileprivate var outcome: Effect.Outcome {
+        switch self {
+        case .refused: .refused
+        case .timedOut: .timedOut
+        case .hostUnreachable, .networkUnreachable: .unreachable
+        default: .failed
+        }
     }
 }

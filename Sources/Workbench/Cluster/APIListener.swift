@@ -50,6 +50,8 @@ struct APIListener: Sendable {
         let peer = APIRequest.Peer(
             certificateChain: session.peerCertificateChain,
             address: connection.remote.address.description)
-        await HTTPConversation(simulation: simulation).run(connection, from: peer, handle)
+        await TypedWork.serving(connection.opener) {
+            await HTTPConversation(simulation: simulation).run(connection, from: peer, handle)
+        }
     }
 }

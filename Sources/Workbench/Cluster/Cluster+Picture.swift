@@ -108,15 +108,13 @@ extension Cluster {
             })
     }
 
-    /// The trace of the last request since `instant` that writes, or else of the last one.
+    /// The request that `trace` shows, if it was sent since `instant`.
     package func requestPicture(since instant: SimulatedInstant) -> Value? {
-        let traces = apiServer?.traces.all.filter { $0.received >= instant } ?? []
-        guard let trace = traces.last(where: { !$0.request.hasPrefix("GET") }) ?? traces.last else {
-            return nil
-        }
+        guard let trace = apiServer?.traces.last, trace.received >= instant else { return nil }
         var picture: Value = [
             "request": .string(String(trace.request.prefix(300))),
             "status": Value(count: trace.status ?? 0), "stages": [:],
+            "refusedBy": .string(trace.refusedBy?.rawValue ?? ""),
         ]
         for step in trace.steps {
             picture["stages"][step.stage] = .array(

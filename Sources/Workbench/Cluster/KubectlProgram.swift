@@ -76,7 +76,10 @@ private struct KubectlDialer {
         guard address.isSecure else {
             throw .message("the server at \(endpoint) speaks HTTPS: use https://")
         }
-        if !config.insecureSkipTLSVerify { try verify(config, address) }
+        if !config.insecureSkipTLSVerify {
+            try verify(config, address)
+            TypedWork.noteVerified()
+        }
         let chain = cluster.kubectlMemory.chain(in: config.clientCertificate ?? []) {
             PEM.decode(String(decoding: $0, as: UTF8.self), type: "CERTIFICATE")
         }
@@ -242,7 +245,10 @@ private struct MachineHost: KubectlHost {
                 group.addTask {
                     defer { connection.close() }
                     let peer = APIRequest.Peer(address: connection.remote.address.description)
-                    await conversation.run(connection, from: peer, handle)
+                    await TypedWork.serving(connection.opener, asProxyOn: process.machine.hostname)
+                    {
+                        await conversation.run(connection, from: peer, handle)
+                    }
                 }
             }
             listener.close()

@@ -42,6 +42,8 @@ enum SystemPrograms {
             }
         }
         catalog["kubectl"] = KubectlProgram(cluster: cluster)
+        catalog.declare(.looks, ["kubectl"])
+        catalog.declare(.text, ["jq"])
         return catalog
     }
 

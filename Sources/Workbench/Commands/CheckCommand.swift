@@ -29,7 +29,13 @@ struct CheckCommand: ParsableCommand {
         help: ArgumentHelp(
             "With --homework, the longest pause. (default: 20)", valueName: "seconds"))
     var pause: UInt16?
-    @Option(help: "With --homework, the seed of the pauses. (default: 1)")
+    @Flag(
+        help: """
+            Spell the commands in other ways, and check that the proof and the copied screen earn \
+            what the prompt gave.
+            """)
+    var rewrite = false
+    @Option(help: "The seed of the pauses and of the spellings. (default: 1)")
     var seed: UInt64?
     @OptionGroup var language: LanguageOptions
 
@@ -42,8 +48,9 @@ struct CheckCommand: ParsableCommand {
     }
 
     func validate() throws {
-        if homework == nil, pause != nil || seed != nil {
-            throw ValidationError("--pause and --seed need --homework")
+        if homework == nil, pause != nil { throw ValidationError("--pause needs --homework") }
+        if homework == nil, !rewrite, seed != nil {
+            throw ValidationError("--seed needs --homework or --rewrite")
         }
     }
 
@@ -109,8 +116,8 @@ struct CheckCommand: ParsableCommand {
         guard text.hasPrefix("$ ") || text.contains("\n$ ") || text.contains("\r$ ") else {
             throw Failure("\(path) has nothing to play; \(advice)")
         }
-        if lab != nil || homework != nil {
-            throw Failure("\(path) holds exercises; --lab and --homework are for routes")
+        if lab != nil || homework != nil || rewrite {
+            throw Failure("\(path) holds exercises; --lab, --homework and --rewrite are for routes")
         }
         let beside = URL(fileURLWithPath: path).deletingLastPathComponent().path + "/helpers.sh"
         let helpers =
@@ -147,7 +154,8 @@ extension CheckCommand {
         guard let library = routes.first?.library else { return }
         let player = RoutePlayer(
             LabWorkbench(library: library, texts: chosenLanguage.texts),
-            pauses: homework.map { _ in .init(longest: Double(pause ?? 20), seed: seed ?? 1) })
+            pauses: homework.map { _ in .init(longest: Double(pause ?? 20), seed: seed ?? 1) },
+            rewriteSeed: rewrite ? seed ?? 1 : nil)
         do {
             try player.play(routes.map { ($0.route, $0.lab) }) { index, result in
                 let route = routes[index]

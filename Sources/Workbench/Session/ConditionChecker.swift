@@ -1,3 +1,4 @@
+import Cluster
 import API
 import Client
 import Machine
@@ -7,12 +8,17 @@ import Userland
 
 /// Looks at the cluster to tell whether a state holds.
 struct ConditionChecker: Sendable {
-    let client: KubeClient
+    let cluster: Cluster
     let machine: SimulatedMachine
+
+    var client: KubeClient { cluster.admin }
 
     func check(_ condition: StateCondition) async -> ConditionOutcome {
         let test = await filled(condition.test)
-        if case .shows(let text) = test { return await checkCommand(condition.command, text) }
+        if case .shows(let text) = test { return await checkCommand(of: condition, text) }
+        if case .mayOnly(let verbs, let resources) = test {
+            return await checkRights(of: condition, verbs: verbs, resources: resources)
+        }
         guard let path = path(condition.kind, condition.namespace, condition.name) else {
             return .differs("there is no kind \(condition.kind)")
         }
@@ -34,7 +40,7 @@ struct ConditionChecker: Sendable {
         switch test {
         case .shows(let text): return .shows(await filled(text))
         case .has(let path, let value): return .has(path: path, value: await filled(value))
-        case .isInState, .exists, .isGone: return test
+        case .isInState, .exists, .isGone, .kept, .mayOnly: return test
         }
     }
 
@@ -62,9 +68,14 @@ struct ConditionChecker: Sendable {
         switch condition.test {
         case .exists: return .holds
         case .isGone: return .differs("\(name) is still there")
-        case .shows: return .differs("\(name) is not a command")
+        case .shows, .mayOnly: return .differs("\(name) is not an object")
+        case .kept(let path, let bound, let since):
+            let versions = versions(of: object, sinceChangeAt: since)
+            let numbers = versions.map { Int(Self.text(at: path, in: $0)) ?? 0 }
+            guard let number = numbers.first(where: { !bound.admits($0) }) else { return .holds }
+            return .differs("\(name) had \(path) = \(number)")
         case .has(let path, let value):
-            let found = (try? JSONPath(parsing: path)).flatMap { try? $0.render(object) } ?? ""
+            let found = Self.text(at: path, in: object)
             return found == value ? .holds : .differs("\(name) has \(path) = \(found)")
         case .isInState("Running"):
             let phase = object["status"]["phase"].string ?? "unknown"
@@ -81,6 +92,18 @@ struct ConditionChecker: Sendable {
         }
     }
 
+    private static func text(at path: String, in object: Value) -> String {
+        (try? JSONPath(parsing: path)).flatMap { try? $0.render(object) } ?? ""
+    }
+
+    /// The object's versions since `path` last changed, as far as the history has them.
+    private func versions(of object: Value, sinceChangeAt path: String) -> [Value] {
+        let (uid, now) = (object["metadata"]["uid"], Self.text(at: path, in: object))
+        let written = machine.simulation.history.entries.reversed().lazy
+            .compactMap { $0.write?.new as? Value }.filter { $0["metadata"]["uid"] == uid }
+        return [object] + written.prefix { Self.text(at: path, in: $0) == now }
+    }
+
     /// Where the server has an object; nil for an unknown kind.
     private func path(_ kind: String, _ namespace: String, _ name: String) -> String? {
         guard let resource = ResourceCatalog.shared.resource(called: kind) else { return nil }
@@ -91,15 +114,25 @@ struct ConditionChecker: Sendable {
     }
 
     /// Runs a command on the master, unseen.
-    private func checkCommand(_ command: String, _ text: String) async -> ConditionOutcome {
-        let simulation = machine.simulation
+    private func checkCommand(of condition: StateCondition, _ text: String) async
+        -> ConditionOutcome
+    {
+        let (command, simulation) = (condition.command, machine.simulation)
+        var (machine, environment) = (machine, MasterHost.environment)
+        if condition.isIndependent {
+            do {
+                let inspector = try cluster.inspector(on: machine)
+                machine = inspector.machine
+                environment.merge(inspector.variables)
+            } catch { return .differs("`\(command)` cannot be run: \(error.text)") }
+        }
         let sink = CollectingSink(simulation)
         let streams = Process.Streams(
             input: FixedSource(simulation), output: sink, error: sink)
         let next = machine.processes.nextID
         let process = machine.processes.start(
             ShellProgram(.bash), arguments: ["bash", "-c", command],
-            environment: MasterHost.environment, workingDirectory: "/root", streams: streams,
+            environment: environment, workingDirectory: "/root", streams: streams,
             on: machine)
         _ = try? await process.wait()
         machine.processes.reuse(from: next)

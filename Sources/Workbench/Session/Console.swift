@@ -93,12 +93,15 @@ package struct ConsoleResult: Sendable, Hashable {
     package var limit: CommandLimit?
     /// When it was typed.
     package var start: SimulatedInstant
+    /// What it has done.
+    package var record: CommandRecord
 
     package init(
         output: [String] = [], exitCode: Int? = 0, prompt: String = "",
-        limit: CommandLimit? = nil, start: SimulatedInstant = .init(secondsSinceEpoch: 0)
+        limit: CommandLimit? = nil, start: SimulatedInstant = .init(secondsSinceEpoch: 0),
+        record: CommandRecord = .empty
     ) {
-        (self.output, self.exitCode) = (output, exitCode)
+        (self.output, self.exitCode, self.record) = (output, exitCode, record)
         (self.prompt, self.limit, self.start) = (prompt, limit, start)
     }
 

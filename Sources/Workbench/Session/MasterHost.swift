@@ -58,6 +58,8 @@ struct MasterHost {
         for (name, program) in own.sorted(by: { $0.key < $1.key }) { catalog[name] = program }
         let login = RemoteLogin(cluster: cluster, programs: own.keys.sorted() + ["scp"])
         (catalog["ssh"], catalog["scp"]) = (SSHProgram(login: login), SCPProgram(login: login))
+        catalog.declare(.looks, ["etcdctl", "timeline", "trace", "why"])
+        catalog.declare(.launches, ["ssh"])
         let node = cluster.controlPlane
         do throws(FileError) {
             // A data folder would keep what a first login lays out, and so hide a later release's.

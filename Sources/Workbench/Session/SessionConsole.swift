@@ -39,10 +39,11 @@ package final class SessionConsole: Console {
         }
         terminal.prepareEditor(nil)
         let prompt = terminal.prompt ?? ""
+        let (output, record) = terminal.takeOutputAndRecord()
         return ConsoleResult(
-            output: Self.lines(terminal.takeOutput()),
+            output: Self.lines(output),
             exitCode: prompt.contains("@") || terminal.hasEnded ? Int(terminal.lastStatus) : nil,
-            prompt: prompt, limit: reached, start: start)
+            prompt: prompt, limit: reached, start: start, record: record)
     }
 
     package func runAgain(
@@ -127,41 +128,29 @@ package final class SessionConsole: Console {
     }
 
     package func value(of reference: FieldReference) -> String? {
-        let checker = ConditionChecker(client: session.cluster.admin, machine: session.master)
-        let value = try? untraced {
-            try session.simulation.run(limit: Defaults.commandLimit) {
-                await checker.value(of: reference)
-            }
+        let checker = ConditionChecker(cluster: session.cluster, machine: session.master)
+        let peek: Peek = isPeeking ? .unrecorded : .recorded
+        let value = try? session.simulation.run(limit: Defaults.commandLimit) {
+            await Peek.$current.withValue(peek) { await checker.value(of: reference) }
         }
         return value ?? nil
-    }
-
-    /// Looks at the cluster in such a way that `trace` still shows the learner's last request.
-    private func untraced<Result>(_ look: () throws -> Result) rethrows -> Result {
-        let cluster = session.cluster
-        let tracedBefore = cluster.tracesRequests
-        cluster.tracesRequests = false
-        defer { cluster.tracesRequests = tracedBefore }
-        return try look()
     }
 
     package func wait(
         until condition: StateCondition, within limit: Duration
     ) -> ConditionOutcome {
-        let isPeek = isPeeking
-        let checker = ConditionChecker(client: session.cluster.admin, machine: session.master)
+        let peek: Peek? = isPeeking ? .unrecorded : condition.isIndependent ? .recorded : nil
+        let checker = ConditionChecker(cluster: session.cluster, machine: session.master)
         let simulation = session.simulation
         let end = simulation.now.advanced(by: limit)
         do {
-            return try untraced {
-                try simulation.run(limit: limit + Defaults.commandLimit) {
-                    while true {
-                        let outcome = await Peek.$isActive.withValue(isPeek) {
-                            await checker.check(condition)
-                        }
-                        if outcome == .holds || simulation.now >= end { return outcome }
-                        try await simulation.sleep(for: Defaults.conditionPoll)
+            return try simulation.run(limit: limit + Defaults.commandLimit) {
+                while true {
+                    let outcome = await Peek.$current.withValue(peek) {
+                        await checker.check(condition)
                     }
+                    if outcome == .holds || simulation.now >= end { return outcome }
+                    try await simulation.sleep(for: Defaults.conditionPoll)
                 }
             }
         } catch { return .differs("\(error)") }

@@ -11,10 +11,22 @@ package final class SessionEditor: Sendable {
     private let body: Confined<Edit?>
     private let expected: Confined<[[UInt8]?]>
     private let log: SessionLog
+    private let opened: Confined<[Opened]>
+
+    /// A file that an editor was started on.
+    package struct Opened: Sendable {
+        package let contents: [UInt8]
+        /// Whether the screen shows the file as it was saved.
+        package let isShown: Bool
+    }
+
+    /// One for each `editor` entry of the session's log.
+    package var openedFiles: [Opened] { opened.value }
 
     init(_ simulation: Simulation, log: SessionLog) {
         body = Confined(simulation, nil)
         expected = Confined(simulation, [])
+        opened = Confined(simulation, [])
         self.log = log
     }
 
@@ -26,7 +38,8 @@ package final class SessionEditor: Sendable {
 
     /// The new contents of the file at `path`, which holds `contents`; nil if nothing can edit it.
     func edit(
-        with program: String, _ path: String, _ contents: [UInt8], at terminal: SessionTerminal
+        with program: String, _ path: String, _ contents: [UInt8], at terminal: SessionTerminal,
+        isShown: Bool
     ) -> [UInt8]? {
         let new: [UInt8]?
         let prepared = terminal.takeEditorText()
@@ -37,6 +50,7 @@ package final class SessionEditor: Sendable {
         } else {
             new = body.value?(program, path, contents)
         }
+        opened.value.append(Opened(contents: contents, isShown: isShown))
         log.append(.editor(new), terminal: terminal.name)
         return new
     }

@@ -25,7 +25,8 @@ struct EditorProgram: Program {
         let old = (try? process.files.read(path)) ?? []
         let new: [UInt8]
         if let terminal = process.streams.terminal as? SessionTerminal,
-            let edited = editor.edit(with: name, path, old, at: terminal)
+            let edited = editor.edit(
+                with: name, path, old, at: terminal, isShown: process.wasTyped)
         {
             new = edited
         } else {

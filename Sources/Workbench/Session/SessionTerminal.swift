@@ -1,3 +1,4 @@
+import Machine
 package import Simulation
 package import Userland
 
@@ -30,8 +31,20 @@ package final class SessionTerminal: ShellSeat, Sendable {
         case echo(String)
     }
 
+    /// Who reads the next line.
+    package enum Reader: Sendable {
+        case shellOnMaster
+        /// A shell in a container or on another machine.
+        case shellElsewhere
+        case program
+    }
+
     private struct State {
         var output: [UInt8] = []
+        /// The parts of `output` that were computed from typed text alone.
+        var invented: [Range<Int>] = []
+        /// The files of the machine on which the first shell runs.
+        var masterFiles: FileSystem?
         var isAtLineStart = true
         var prompt: String?
         var input: [Input] = []
@@ -62,7 +75,15 @@ package final class SessionTerminal: ShellSeat, Sendable {
     package func show(_ bytes: [UInt8]) {
         guard let last = bytes.last, !simulation.isShutDown else { return }
         state.value.isAtLineStart = last == 10
-        if state.value.output.count < Defaults.terminalOutputBytes { state.value.output += bytes }
+        let start = state.value.output.count
+        if start < Defaults.terminalOutputBytes {
+            state.value.output += bytes
+            if TypedWork.isInventing {
+                let goesOn = state.value.invented.last?.upperBound == start
+                let from = goesOn ? state.value.invented.removeLast().lowerBound : start
+                state.value.invented.append(from..<start + bytes.count)
+            }
+        }
         state.value.onShown?(.output(bytes))
     }
 
@@ -112,7 +133,16 @@ package final class SessionTerminal: ShellSeat, Sendable {
     /// The shell that reads the lines typed here.
     package var shell: ShellSession? {
         get { state.value.shell }
-        set { state.value.shell = newValue }
+        set {
+            state.value.shell = newValue
+            state.value.masterFiles = state.value.masterFiles ?? newValue?.process.files
+        }
+    }
+
+    /// Who reads the next line, whatever the prompt looks like.
+    package var reader: Reader {
+        guard let shell, !shell.isRunningLine else { return .program }
+        return shell.process.files === state.value.masterFiles ? .shellOnMaster : .shellElsewhere
     }
 
     // MARK: - For the user of the terminal
@@ -145,8 +175,26 @@ package final class SessionTerminal: ShellSeat, Sendable {
 
     /// What programs have written since the last call, without echoes.
     package func takeOutput() -> [UInt8] {
-        defer { state.value.output = [] }
+        defer { (state.value.output, state.value.invented) = ([], []) }
         return state.value.output
+    }
+
+    /// The same, with the record of what has happened since the last one was taken.
+    package func takeOutputAndRecord() -> (output: [UInt8], record: CommandRecord) {
+        var record = simulation.effects.take()
+        let output = state.value.output
+        record.inventedLines = state.value.invented.flatMap { range in
+            // A line to which an informed program has added is not invented.
+            var part = output[range]
+            if range.lowerBound > 0, output[range.lowerBound - 1] != 10 {
+                part = part.drop { $0 != 10 }.dropFirst()
+            }
+            if range.upperBound < output.count, output[range.upperBound] != 10 {
+                part = part.prefix(upTo: part.lastIndex(of: 10) ?? part.startIndex)
+            }
+            return SessionConsole.lines(Array(part))
+        }
+        return (takeOutput(), record)
     }
 
     /// How much `takeOutput` would give. **Unit**: bytes.

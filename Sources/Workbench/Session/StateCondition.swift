@@ -7,6 +7,8 @@ import Encoding
 /// pod/downward in default is gone
 /// configmap/shop has {.data.price} = 12
 /// `kubectl exec downward -- cat /etc/downward/labels` shows foo="bar"
+/// deployment/web kept {.status.availableReplicas} >= 3 since {.spec.template}
+/// user/bob in team may only get,list pods
 /// ```
 package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     package enum Test: Sendable, Hashable {
@@ -20,6 +22,30 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         case has(path: String, value: String)
         /// A command on the master shows a line with this text.
         case shows(String)
+        /// A number was within the bounds in each version since the last change at `since`.
+        case kept(path: String, bound: Bound, since: String)
+        /// The user has no other right than these, and has them in no other namespace.
+        case mayOnly(verbs: [String], resources: [String])
+    }
+
+    /// A limit for a number.
+    package enum Bound: Sendable, Hashable, CustomStringConvertible {
+        case atLeast(Int)
+        case atMost(Int)
+
+        func admits(_ number: Int) -> Bool {
+            switch self {
+            case .atLeast(let least): number >= least
+            case .atMost(let most): number <= most
+            }
+        }
+
+        package var description: String {
+            switch self {
+            case .atLeast(let least): ">= \(least)"
+            case .atMost(let most): "<= \(most)"
+            }
+        }
     }
 
     /// The kind as typed after kubectl: `pod`, `po`, `configmap`. Empty for a command.
@@ -29,6 +55,9 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     /// The command line, for `shows`.
     package var command: String
     package var test: Test
+    /// Whether it is checked with the judge's own credentials and programs, and leaves no trace. In
+    /// labs of formats 1 and 2 a command runs as the learner's would.
+    package var isIndependent = false
 
     package init(
         kind: String = "", name: String = "", namespace: String = "default", command: String = "",
@@ -77,6 +106,17 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         if text.hasPrefix("has "), let parts = text.dropFirst(4).splitOnce(" = ") {
             return .has(path: parts.0.trimmed, value: parts.1.trimmed)
         }
+        if let kept = text.wholeMatch(of: /kept (\{.+\}) ([<>])= (\d+) since (\{.+\})/),
+            let number = Int(kept.3)
+        {
+            let bound: Bound = kept.2 == ">" ? .atLeast(number) : .atMost(number)
+            return .kept(path: String(kept.1), bound: bound, since: String(kept.4))
+        }
+        if let rights = text.wholeMatch(of: /may only (\S+) (\S+)/) {
+            return .mayOnly(
+                verbs: String(rights.1).parts(between: ","),
+                resources: String(rights.2).parts(between: ","))
+        }
         return nil
     }
 
@@ -89,6 +129,11 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         case .isGone: return "\(object) is gone"
         case .has(let path, let value): return "\(object) has \(path) = \(value)"
         case .shows(let text): return "\(object) shows \(text)"
+        case .kept(let path, let bound, let since):
+            return "\(object) kept \(path) \(bound) since \(since)"
+        case .mayOnly(let verbs, let resources):
+            let lists = [verbs, resources].map { $0.joined(separator: ",") }
+            return "\(object) may only \(lists.joined(separator: " "))"
         }
     }
 }

@@ -123,7 +123,7 @@ extension ResourceStore {
                     History.Subject(
                         kind: resource.kind, namespace: metadata["namespace"].string ?? "",
                         name: metadata["name"].string ?? ""),
-                    revision: version, user: user.username
+                    revision: version, user: user.username, old: old, new: object
                 ) { ChangeSummary.lines(old, object) })
         }
         guard let trace else { return }

@@ -29,10 +29,18 @@ package final class RequestTrace: Sendable {
     private struct State {
         var steps: [@Sendable () -> Step] = []
         var status: Int?
+        var refusedBy: Effect.Station?
     }
 
-    init(_ simulation: Simulation, _ request: APIRequest) {
-        (method, path) = (request.method, request.path)
+    /// The start of the program that has sent the request (`TypedWork.run`).
+    fileprivate let run: Int
+    /// Whether kubectl has asked which resources there are, as it does before most requests.
+    fileprivate let isDiscovery: Bool
+    fileprivate var isWrite: Bool { method != "GET" && method != "HEAD" }
+
+    init(_ simulation: Simulation, _ context: RequestContext, run: Int) {
+        (method, path, self.run) = (context.request.method, context.request.path, run)
+        isDiscovery = !context.info.isResourceRequest && context.userAgent.hasPrefix("kubectl")
         received = simulation.now
         state = Confined(simulation, State())
     }
@@ -46,9 +54,29 @@ package final class RequestTrace: Sendable {
     }
 
     /// The HTTP status of the answer; nil while there is none.
-    package internal(set) var status: Int? {
-        get { state.value.status }
-        set { state.value.status = newValue }
+    package var status: Int? { state.value.status }
+
+    /// The station at which the request has failed; nil if it has not.
+    package var refusedBy: Effect.Station? { state.value.refusedBy }
+
+    /// `isAllowed` is the decision of authorization; nil if the request did not get that far.
+    func end(status: Int, isAllowed: Bool?) {
+        state.value.status = status
+        guard status >= 400 else {
+            state.value.refusedBy = nil
+            return
+        }
+        if state.value.refusedBy != nil { return }
+        state.value.refusedBy =
+            if status == 401 {
+                .authentication
+            } else if status == 403 {
+                isAllowed == true ? .admission : .authorization
+            } else if [400, 413, 415, 422].contains(status) {
+                .validation
+            } else {
+                .storage
+            }
     }
 
     func record(_ stage: String, _ text: String, details: [String] = []) {
@@ -64,6 +92,7 @@ package final class RequestTrace: Sendable {
     }
 
     func refused(by plugin: String, _ status: Status) {
+        state.value.refusedBy = .admission
         record("admission", "\(plugin): refused: \(status.message)")
     }
 
@@ -99,16 +128,11 @@ enum TraceDefaults {
     static let stepsMax = 100
     /// **Unit**: lines of one step.
     static let linesMax = 60
-    /// **Unit**: traces that are kept.
-    static let kept = 16
     /// **Unit**: columns for the stage's name.
     static let stageWidth = 16
 }
 
-/// Keeps the traces of the last requests that people made.
-///
-/// The cluster's own components send requests all the time; only those of others are kept, and of
-/// these no discovery.
+/// Keeps the traces of the last requests that typed commands have sent.
 package final class TraceRecorder: Sendable {
     private let simulation: Simulation
     private let state: Confined<State>
@@ -128,34 +152,33 @@ package final class TraceRecorder: Sendable {
         set { state.value.isOn = newValue }
     }
 
-    /// The last request that is worth showing; of several at once the one that came last.
-    package var last: RequestTrace? { state.value.traces.last }
+    /// The request that is worth showing, of those that the last program has sent: its last write,
+    /// or else the last that it was told to send.
+    package var last: RequestTrace? {
+        let traces = state.value.traces.filter { $0.run == state.value.traces.last?.run }
+        return traces.last(where: \.isWrite) ?? traces.last { !$0.isDiscovery } ?? traces.last
+    }
 
-    /// The kept requests, oldest first.
-    package var all: [RequestTrace] { state.value.traces }
-
-    /// Nil for a request that is not kept.
-    func begin(_ context: RequestContext) -> RequestTrace? {
-        guard state.value.isOn, Self.isOfPerson(context) else { return nil }
-        let trace = RequestTrace(simulation, context.request)
-        state.value.traces.append(trace)
-        if state.value.traces.count > TraceDefaults.kept { state.value.traces.removeFirst() }
+    /// A trace for the request; it is kept if the recorder is on.
+    func begin(_ context: RequestContext, run: Int) -> RequestTrace {
+        let trace = RequestTrace(simulation, context, run: run)
+        guard state.value.isOn else { return trace }
+        // Only the last program's requests are shown, and its write must outlast its many reads.
+        state.value.traces = [last, trace].compactMap { $0 }.filter { $0.run == run }
         return trace
     }
+}
 
-    /// How the user agents of people begin.
-    private static let people = ["kubectl", "curl", "wget", "python", "kubarium-"].map {
-        Array($0.utf8)
-    }
-
-    /// kubectl, curl and their like; components name themselves.
-    private static func isOfPerson(_ context: RequestContext) -> Bool {
-        guard context.info.isResourceRequest else { return false }
-        return context.userAgent.withBytes { agent in
-            // Setting the bit 0x20 turns an ASCII capital into its small letter.
-            people.contains { name in
-                agent.starts(with: name) { $0 == $1 || 0x41...0x5a ~= $0 && $0 | 0x20 == $1 }
-            }
-        }
+extension RequestContext {
+    /// The request as an effect of the typed command `work`.
+    func effect(status: Int, of work: TypedWork) -> Effect.Request {
+        var effect = Effect.Request()
+        (effect.user, effect.method, effect.path) = (user.username, request.method, request.path)
+        (effect.verb, effect.namespace, effect.name) = (info.verb, info.namespace, info.name)
+        effect.resource = [info.resource, info.subresource].filter { !$0.isEmpty }
+            .joined(separator: "/")
+        (effect.status, effect.refusedBy) = (status, trace?.refusedBy)
+        (effect.proxy, effect.isVerified) = (work.proxy, work.isVerified)
+        return effect
     }
 }

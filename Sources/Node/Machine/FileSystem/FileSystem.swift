@@ -79,7 +79,7 @@ package final class FileSystem: Sendable {
         if !isUnused { return state.value.root }
         for (time, change) in state.value.postponed.take()?.changes ?? [] {
             state.value.backdate = time
-            do { try change(self) } catch {
+            do { try TypedWork.apart { () throws(FileError) in try change(self) } } catch {
                 assertionFailure("a postponed change failed: \(error)")
             }
         }
@@ -122,6 +122,7 @@ package final class FileSystem: Sendable {
         if place.node.isFromOutside, place.node.entries == nil {
             place.owner.journal?.noteRead(place.node)
         }
+        if !place.node.isInvented { TypedWork.current?.inform() }
         switch place.node.kind {
         case .file(let bytes): return bytes
         case .generated(let make): return make()
@@ -138,6 +139,7 @@ package final class FileSystem: Sendable {
         let place = try walk(path)
         guard let entries = place.node.entries else { throw .notDirectory }
         place.owner.journal?.noteListed(place.node)
+        TypedWork.current?.inform()
         return entries.names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
@@ -193,13 +195,19 @@ package final class FileSystem: Sendable {
         let now = now
         if target.isFromOutside { try disown(target, path, keepsContent: !replaces) }
         var isWritten = false
-        defer { if isWritten { target.owner.journal?.note(.wrote, at: target.path) } }
+        defer {
+            if isWritten {
+                target.owner.journal?.note(.wrote, at: target.path)
+                TypedWork.report(.change(.file))
+            }
+        }
         try change(target) { node throws(FileError) in
             if replaces, case .zeros = node.kind { node.kind = .file([]) }
             switch node.kind {
             case .file(var bytes):
                 node.kind = .null  // lets go of the bytes, so that they are changed in place
                 edit(&bytes)
+                node.isInvented = TypedWork.isInventing && (replaces || node.isInvented)
                 let isTooBig = bytes.count > Defaults.fileSizeMaxBytes
                 if isTooBig { bytes.removeLast(bytes.count - Defaults.fileSizeMaxBytes) }
                 node.kind = .file(bytes)
@@ -236,7 +244,7 @@ package final class FileSystem: Sendable {
     {
         let make: @Sendable () -> FileNode = { [simulation] in
             let files = FileSystem(simulation)
-            try? fill(files)
+            try? TypedWork.apart { try fill(files) }
             return files.rootNode
         }
         try add(path, .view(make), mode: 0o755)
@@ -248,6 +256,7 @@ package final class FileSystem: Sendable {
     {
         let place = try source.walk(sourcePath)
         place.owner.journal?.noteRead(place.node)
+        if !place.node.isInvented { TypedWork.current?.inform() }
         try add(path, place.node.kind, mode: place.node.mode)
     }
 
@@ -392,6 +401,7 @@ package final class FileSystem: Sendable {
         if parent.isReadOnly { throw .readOnly }
         let number = parent.owner.takeNumber()
         var node = FileNode(kind, mode: mode, number: number, modified: now)
+        node.isInvented = TypedWork.isInventing
         // A new entry in a setgid directory inherits the directory's group.
         if parent.node.mode & 0o2000 != 0 {
             node.group = parent.node.group
@@ -422,5 +432,6 @@ package final class FileSystem: Sendable {
             parent.modified = now
         }
         directory.owner.journal?.note(node == nil ? .removed : .wrote, at: directory.path + [name])
+        TypedWork.report(.change(.file))
     }
 }

@@ -92,7 +92,7 @@ extension SimulatedMachine {
         let firstLine = try firstLine(path, as: name)
         let words = firstLine.dropFirst(2).split(separator: " ", maxSplits: 1).map(String.init)
         if firstLine.hasPrefix("#!program ") {
-            guard words.count == 2, let program = programs[words[1]] else {
+            guard words.count == 2, let program = programs.reporting(words[1]) else {
                 throw .execFormat(path)
             }
             return Executable(program: program, arguments: arguments)
@@ -117,7 +117,9 @@ extension SimulatedMachine {
             let status = try files.stat(path)
             if status.kind == .directory { throw .isDirectory }
             if status.mode & 0o111 == 0 { throw .permissionDenied }
-            let line = try files.read(path).prefix(256).prefix { $0 != UInt8(ascii: "\n") }
+            // The kernel reads it, not the command.
+            let content = try TypedWork.apart { () throws(FileError) in try files.read(path) }
+            let line = content.prefix(256).prefix { $0 != UInt8(ascii: "\n") }
             return String(decoding: line, as: UTF8.self)
         } catch {
             switch error {

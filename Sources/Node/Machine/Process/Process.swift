@@ -182,6 +182,7 @@ package protocol Program: Sendable {
 /// The built-in programs by name; an image's files refer to them with `#!program NAME`.
 package struct ProgramCatalog: Sendable {
     private var programs: [String: any Program]
+    private var kinds: [String: ProgramKind] = [:]
 
     package init(_ programs: [String: any Program] = [:]) { self.programs = programs }
 
@@ -191,4 +192,26 @@ package struct ProgramCatalog: Sendable {
     }
 
     package var names: [String] { programs.keys.sorted() }
+
+    /// Says what kind the programs `names` are of. A program of which nothing is said `acts`.
+    package mutating func declare(_ kind: ProgramKind, _ names: [String]) {
+        for name in names { kinds[name] = kind }
+    }
+
+    /// The program `name`, made to report its runs for typed commands.
+    func reporting(_ name: String) -> (any Program)? {
+        programs[name].map { ReportingProgram(name: name, kind: kinds[name] ?? .acts, program: $0) }
+    }
+}
+
+private struct ReportingProgram: Program {
+    let name: String
+    let kind: ProgramKind
+    let program: any Program
+
+    func run(_ process: Process) async -> Int32 {
+        await TypedWork.running(
+            name, kind, arguments: process.arguments, on: process.machine.hostname
+        ) { await program.run(process) }
+    }
 }

@@ -79,12 +79,13 @@ package final class SimulatedMachine: Sendable {
         (self.memory, self.cpu) = (memory, cpu)
     }
 
-    /// The same machine for processes that have other programs, or are in another network namespace.
-    package func with(programs: ProgramCatalog? = nil, network: NetworkNamespace? = nil)
-        -> SimulatedMachine
-    {
+    /// The same machine for processes that have other programs, or are in another network or mount
+    /// namespace.
+    package func with(
+        programs: ProgramCatalog? = nil, network: NetworkNamespace? = nil, files: FileSystem? = nil
+    ) -> SimulatedMachine {
         SimulatedMachine(
-            simulation: simulation, files: files, network: network ?? self.network,
+            simulation: simulation, files: files ?? self.files, network: network ?? self.network,
             hostname: hostname,
             programs: programs ?? self.programs, secondsFromUTC: secondsFromUTC, user: user,
             hardware: hardware,

@@ -67,9 +67,11 @@ package final class ServiceManager: Sendable {
         service.supervisor?.cancel()
         // What a service does later is not caused by the command that started it.
         Cause.$current.withValue(nil) {
-            launch(name)
-            services.value[name]?.supervisor = machine.simulation.spawn("\(name).service") {
-                [self] in try? await supervise(name)
+            TypedWork.apart {
+                launch(name)
+                services.value[name]?.supervisor = machine.simulation.spawn("\(name).service") {
+                    [self] in try? await supervise(name)
+                }
             }
         }
     }

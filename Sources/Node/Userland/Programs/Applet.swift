@@ -29,6 +29,8 @@ extension Applet {
             return code
         } catch let failure as AppletFailure {
             try? await call.flush()
+            // Why a program has failed is news from the machine.
+            TypedWork.current?.inform()
             try? await process.error.write(failure.shown(call.name, help))
             return failure.status
         } catch let error as WriteError {
@@ -150,6 +152,7 @@ package final class Call: Sendable {
     /// Shows an error that does not end the program.
     package func warn(_ message: String) async throws {
         try await flush()
+        TypedWork.current?.inform()
         try await process.error.write("\(name): \(message)\n")
     }
 

@@ -8,6 +8,7 @@ package enum StandardPrograms {
         var catalog = ProgramCatalog()
         for (name, program) in shells { catalog[name] = program }
         for (name, program) in applets + tools + ofImages { catalog[name] = program }
+        declareKinds(in: &catalog)
         return catalog
     }
 

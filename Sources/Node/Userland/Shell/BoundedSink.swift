@@ -9,6 +9,8 @@ final class BoundedSink: ByteSink, Sendable {
     private let state: Confined<State>
 
     private let limit: Int
+    /// The command that waits for the output.
+    private let reader = TypedWork.current
 
     init(_ simulation: Simulation, _ limit: Int) {
         (state, self.limit) = (Confined(simulation, State()), limit)
@@ -23,5 +25,6 @@ final class BoundedSink: ByteSink, Sendable {
             throw .broken
         }
         state.value.bytes += bytes
+        if !TypedWork.isInventing { reader?.inform() }
     }
 }

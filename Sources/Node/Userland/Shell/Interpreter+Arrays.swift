@@ -1,3 +1,5 @@
+import Simulation
+
 /// An array of bash. The keys of an indexed one are decimal numbers.
 ///
 /// Differs: an associative array lists its keys in sorted order; bash's order is that of a hash.
@@ -37,6 +39,7 @@ extension Interpreter {
     /// A plain variable counts as an array of one element.
     func array(_ name: String) -> ShellArray {
         if name == "PIPESTATUS" { return ShellArray(state.stageStatuses.map(String.init)) }
+        if state.variables[name]?.isInvented == false { TypedWork.current?.inform() }
         return state.variables[name]?.array ?? ShellArray(state.value(name).map { [$0] } ?? [])
     }
 
@@ -75,6 +78,8 @@ extension Interpreter {
         try checkWritable(name)
         state.variables[name, default: ShellState.Variable()].array = array
         state.variables[name]?.value = nil
+        state.variables[name]?.isInvented = false
+        if state.isInteractive { TypedWork.report(.change(.shell)) }
     }
 
     func assign(_ name: String, key: String, _ value: String?) throws {

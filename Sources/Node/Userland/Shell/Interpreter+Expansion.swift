@@ -207,6 +207,16 @@ extension Interpreter {
 
     /// The value of a parameter: nil if it is not set.
     func value(_ name: String) -> String? {
+        let value = lookUp(name)
+        // A function's arguments are as informed as the command that has called it.
+        let isArgument = Int(name) != nil || name == "@" || name == "*"
+        if value != nil, !isArgument, state.variables[name]?.isInvented != true {
+            TypedWork.current?.inform()
+        }
+        return value
+    }
+
+    private func lookUp(_ name: String) -> String? {
         switch name {
         case "?": return String(state.lastStatus)
         case "$": return String(shellID)

@@ -1,8 +1,18 @@
+import Machine
 import Simulation
 
 /// Simple commands: assignments, then a function, a builtin or a program.
 extension Interpreter {
     func runSimple(
+        _ command: Command, _ assignments: [Assignment], _ words: [Word], _ io: Descriptors,
+        isTail: Bool
+    ) async throws -> Int32 {
+        try await TypedWork.simpleCommand {
+            try await expandAndRun(command, assignments, words, io, isTail: isTail)
+        }
+    }
+
+    private func expandAndRun(
         _ command: Command, _ assignments: [Assignment], _ words: [Word], _ io: Descriptors,
         isTail: Bool
     ) async throws -> Int32 {
@@ -73,14 +83,26 @@ extension Interpreter {
         }
         var environment = state.environment
         for (name, value) in values { environment[name] = value }
-        return try await runProgram(fields, environment: environment, io, isTail: isTail)
+        do {
+            return try await runProgram(fields, environment: environment, io, isTail: isTail)
+        } catch let failure as ShellFailure {
+            // The message about a program that cannot be started repeats what was typed.
+            await TypedWork.running(name, .text, arguments: fields, on: process.machine.hostname) {}
+            TypedWork.current?.inform()
+            throw failure
+        }
     }
 
     /// Calls a builtin; a script's ash names the line in its errors.
     func call(
         _ builtin: Builtins.Builtin, _ fields: [String], _ io: Descriptors
     ) async throws -> Int32 {
-        do { return try await builtin(self, fields, io) } catch var failure as ShellFailure {
+        do {
+            return try await TypedWork.running(
+                fields[0], Builtins.kinds[fields[0]] ?? .acts, arguments: fields,
+                on: process.machine.hostname
+            ) { try await builtin(self, fields, io) }
+        } catch var failure as ShellFailure {
             let prefix = "\(fields[0]): "
             if !state.dialect.isBash, !state.isInteractive, fields[0] != "read",
                 failure.message.hasPrefix(prefix)
@@ -134,7 +156,10 @@ extension Interpreter {
             if try await assignList(assignment, io) { continue }
             let value = try await value(of: assignment, io)
             await trace(["\(assignment.name)=\(value)"], io)
-            try assign(await reference(assignment.name, assignment.index, io), value)
+            let name = try await reference(assignment.name, assignment.index, io)
+            try await TypedWork.running(
+                "=", .text, arguments: ["\(name)=\(value)"], on: process.machine.hostname
+            ) { try assign(name, value) }
         }
         return state.substitutionStatus
     }
@@ -159,6 +184,8 @@ extension Interpreter {
         try checkWritable(name)
         if name == "OPTIND" { state.getoptsOffset = 1 }
         state.variables[name, default: ShellState.Variable()].value = value
+        state.variables[name]?.isInvented = TypedWork.current?.isInformed == false
+        if state.isInteractive { TypedWork.report(.change(.shell)) }
     }
 
     /// Runs `body` with variables that hold only for it.

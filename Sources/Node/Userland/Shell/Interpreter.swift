@@ -247,6 +247,7 @@ final class Interpreter: Sendable {
         let number = (state.jobs.map(\.number).max() ?? 0) + 1
         state.jobs.append(ShellState.Job(number: number, process: child, text: item.text))
         state.lastBackground = child.process.id
+        TypedWork.report(.change(.shell))
         process.simulation.spawn("job") { [changes] in
             _ = try? await child.wait()
             changes.wakeAll()

@@ -15,6 +15,7 @@ extension ShellSession {
         guard let seat = terminal as? any ShellSeat else { return {} }
         let outer = seat.shell
         seat.shell = self
+        TypedWork.report(.change(.shell))
         return { seat.shell = outer }
     }
 

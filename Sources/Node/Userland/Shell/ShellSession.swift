@@ -15,6 +15,7 @@ package final class ShellSession: Sendable {
         /// Ends the here-document that is open in `pending`.
         var delimiter: String?
         var exitStatus: Int32?
+        var isRunning = false
     }
     private let input: Confined<Input>
 
@@ -38,6 +39,9 @@ package final class ShellSession: Sendable {
 
     /// The last line was the start of something longer.
     package var wantsMore: Bool { !input.value.pending.isEmpty }
+
+    /// Whether a typed line is under way, so that whoever reads the terminal now is a program.
+    package var isRunningLine: Bool { input.value.isRunning }
 
     /// `$?`.
     package var lastStatus: Int32 { interpreter.state.lastStatus }
@@ -151,10 +155,14 @@ package final class ShellSession: Sendable {
         let wasInterrupted = Confined(simulation, false)
         let children = Confined<[RunningProcess]>(simulation, [])
         let lastJob = interpreter.state.lastBackground
+        input.value.isRunning = true
+        defer { input.value.isRunning = false }
         let task = simulation.spawn("shell line") {
             // The first line stands for a command of several.
             let first = String((self.input.value.pending + line).prefix { $0 != "\n" })
-            _ = await simulation.command(first) { await self.run(line: line) }
+            _ = await simulation.command(first, on: self.process.machine.hostname) {
+                await self.run(line: line)
+            }
         }
         let token = terminal.interrupts.push { [interpreter] in
             wasInterrupted.value = true

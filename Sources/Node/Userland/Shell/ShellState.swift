@@ -7,6 +7,8 @@ struct ShellState: Sendable {
         var value: String?
         var isExported = false
         var isReadOnly = false
+        /// Whether its value was computed from typed text alone (`TypedWork`).
+        var isInvented = false
         /// Set instead of `value` for an array.
         var array: ShellArray?
     }

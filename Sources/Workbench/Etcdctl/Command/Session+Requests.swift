@@ -25,17 +25,21 @@ extension Session {
     ///
     /// **Throws** what etcdctl prints and returns: the client's warning, then the error.
     func call<Response: Sendable>(
-        _ method: String, at chosen: [EtcdEndpoint]? = nil,
+        _ method: String, key: Key? = nil, at chosen: [EtcdEndpoint]? = nil,
         wrap: (String) -> String = { $0 }, _ request: @escaping Request<Response>
     ) async throws(Exit) -> Response {
-        let store = try await connect(method, at: chosen)
+        let (store, endpoint) = try await reach(method, key: key, at: chosen)
         do {
-            return try await withinTimeout { () async throws(EtcdError) in
+            let response = try await withinTimeout { () async throws(EtcdError) in
                 try await request(store)
             }
+            report(method, key, endpoint, .ok)
+            return response
         } catch .cancelled {
+            report(method, key, endpoint, .failed)
             throw Exit(.cancelled, lines: "")
         } catch {
+            report(method, key, endpoint, error == .timeout ? .timedOut : .failed)
             let line = warning(method, code: error.grpcCode.name, error.description)
             throw Exit(.error, lines: line + "\nError: " + wrap(error.description) + "\n")
         }
@@ -45,13 +49,14 @@ extension Session {
     ///
     /// **Throws** if the command cannot go on: a file is missing, or it was interrupted.
     func attempt<Response: Sendable>(
-        at endpoint: EtcdEndpoint, _ request: @escaping Request<Response>
+        _ method: String, at endpoint: EtcdEndpoint, _ request: @escaping Request<Response>
     ) async throws(Exit) -> Result<Response, RequestFailure> {
         let store: any EtcdService
         do { store = try await resolve(endpoint) } catch {
             switch error {
             case .unusableFile(let text): throw Exit(.badArguments, text)
             case .unreachable(let text):
+                report(method, nil, endpoint, .unreachable)
                 try await waitForTimeout()
                 return .failure(
                     RequestFailure(
@@ -64,8 +69,10 @@ extension Session {
             let response = try await withinTimeout { () async throws(EtcdError) in
                 try await request(named)
             }
+            report(method, nil, endpoint, .ok)
             return .success(response)
         } catch {
+            report(method, nil, endpoint, error == .timeout ? .timedOut : .failed)
             return .failure(
                 RequestFailure(
                     code: error.grpcCode.name, logged: error.description,
@@ -79,6 +86,24 @@ extension Session {
     func connect(
         _ method: String, at chosen: [EtcdEndpoint]? = nil
     ) async throws(Exit) -> any EtcdService {
+        let (store, endpoint) = try await reach(method, key: nil, at: chosen)
+        report(method, nil, endpoint, .ok)
+        return store
+    }
+
+    private func report(
+        _ method: String, _ key: Key?, _ endpoint: EtcdEndpoint, _ outcome: Effect.Outcome
+    ) {
+        TypedWork.report(
+            .etcd(
+                method: method, key: key?.description ?? "", endpoint: endpoint.hostAndPort, outcome
+            ))
+    }
+
+    /// The first of the endpoints that can be reached.
+    private func reach(
+        _ method: String, key: Key?, at chosen: [EtcdEndpoint]?
+    ) async throws(Exit) -> (any EtcdService, EtcdEndpoint) {
         let endpoints = chosen ?? endpoints
         guard !endpoints.isEmpty else {
             throw Exit(.badConnection, "etcdclient: no available endpoints")
@@ -91,9 +116,10 @@ extension Session {
                 case .unusableFile(let text): throw Exit(.badArguments, text)
                 case .unreachable(let text): reason = text
                 }
+                report(method, key, endpoint, .unreachable)
                 continue
             }
-            return try await authenticated(store)
+            return (try await authenticated(store), endpoint)
         }
         try await waitForTimeout()
         let line = warning(method, code: "DeadlineExceeded", lastError(reason))

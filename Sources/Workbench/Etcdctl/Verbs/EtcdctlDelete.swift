@@ -5,7 +5,8 @@ import Etcd
 func delete(_ session: Session) async throws(Exit) {
     let request = DeleteRangeRequest(
         try deleteRange(session.flags), withPrevious: session.flags.bool("prev-kv"))
-    let response = try await session.call("KV/DeleteRange") { store throws(EtcdError) in
+    let response = try await session.call("KV/DeleteRange", key: Key(request.range.keyAndEnd.key)) {
+        store throws(EtcdError) in
         try await store.deleteRange(request)
     }
     switch session.format {

@@ -80,7 +80,7 @@ private func health(
     of endpoint: EtcdEndpoint, _ took: @Sendable () -> String, _ session: Session
 ) async throws(Exit) -> HealthProbe {
     var probe = HealthProbe(endpoint: endpoint)
-    let outcome = try await session.attempt(at: endpoint) {
+    let outcome = try await session.attempt("KV/Range", at: endpoint) {
         store throws(EtcdError) -> [Alarm] in
         do throws(EtcdError) { _ = try await store.range(RangeRequest(.key(Key("health")))) } catch
         {
@@ -151,7 +151,7 @@ private func askEach<Response: Sendable>(
     var found: [(EtcdEndpoint, Response)] = []
     var hasFailed = false
     for endpoint in try await chosenEndpoints(session) {
-        switch try await session.attempt(at: endpoint, request) {
+        switch try await session.attempt("Maintenance/Status", at: endpoint, request) {
         case .success(let response): found.append((endpoint, response))
         case .failure(let failure):
             if failure.isCancelled { throw Exit(.cancelled, lines: "") }

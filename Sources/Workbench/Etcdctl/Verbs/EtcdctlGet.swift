@@ -6,7 +6,8 @@ import Etcd
 func get(_ session: Session) async throws(Exit) {
     let request = try getRequest(session.flags)
     try checkGetFormat(session)
-    let response = try await session.call("KV/Range") { store throws(EtcdError) in
+    let response = try await session.call("KV/Range", key: Key(request.range.keyAndEnd.key)) {
+        store throws(EtcdError) in
         try await store.range(request)
     }
     switch session.format {

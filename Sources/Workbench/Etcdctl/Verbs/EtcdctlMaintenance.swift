@@ -81,7 +81,8 @@ func defragment(_ session: Session) async throws(Exit) {
     var hasFailed = false
     for endpoint in try await chosenEndpoints(session) {
         let took = session.startStopwatch()
-        let failure = try await session.attempt(at: endpoint) { store throws(EtcdError) in
+        let failure = try await session.attempt("Maintenance/Defragment", at: endpoint) {
+            store throws(EtcdError) in
             try await store.defragment()
         }.failure
         guard let failure else {
@@ -112,7 +113,8 @@ func moveLeader(_ session: Session) async throws(Exit) {
             "strconv.ParseUint: parsing \(GoText.quoted(session.arguments[0])): invalid syntax")
     }
     for endpoint in session.endpoints {
-        let outcome = try await session.attempt(at: endpoint) { store throws(EtcdError) in
+        let outcome = try await session.attempt("Maintenance/Status", at: endpoint) {
+            store throws(EtcdError) in
             try await store.status()
         }
         guard case .success(let status) = outcome, status.leader == status.memberID else {

@@ -6,7 +6,8 @@ import Simulation
 @Sendable
 func put(_ session: Session) async throws(Exit) {
     let request = try await putRequest(session.flags, input: session.input)
-    let response = try await session.call("KV/Put") { store throws(EtcdError) in
+    let response = try await session.call("KV/Put", key: request.key) {
+        store throws(EtcdError) in
         try await store.put(request)
     }
     switch session.format {

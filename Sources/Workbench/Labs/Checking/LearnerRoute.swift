@@ -17,6 +17,9 @@ import Encoding
 /// `solve` types the solution of what is open, `solve STEP` up to that step. `?? TEXT` stands for
 /// something that Kubarium must have said since the last command. A route that begins with `lab`
 /// opens the lab itself, in a session that was used before. Every route must end with the lab done.
+///
+/// `!! STEP` follows a near miss: STEP must still be open, also half a minute later. `lazy` is `solve`
+/// with the `LazyAnswer`s tried before each step; `lazy STEP/ANSWER ...` names those that may pass.
 package struct LearnerRoute: Sendable {
     package let name: String
     package private(set) var lines: [String] = []

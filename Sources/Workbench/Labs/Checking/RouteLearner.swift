@@ -1,3 +1,4 @@
+import Encoding
 import Cluster
 import Session
 import Simulation
@@ -7,6 +8,10 @@ import Transcript
 final class RouteLearner {
     private let labSession: LabSession
     private let pauses: RoutePlayer.Pauses?
+    private let rewriteSeed: UInt64?
+    private var rewriter: RouteRewriter?
+    /// A line that waits to be joined with the next.
+    private var held: String?
     /// What Kubarium has said since the last command.
     private let said = Locked("")
     private let screen = Locked("")
@@ -14,9 +19,10 @@ final class RouteLearner {
 
     /// A learner on the cluster that `lab` starts on.
     init(
-        _ workbench: LabWorkbench, clusterOf lab: Lab, pauses: RoutePlayer.Pauses?
+        _ workbench: LabWorkbench, clusterOf lab: Lab, pauses: RoutePlayer.Pauses?,
+        rewriteSeed: UInt64?
     ) throws(ClusterError) {
-        self.pauses = pauses
+        (self.pauses, self.rewriteSeed) = (pauses, rewriteSeed)
         labSession = try LabSession(
             workbench, recording: SessionRecording(seed: lab.seed, etcdMembers: lab.etcdMembers))
     }
@@ -24,35 +30,114 @@ final class RouteLearner {
     func shutDown() { labSession.shutDown() }
 
     func follow(_ route: LearnerRoute, through lab: Lab) -> CheckResult {
+        random = SeededGenerator(seed: pauses?.seed ?? 0, stream: lab.name + route.name)
+        rewriter = rewriteSeed.map { RouteRewriter(seed: $0, route: lab.name + route.name) }
+        let width = rewriter?.width()
+        if let width { labSession.columns = { width } }
         if route.lines.first?.hasPrefix("lab") != true { _ = labSession.open(lab) }
         listen()
-        random = SeededGenerator(seed: pauses?.seed ?? 0, stream: lab.name + route.name)
-        var problems: [String] = []
-        for line in route.lines {
-            if line.hasPrefix("?? ") {
-                let text = String(line.dropFirst(3))
-                if !said.withLock({ $0.contains(text) }) {
-                    problems.append("\(text) was not said; \(place)")
-                }
-            } else if line == "solve" || line.hasPrefix("solve ") {
-                let end = String(line.dropFirst(6))
-                if !end.isEmpty, !lab.steps.contains(where: { $0.name == end }) {
-                    problems.append("\(line): the lab has no such step")
-                }
-                solve(lab, until: end)
-            } else {
-                said.withLock { $0 = "" }
-                type(line)
-            }
-        }
+        var problems = route.lines.flatMap { follow($0, in: lab) }
+        typeHeld()
         let isDone = labSession.progress.lab?.name == lab.name && labSession.progress.step == nil
-        guard pauses != nil else {
-            return CheckResult(
-                problems: problems + (isDone ? [] : ["the lab is not done; \(place)"]))
+        if !isDone { problems.append("the lab is not done; \(place)") }
+        // At another pace the route may meet other states than its author saw.
+        if pauses != nil { problems = [] }
+        let homework = CheckResult.Homework(
+            screen: screen.withLock { Self.copied($0, from: width) },
+            proof: labSession.proof.rendered)
+        if rewriter != nil { problems += disagreements(about: homework, in: lab) }
+        let isKept = pauses != nil && isDone && labSession.progress.spent.isEmpty
+        return CheckResult(problems: problems, homework: isKept ? homework : nil)
+    }
+
+    /// Carries out one line of a route; returns what is wrong.
+    private func follow(_ line: String, in lab: Lab) -> [String] {
+        let (word, rest) = line.splitOnce(" ") ?? (line, "")
+        guard ["??", "!!", "solve", "lazy"].contains(word) else {
+            said.withLock { $0 = "" }
+            typeRewritten(line)
+            return []
         }
-        guard isDone, labSession.progress.spent.isEmpty else { return CheckResult() }
-        return CheckResult(
-            homework: .init(screen: screen.withLock { $0 }, proof: labSession.proof.rendered))
+        typeHeld()
+        if word == "??" {
+            // What Kubarium says about a mistake may depend on its spelling.
+            let isSaid = rewriter != nil || said.withLock { $0.contains(rest) }
+            return isSaid ? [] : ["\(rest) was not said; \(place)"]
+        }
+        if word == "lazy" { return tryLazyAnswers(in: lab, except: rest.parts(between: " ")) }
+        guard lab.steps.contains(where: { $0.name == rest }) || line == "solve" else {
+            return ["\(line): the lab has no such step"]
+        }
+        if word == "solve" {
+            solve(lab, until: rest)
+            return []
+        }
+        return staysOpen(rest) ? [] : ["\(rest) is not open; \(place)"]
+    }
+
+    /// Whether the step called `name` is open now and half a minute later.
+    private func staysOpen(_ name: String) -> Bool {
+        for _ in 0..<3 where labSession.progress.step?.name == name {
+            labSession.session.advance(until: { false }, limit: .seconds(10))
+            labSession.feed(.told, to: "")
+        }
+        return labSession.progress.step?.name == name
+    }
+
+    /// Solves the lab. Before each step, copies of this process try the lazy answers.
+    private func tryLazyAnswers(in lab: Lab, except allowed: [String]) -> [String] {
+        var problems: [String] = []
+        while let step = labSession.progress.step {
+            let index = labSession.progress.stepIndex
+            let answers = pauses != nil || rewriter != nil ? [] : LazyAnswer.allCases
+            var passing: [Int] = []
+            // The last copy only waits: some steps ask for no more.
+            CheckResult.forEach(answers.isEmpty ? 0 : answers.count + 1) { job in
+                let view = SessionConsole(labSession.session)
+                let commands = answers.dropFirst(job).first?.commands(for: index, of: lab, in: view)
+                for command in commands ?? [] { labSession.play(command) }
+                return CheckResult(problems: staysOpen(step.name) ? [] : ["passes"])
+            } finished: { job, result in
+                if !result.problems.isEmpty { passing.append(job) }
+            }
+            if !passing.contains(answers.count) {
+                problems += passing.sorted().map { "\(step.name)/\(answers[$0].rawValue)" }
+                    .filter { !allowed.contains($0) }.map { "\($0) finishes the step" }
+            }
+            solve(lab, until: lab.step(at: index + 1)?.name ?? "")
+            if labSession.progress.stepIndex == index { break }
+        }
+        return problems
+    }
+
+    /// Where the proof or the screen earns other points than the prompt gave.
+    private func disagreements(about homework: CheckResult.Homework, in lab: Lab) -> [String] {
+        let book = labSession.progress.book
+        guard book.doneSteps(of: lab) > 0 else { return [] }
+        let (judge, texts) = (ProofJudge(lab, labSession.workbench), labSession.texts)
+        return [("proof", homework.proof), ("screen", homework.screen)].compactMap { kind, text in
+            guard let judgement = try? judge.judge(text) else {
+                return "the \(kind) is not replayed"
+            }
+            let (got, given) = (judgement.book.points(of: lab), book.points(of: lab))
+            if got == given, judgement.refusals.isEmpty { return nil }
+            let reason = judgement.finding?.rendered(texts) ?? ""
+            return "the prompt gave \(given) points, and the \(kind) earns \(got): \(reason)"
+        }
+    }
+
+    /// `screen` as it is copied, row by row, from a window that is `width` wide.
+    private static func copied(_ screen: String, from width: Int?) -> String {
+        guard let width else { return screen }
+        return screen.withoutTerminalCodes.parts(between: "\n").flatMap { line in
+            var (rows, used) = ([""], 0)
+            for character in line {
+                if used + character.columns > width { (rows, used) = (rows + [""], 0) }
+                rows[rows.count - 1].append(character)
+                used += character.columns
+            }
+            return rows.map(\.withoutBlankEnd)
+        }.joined(separator: "\n")
     }
 
     private func listen() {
@@ -84,6 +169,26 @@ final class RouteLearner {
         }
     }
 
+    /// Whether the master's shell waits for the beginning of a command.
+    private var isAtMaster: Bool {
+        let terminal = labSession.session.terminal(labSession.session.control.terminal)
+        return terminal.reader == .shellOnMaster && terminal.prompt != "> "
+    }
+
+    /// Types `line` in another spelling. With pauses there are detours and joined lines, too.
+    private func typeRewritten(_ line: String) {
+        guard isAtMaster, let new = rewriter?.rewritten(line) else { return type(line) }
+        guard pauses != nil, RouteRewriter.isClosed(line) else {
+            typeHeld()
+            return type(new)
+        }
+        if let first = held.take() { return type(first + "; " + new) }
+        if rewriter?.once(in: 5) == true { rewriter?.detour().forEach(type) }
+        if rewriter?.once(in: 5) == true { held = new } else { type(new) }
+    }
+
+    private func typeHeld() { held.take().map(type) }
+
     private func type(_ line: String) {
         let session = labSession.session
         let name = session.control.terminal
@@ -97,6 +202,10 @@ final class RouteLearner {
         session.advance(
             until: { terminal.isWaiting || terminal.hasEnded }, limit: Session.Defaults.commandLimit
         )
+        if !terminal.isWaiting, !terminal.hasEnded {
+            labSession.type(.interrupt, at: name)
+            session.advance(until: { terminal.isWaiting }, limit: Session.Defaults.interruptLimit)
+        }
         labSession.finished(at: name)
     }
 
@@ -104,8 +213,11 @@ final class RouteLearner {
     private func solve(_ lab: Lab, until end: String) {
         while let step = labSession.progress.step, step.name != end {
             let index = labSession.progress.stepIndex
-            for command in Solution(lab).commands(of: step) {
+            for var command in Solution(lab).commands(of: step) {
                 if let pauses { think(pauses) }
+                if command.prompt.isHost, command.input.count == 1 {
+                    command.input[0] = rewriter?.rewritten(command.input[0]) ?? command.input[0]
+                }
                 labSession.whilePlaying { labSession.play(command) }
             }
             wait(for: step, index)

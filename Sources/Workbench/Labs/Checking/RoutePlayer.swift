@@ -13,11 +13,15 @@ package struct RoutePlayer {
 
     private let workbench: LabWorkbench
     private let pauses: Pauses?
+    private let rewriteSeed: UInt64?
 
     /// With `pauses` a route may meet other states than its author saw, so nothing is expected of
     /// it; its result has the homework instead.
-    package init(_ workbench: LabWorkbench, pauses: Pauses? = nil) {
-        (self.workbench, self.pauses) = (workbench, pauses)
+    ///
+    /// With `rewriteSeed` the commands are spelled in other ways, and the proof and the copied screen
+    /// must earn what the prompt gave.
+    package init(_ workbench: LabWorkbench, pauses: Pauses? = nil, rewriteSeed: UInt64? = nil) {
+        (self.workbench, self.pauses, self.rewriteSeed) = (workbench, pauses, rewriteSeed)
     }
 
     /// Calls `finished` with the index of each route, in any order.
@@ -35,7 +39,8 @@ package struct RoutePlayer {
             }
             let alike = waiting.filter(isAlike)
             waiting.removeAll(where: isAlike)
-            let learner = try RouteLearner(workbench, clusterOf: model, pauses: pauses)
+            let learner = try RouteLearner(
+                workbench, clusterOf: model, pauses: pauses, rewriteSeed: rewriteSeed)
             CheckResult.forEach(alike.count) { job in
                 learner.follow(routes[alike[job]].route, through: routes[alike[job]].lab)
             } finished: { job, result in

@@ -1,3 +1,4 @@
+package import Simulation
 import Session
 package import Transcript
 
@@ -51,12 +52,14 @@ package struct StepMatcher {
 
     /// Takes a command that was typed, with what it showed.
     package mutating func take(
-        _ command: Transcript.Command, output: [String], exitCode: Int?
+        _ command: Transcript.Command, output: [String], exitCode: Int?,
+        _ record: CommandRecord = .empty
     ) -> Event {
         guard let step, let expected = nextCommand else { return .other }
         guard let wanted = Self.intent(of: expected), let typed = Self.intent(of: command),
             wanted.accepts(typed)
         else { return .other }
+        if Self.isImitation(command, of: wanted, record) { return .other }
         let expectation = Expectation(expected, words: lab.section(of: step).words)
         if let difference = expectation.compare(output, exitCode: exitCode, &bindings),
             !isExpectedElsewhere(output, exitCode)
@@ -70,6 +73,17 @@ package struct StepMatcher {
         commandIndex += 1
         skipSilentCommands()
         return nextCommand == nil ? .stepTyped : .matched
+    }
+
+    /// Whether an alias, a function or a script has made up the output in the program's place.
+    private static func isImitation(
+        _ command: Transcript.Command, of wanted: Intent, _ record: CommandRecord
+    ) -> Bool {
+        let isTextTool = record.runs.contains {
+            $0.arguments.first == wanted.words.first && [.text, .selects].contains($0.kind)
+        }
+        let typed = command.input.joined(separator: "\n")
+        return !isTextTool && record.inventedLines.contains { !$0.isEmpty && !typed.contains($0) }
     }
 
     /// Whether another route has this output at this place.

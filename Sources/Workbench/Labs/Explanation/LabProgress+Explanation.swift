@@ -11,10 +11,22 @@ extension LabProgress {
             + "## \(texts.found) \(difference.found ?? texts.nothing)\n"
     }
 
-    /// Where the learner's manifests differ from the lab's.
+    /// Where the learner's manifests differ from the lab's, of those that the open step sends as they
+    /// are. A file that the lab lets the learner edit is meant to differ.
     func manifestExplanation(_ texts: Texts, files: (String) -> String?) -> String {
-        guard let lab else { return "" }
-        return Self.sentences(Explainer.explain(files: lab.textFiles, file: files), texts)
+        guard let lab, let step else { return "" }
+        func uses(_ step: Lab.Step) -> [Attempt] {
+            Solution(lab).commands(of: step).map { Attempt(expected: $0, typed: $0, output: []) }
+        }
+        let (sent, soFar) = (uses(step).flatMap(\.manifests), lab.steps[...stepIndex].flatMap(uses))
+        let unedited = lab.textFiles.filter { name, _ in
+            sent.contains(name)
+                && soFar.allSatisfy { use in
+                    use.typedWords.count { $0.hasSuffix(name) }
+                        == use.manifests.count { $0 == name }
+                }
+        }
+        return Self.sentences(Explainer.explain(files: unedited, file: files), texts)
     }
 
     static func sentences(_ reasons: [Reason], _ texts: Texts) -> String {

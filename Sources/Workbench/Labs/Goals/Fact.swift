@@ -1,7 +1,7 @@
 import Session
 package import Transcript
 
-/// Something that a learner is to see, whatever command shows it.
+/// Something that a learner is to see or to cause, whatever command does it.
 ///
 /// ```
 /// ${pod/downward .status.podIP}      the address of the pod that is there now
@@ -11,17 +11,37 @@ package import Transcript
 /// around them, does not matter: `POD_IP=10.244.1.3`, `"podIP": "10.244.1.3"` and a column of a table
 /// all show the same address.
 package struct Fact: Hashable, Sendable {
-    /// As the lab writes it.
-    package var text: String
+    /// One way to reach a fact.
+    package enum Sign: Hashable, Sendable {
+        /// Words on the screen.
+        case seen(String)
+        case did(EffectPattern)
+    }
 
-    package init(_ text: String) { self.text = text }
+    /// Any one of them is enough; the first is the goal's own, the others are its `or:` lines.
+    package var signs: [Sign]
+
+    package init(_ text: String) { signs = [.seen(text)] }
+
+    package init(_ sign: Sign) { signs = [sign] }
+
+    /// The first sign, as the lab writes it.
+    package var text: String {
+        switch signs[0] {
+        case .seen(let text): text
+        case .did(let pattern): pattern.description
+        }
+    }
+
+    /// Whether the first sign is an effect.
+    package var isEffect: Bool { if case .did = signs[0] { true } else { false } }
 
     /// The values that the cluster must have before the fact can be seen.
     package var references: [FieldReference] { FieldReference.references(in: [text]) }
 
-    /// The words that a line must have, with the values that objects have now; nil while an object
-    /// is missing.
-    func words(in view: any ClusterView) -> [String]? {
+    /// The words of a `seen` sign, with the values that objects have now; nil while an object is
+    /// missing.
+    static func words(of text: String, in view: any ClusterView) -> [String]? {
         // What may vary freely proves nothing: it is left out.
         let filled = (try? LinePattern(text))?.filled { hole in
             hole.reference.map { view.value(of: $0) } ?? " "

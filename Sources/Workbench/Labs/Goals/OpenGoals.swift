@@ -2,7 +2,7 @@ import Session
 import Transcript
 
 /// Describes the unmet goals of a step without revealing the commands that meet them.
-struct OpenGoals {
+package struct OpenGoals {
     /// How many goals the step has in all.
     let count: Int
     /// How many of them are reached.
@@ -10,6 +10,8 @@ struct OpenGoals {
     /// A sentence for each goal that is not reached. Later goals are left out while they cannot be
     /// checked, because their object does not exist or their pod is not running.
     let sentences: [String]
+    /// Whether a state is among the goals that are not reached.
+    let hasUnmetState: Bool
 
     /// `facts` are those that have not been seen yet.
     init(
@@ -40,7 +42,7 @@ struct OpenGoals {
         for (state, reason) in unmet where !untold.contains(state) {
             sentences.append(step.missing[state.description] ?? texts.notSo(reason))
         }
-        self.sentences = sentences
+        (self.sentences, hasUnmetState) = (sentences, !unmet.isEmpty)
         let seen = max(0, allFacts - facts.count)
         count = seen + facts.count + states.count
         reached = seen + held

@@ -28,11 +28,7 @@ struct CopiedScreen {
     /// Nil if the text has no prompt of the master. `commands` are those that the lab expects;
     /// `lab` chooses among the labs on the screen.
     init?(_ copied: String, commands: [Transcript.Command] = [], lab: Lab? = nil) {
-        // A carriage return moves the cursor, unless it is the text's only kind of line end.
-        let copied =
-            copied.utf8.contains(10) ? copied : SavedText.lines(copied).joined(separator: "\n")
-        let recorded = Self.withoutWraps(Self.withoutEditorScreens(copied))
-        lines = SavedText.lines(recorded.withoutTerminalCodes).map(String.init)
+        lines = ScreenRows.plainLines(of: copied)
         window = Self.brokenWidth(lines)
         if let window {
             lines = BrokenLines(width: window, known: commands.flatMap(\.input)).joined(lines)
@@ -68,42 +64,12 @@ struct CopiedScreen {
     /// What a judge reads.
     var text: String { lines.map { $0 + "\n" }.joined() }
 
-    /// Drops what an editor drew on the terminal's alternate screen, which `script` records, too.
-    private static func withoutEditorScreens(_ copied: String) -> String {
-        guard copied.utf8.contains(27) else { return copied }
-        let pieces = copied.split(separator: "\u{1b}[?1049h", omittingEmptySubsequences: false)
-        let rest = pieces.dropFirst().map { piece in
-            // In tmux the session itself is on that screen.
-            guard let end = piece.firstRange(of: "\u{1b}[?1049l"),
-                !piece[..<end.lowerBound].contains("[root@")
-            else { return piece }
-            return piece[end.upperBound...]
-        }
-        return (pieces.prefix(1) + rest).joined()
-    }
-
-    /// Drops the blank and carriage return with which readline moves to a command's next row.
-    private static func withoutWraps(_ copied: String) -> String {
-        guard copied.utf8.contains(27) else { return copied }
-        return copied.parts(between: "\n").map { line in
-            let rows = line.parts(between: " \r")
-            // Before readline erases a line, it sends a carriage return, too.
-            guard rows.count > 1, !rows[1].hasPrefix("\u{1b}") else { return line }
-            let first = rows[0].withoutTerminalCodes
-            let isTyped = Prompt.split(first) != nil || first.hasPrefix("> ")
-            return isTyped && TextWidth.columns(first) >= narrowestWindow ? rows.joined() : line
-        }.joined(separator: "\n")
-    }
-
     // MARK: - Broken lines
-
-    /// **Unit**: columns.
-    private static let narrowestWindow = 40
 
     /// The width of the widest lines, if there are several of that width.
     private static func brokenWidth(_ lines: [String]) -> Int? {
         let widths = lines.map { TextWidth.columns($0) }
-        guard let widest = widths.max(), widest >= narrowestWindow,
+        guard let widest = widths.max(), widest >= ScreenRows.narrowestWindow,
             widths.count(where: { $0 == widest }) > 2
         else { return nil }
         return widest
@@ -212,13 +178,5 @@ struct CopiedScreen {
         let words = shown.flatMap { $0.split(separator: " ") }
         return words.count > 1 && words.allSatisfy { $0.hasPrefix(stem) }
             && (!stem.isEmpty || line.count > typed.count)
-    }
-}
-
-extension String {
-    var withoutBlankEnd: String {
-        var text = self[...]
-        while text.last == " " { text = text.dropLast() }
-        return String(text)
     }
 }

@@ -35,9 +35,7 @@ package struct FileJudge {
         if text.utf8.count > SubmissionReader.mostBytes {
             return failure(texts.refused(.large(bytes: text.utf8.count)))
         }
-        let isProof = RecordingText.isRecording(text)
-        let console = isProof ? nil : try workbench.judgingConsole(for: lab)
-        switch inCopy({ work(text, console) }) {
+        switch inCopy({ work(text) }) {
         case .decided(let verdict): return Outcome(points: verdict.points, note: verdict.reason)
         case .failed(let finding, _): return Outcome(finding: finding)
         }
@@ -49,7 +47,10 @@ package struct FileJudge {
         if text.utf8.count > SubmissionReader.mostBytes {
             return judge.broken(texts.refused(.large(bytes: text.utf8.count)))
         }
-        return switch inCopy({ .decided(judge.proof(text, workbench)) }) {
+        return
+            switch inCopy({ .decided(judge.exact(text, workbench) ?? judge.broken(texts.noPrompt)) }
+            )
+        {
         case .decided(let verdict): verdict
         case .failed(let finding, _): judge.broken(finding.message)
         }
@@ -74,17 +75,16 @@ package struct FileJudge {
     }
 
     /// In the copy.
-    private func work(_ text: String, _ console: PacedConsole?) -> StrictAnswer {
+    private func work(_ text: String) -> StrictAnswer {
         let judge = SubmissionJudge(lab, texts: texts)
-        if let console {
-            var strict = Judge(lab, on: LimitedConsole(console), texts: texts)
-            if let finding = strict.judge(text) { return .failed(finding, step: 0) }
-            return .decided(judge.passed())
-        }
         do {
-            let judgement = try ProofJudge(lab, workbench).judge(text)
-            if let finding = judgement.finding { return .failed(finding, step: 0) }
-            return .decided(judge.verdict(judgement, of: text))
+            if let judgement = try ProofJudge(lab, workbench).judge(text) {
+                return judgement.finding.map { .failed($0, step: 0) }
+                    ?? .decided(judge.verdict(judgement))
+            }
+            let console = LimitedConsole(try workbench.judgingConsole(for: lab))
+            var strict = Judge(lab, on: console, texts: texts)
+            return strict.judge(text).map { .failed($0, step: 0) } ?? .decided(judge.passed())
         } catch { return .failed(finding(error.description), step: 0) }
     }
 }

@@ -130,9 +130,11 @@ package struct Grader {
     private func judge(_ jobs: [Job], of lab: Lab, _ note: (Int, Verdict) -> Void) {
         let judge = SubmissionJudge(lab, texts: texts)
         if isolation != .none, jobs.count >= Self.jobsWorthWarmingUp { warmUp(judge, on: lab) }
-        var start = start(of: lab)
+        // Each forked process inherits it; nil where each learner has their own.
+        var fresh: LabWorkbench.FreshSession?
+        if isolation != .none, case .lab = seeds { fresh = try? workbench.session(for: lab) }
         var failed: [Job] = []
-        carryOut(jobs, of: lab, judge, from: &start) { job, answer in
+        carryOut(jobs, of: lab, judge, from: fresh) { job, answer in
             switch answer {
             case .decided(let verdict): note(job.position, verdict)
             case .failed(let finding, let step):
@@ -141,7 +143,7 @@ package struct Grader {
                 failed.append(again)
             }
         }
-        carryOut(failed, of: lab, judge, from: &start) { job, answer in
+        carryOut(failed, of: lab, judge, from: fresh) { job, answer in
             if case .decided(let verdict) = answer { note(job.position, verdict) }
         }
     }
@@ -161,73 +163,54 @@ package struct Grader {
             return Array(screen.utf8)
         } finished: { _, answer in
             guard case .bytes(let screen) = answer else { return }
-            let console = RememberingConsole(spare, memory: ConsoleMemory())
-            _ = judge.strict(String(decoding: screen, as: UTF8.self), on: LimitedConsole(console))
+            _ = judge.strict(String(decoding: screen, as: UTF8.self), on: LimitedConsole(spare))
         }
-    }
-
-    /// The state that every forked process inherits.
-    private struct Start {
-        /// A booted cluster; nil where each learner has their own.
-        var fresh: LabWorkbench.FreshSession?
-        /// What such a cluster has answered in other copies.
-        var memory = ConsoleMemory()
-    }
-
-    private func start(of lab: Lab) -> Start {
-        guard isolation != .none, case .lab = seeds else { return Start() }
-        return Start(fresh: try? workbench.session(for: lab))
     }
 
     private func carryOut(
-        _ jobs: [Job], of lab: Lab, _ judge: SubmissionJudge, from start: inout Start,
+        _ jobs: [Job], of lab: Lab, _ judge: SubmissionJudge,
+        from fresh: LabWorkbench.FreshSession?,
         finished: (Job, StrictAnswer) -> Void
     ) {
         guard case .processes(let width) = isolation else {
-            for job in jobs { finished(job, work(job, judge, lab, start).answer) }
+            for job in jobs { finished(job, work(job, judge, lab, fresh)) }
             return
         }
-        var memory = start.memory
-        ForkPool(limits: limits, width: width).run(
-            jobs.count,
-            work: { index in
-                work(jobs[index], judge, lab, Start(fresh: start.fresh, memory: memory)).bytes
-            },
-            finished: { index, answer in
-                let message = GradingMessage(answer, judge, texts)
-                memory.merge(message.learned)
-                finished(jobs[index], message.answer)
-            })
-        start.memory = memory
+        ForkPool(limits: limits, width: width).run(jobs.count) { index in
+            work(jobs[index], judge, lab, fresh).bytes
+        } finished: { index, answer in
+            let result: StrictAnswer =
+                switch answer {
+                case .late: .decided(judge.broken(texts.tooMuch))
+                case .crashed(let signal): .decided(judge.broken(texts.crashed(signal)))
+                case .bytes(let bytes):
+                    StrictAnswer(bytes) ?? .decided(judge.broken(texts.crashed(0)))
+                }
+            finished(jobs[index], result)
+        }
     }
 
     /// In the copy: everything that has to do with what the file holds.
     private func work(
-        _ job: Job, _ judge: SubmissionJudge, _ lab: Lab, _ start: Start
-    ) -> GradingMessage {
+        _ job: Job, _ judge: SubmissionJudge, _ lab: Lab, _ fresh: LabWorkbench.FreshSession?
+    ) -> StrictAnswer {
         let text: String
         do { text = try SubmissionReader.text(job.path) } catch {
-            return GradingMessage(.decided(judge.broken(texts.refused(error))))
+            return .decided(judge.broken(texts.refused(error)))
         }
         var own = lab
         own.seed = seed(of: job.submission.learner, lab)
-        if RecordingText.isRecording(text) {
-            let judge = judge.with(seed: own.seed)
-            return GradingMessage(.decided(judge.proof(text, workbench, in: start.fresh)))
+        if let verdict = judge.with(seed: own.seed).exact(text, workbench, in: fresh) {
+            return .decided(verdict)
         }
-        let fresh: PacedConsole
+        let console: LimitedConsole
         do {
-            fresh = try workbench.judgingConsole(for: own, in: start.fresh?.session)
-        } catch { return GradingMessage(.decided(judge.broken("\(error)"))) }
-        let console = RememberingConsole(fresh, memory: start.memory)
-        let limited = LimitedConsole(console)
-        let answer: StrictAnswer
-        if let (finding, step) = job.failed {
-            answer = .decided(judge.partial(text, first: finding, step: step, on: limited))
-        } else {
-            answer = StrictAnswer(judge.strict(text, on: limited))
+            console = LimitedConsole(try workbench.judgingConsole(for: own, in: fresh?.session))
+        } catch { return .decided(judge.broken("\(error)")) }
+        guard let (finding, step) = job.failed else {
+            return StrictAnswer(judge.strict(text, on: console))
         }
-        return GradingMessage(answer, learned: console.learned)
+        return .decided(judge.partial(text, first: finding, step: step, on: console))
     }
 
     private func seed(of learner: String, _ lab: Lab) -> UInt64 {

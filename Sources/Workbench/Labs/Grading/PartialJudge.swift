@@ -30,13 +30,13 @@ struct PartialJudge {
 
     init(
         _ lab: Lab, commands: [Transcript.Command], on console: any Console, texts: Texts,
-        programs: Set<String>, window: Int?
+        window: Int?
     ) {
         (self.lab, self.commands, self.console, self.texts) = (lab, commands, console, texts)
         (steps, shown) = (StepsInAnyOrder(lab), ShownProgress(lab))
         shown.survey(commands)
         outputs = OutputJudge(
-            lab, on: console, texts: texts, programs: programs, window: window,
+            lab, on: console, texts: texts, window: window,
             isFromPrompt: shown.hasEndings)
         isDone = Array(repeating: false, count: lab.steps.count)
         isSettled = isDone
@@ -64,13 +64,9 @@ struct PartialJudge {
         case .own: break
         case .differs(let finding):
             blame(steps.step(meantBy: command) ?? firstOpen, finding)
-        case .same(let exitCode, let output):
-            if !command.isEditor {
-                let typed = steps.take(
-                    command, output: output, exitCode: exitCode, written: [], in: console)
-                if let typed { settle(typed, patience: .asWritten) }
-            } else if lab.format > 1 {
-                _ = steps.take(command, output: [], exitCode: nil, written: output, in: console)
+        case .same(let result):
+            if let typed = steps.take(command, result, in: console) {
+                settle(typed, patience: .asWritten)
             }
             for index in lab.steps.indices where isToBeAsked(index) {
                 settle(index, patience: .none)

@@ -6,25 +6,17 @@ import Transcript
 ///
 /// A command counts for one step, the first that takes it. Within a step the order is the lab's.
 struct StepsInAnyOrder {
-    private var matchers: [StepFollower]
+    private var matchers: [Scorecard]
 
-    init(_ lab: Lab) {
-        matchers = lab.steps.map { step in
-            var single = lab
-            single.blocks = [.step(step)]
-            return StepFollower(single)
-        }
-    }
+    init(_ lab: Lab) { matchers = lab.steps.indices.map { Scorecard(step: $0, of: lab) } }
 
     /// The step that this command completes, if any.
     mutating func take(
-        _ command: Transcript.Command, output: [String], exitCode: Int?, written: [String],
-        in view: any ClusterView
+        _ command: Transcript.Command, _ result: ConsoleResult, in view: any ClusterView
     ) -> Int? {
+        let written = command.isEditor ? result.output : []
         for index in matchers.indices where !isTyped(index) {
-            switch matchers[index].take(
-                command, output: output, exitCode: exitCode, written: written, in: view)
-            {
+            switch matchers[index].take(command, result, written: written, in: view) {
             case .matched: return nil
             case .stepTyped: return index
             case .other, .differs: continue

@@ -6,10 +6,9 @@ import Transcript
 package struct SubmissionJudge {
     private var lab: Lab
     private let texts: Texts
-    private let programs: Set<String>
 
     package init(_ lab: Lab, texts: Texts) {
-        (self.lab, self.texts, programs) = (lab, texts, Judge.programs(of: lab))
+        (self.lab, self.texts) = (lab, texts)
     }
 
     /// The judge for a learner whose cluster has another seed.
@@ -44,7 +43,7 @@ package struct SubmissionJudge {
         do { (screen, transcript) = try CopiedScreen.read(text, of: lab, texts) } catch {
             return .decided(lostAll(.failed, error.message, line: error.line))
         }
-        var judge = Judge(lab, on: console, texts: texts, programs: programs)
+        var judge = Judge(lab, on: console, texts: texts)
         if let finding = judge.judge(transcript, window: screen.window) {
             return .failed(finding, step: judge.stepIndex)
         }
@@ -59,24 +58,26 @@ package struct SubmissionJudge {
         return Verdict(.passed, steps: steps, marks: marks)
     }
 
-    /// What each step is worth in a proof, which is replayed in `fresh` or on a new cluster.
-    package func proof(
+    /// What each step is worth in a proof or a screen with stamps, which is replayed in `fresh` or on
+    /// a new cluster. Nil for any other text.
+    package func exact(
         _ text: String, _ workbench: LabWorkbench, in fresh: LabWorkbench.FreshSession? = nil
-    ) -> Verdict {
-        let judge = ProofJudge(lab, workbench, programs: programs)
-        do { return verdict(try judge.judge(text, in: fresh), of: text) } catch {
+    ) -> Verdict? {
+        do { return try ProofJudge(lab, workbench).judge(text, in: fresh).map(verdict) } catch {
             return broken(error.description)
         }
     }
 
-    func verdict(_ judgement: ProofJudge.Judgement, of text: String) -> Verdict {
+    func verdict(_ judgement: ProofJudge.Judgement) -> Verdict {
         let finding = judgement.finding
         let steps = zip(lab.steps, lab.pointsOfSteps).map { step, points in
             let reason: String? =
                 switch judgement.book.mark(step, of: lab) {
                 case .done: nil
                 case .shown: texts.stepIsShown
-                case nil: finding?.oneLine(texts) ?? texts.missing(step.name)
+                case nil:
+                    judgement.refusals[step.name] ?? finding?.oneLine(texts)
+                        ?? texts.missing(step.name)
                 }
             return StepVerdict(
                 name: step.name, points: points, reason: reason, line: finding?.line)
@@ -84,7 +85,7 @@ package struct SubmissionJudge {
         return Verdict(
             finding == nil ? .passed : .failed, steps: steps,
             reason: finding?.oneLine(texts) ?? judgement.note,
-            line: finding?.line, marks: [CopyMark(.proof, RecordingText.withOwnLineEnds(text))])
+            line: finding?.line, marks: judgement.marks)
     }
 
     /// What each step is worth in a text that has not passed. **Order**: `console` is fresh.
@@ -96,7 +97,7 @@ package struct SubmissionJudge {
         else { return lostAll(.failed, first.oneLine(texts), line: first.line) }
         var judge = PartialJudge(
             lab, commands: TakenBack.removed(from: transcript.commands), on: console, texts: texts,
-            programs: programs, window: screen.window)
+            window: screen.window)
         let steps = judge.judge(first: first, lost: step)
         return Verdict(
             .failed, steps: steps, reason: first.oneLine(texts),

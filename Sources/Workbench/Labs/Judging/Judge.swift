@@ -8,7 +8,7 @@ import Transcript
 /// the learner's text ─▶ commands ─▶ typed again, from the lab's seed
 ///                          │                 │
 ///                          │   claimed output = replayed output?   (`OutputJudge`)
-///                          └──▶ the goals of the open step         (`StepFollower`)
+///                          └──▶ the goals of the open step         (`Scorecard`)
 /// ```
 /// **Invariants**
 /// 1. Every claimed output is the replayed one, but for what only timing changes; and all that
@@ -19,8 +19,7 @@ package struct Judge {
     private let lab: Lab
     private let texts: Texts
     private let console: any Console
-    private let programs: Set<String>
-    private var matcher: StepFollower
+    private var scorecard: Scorecard
     private var outputs: OutputJudge
     /// What the text says about the steps, up to the last command that was replayed.
     private var shown: ShownProgress
@@ -29,18 +28,10 @@ package struct Judge {
     /// Where the file ends, so far.
     private var lastLine = 1
 
-    /// `programs` is `programs(of: lab)`, for a caller that judges many texts.
-    package init(_ lab: Lab, on console: any Console, texts: Texts, programs: Set<String>? = nil) {
+    package init(_ lab: Lab, on console: any Console, texts: Texts) {
         (self.lab, self.console, self.texts) = (lab, console, texts)
-        (matcher, shown) = (StepFollower(lab), ShownProgress(lab))
-        self.programs = programs ?? Self.programs(of: lab)
-        outputs = OutputJudge(lab, on: console, texts: texts, programs: self.programs)
-    }
-
-    /// The programs whose meaning a lab rests on.
-    static func programs(of lab: Lab) -> Set<String> {
-        Set(lab.transcript.commands.compactMap { StepMatcher.intent(of: $0)?.words.first })
-            .union(["kubectl", "etcdctl", "curl"])
+        (scorecard, shown) = (Scorecard(lab), ShownProgress(lab))
+        outputs = OutputJudge(lab, on: console, texts: texts)
     }
 
     /// Whether a command is one of Kubarium's own, which only show progress and prove nothing.
@@ -48,7 +39,8 @@ package struct Judge {
         // An earlier release let the container's shell look for such a program.
         let isOwnInShell =
             PromptCommands.request(
-                in: command.input.first ?? "", behind: command.prompt.description) != nil
+                in: command.input.first ?? "",
+                for: command.prompt.isHost ? .shellOnMaster : .shellElsewhere) != nil
             && command.output.allSatisfy { $0.hasPrefix("##") || $0.isEmpty }
         return isOwnInShell
             || PromptCommands.areTyped(
@@ -70,7 +62,7 @@ package struct Judge {
         let commands = TakenBack.removed(from: transcript.commands)
         shown.survey(commands)
         outputs = OutputJudge(
-            lab, on: console, texts: texts, programs: programs, window: window,
+            lab, on: console, texts: texts, window: window,
             isFromPrompt: shown.hasEndings)
         for command in commands {
             if let finding = take(command) { return finding }
@@ -84,12 +76,12 @@ package struct Judge {
         awaitSteps { _ in true }
         if let finding = settleIfTyped() { return finding }
         if let finding = contradiction() { return finding }
-        guard let step = matcher.step else { return nil }
-        let goals = OpenGoals(step, facts: matcher.openFacts, in: console, texts).sentences
+        guard let step = scorecard.step else { return nil }
+        let goals = scorecard.openGoals(texts, in: console)?.sentences ?? []
         var message = texts.missing(step.name)
         if lab.format > 1, let goal = goals.first { message += ": \(goal)" }
         return Finding(
-            line: lastLine, message: message, difference: matcher.lastDifference, next: nextInput)
+            line: lastLine, message: message, difference: scorecard.lastDifference, next: nextInput)
     }
 
     /// What cannot be true together with the rest of the file.
@@ -99,15 +91,15 @@ package struct Judge {
     var marks: [CopyMark] { outputs.marks }
 
     /// Where the lab's steps stand; the number of steps once all are done.
-    var stepIndex: Int { matcher.stepIndex }
+    var stepIndex: Int { scorecard.stepIndex }
 
-    private var nextInput: String? { matcher.nextCommand?.input.joined(separator: "\n") }
+    private var nextInput: String? { scorecard.nextCommand?.input.joined(separator: "\n") }
 
     /// Types the next command of the file again; a finding if that shows something else.
     mutating func take(_ command: Transcript.Command) -> Finding? {
         awaitSteps { [shown] in shown.isDone($0, before: command) }
-        if lab.format > 1, matcher.onlyStatesAreLeft, let step = matcher.step,
-            shown.needsStates(of: matcher.stepIndex, command)
+        if lab.format > 1, scorecard.onlyStatesAreLeft, let step = scorecard.step,
+            shown.needsStates(of: scorecard.stepIndex, command)
         {
             console.awaitStatesUnderWay(of: step)
         }
@@ -116,32 +108,25 @@ package struct Judge {
         return switch outputs.replay(command, next: nextInput) {
         case .own: nil
         case .differs(let finding): finding
-        case .same(let exitCode, let output): follow(command, exitCode: exitCode, output)
+        case .same(let result): follow(command, result)
         }
     }
 
     /// Waits for the states of the open steps, and finishes them, as long as they are `due`.
     private mutating func awaitSteps(due: (_ index: Int) -> Bool) {
-        while lab.format > 1, matcher.onlyStatesAreLeft, let step = matcher.step,
-            matcher.stepIndex != awaitedStep, due(matcher.stepIndex)
+        while lab.format > 1, scorecard.onlyStatesAreLeft, let step = scorecard.step,
+            scorecard.stepIndex != awaitedStep, due(scorecard.stepIndex)
         {
-            awaitedStep = matcher.stepIndex
+            awaitedStep = scorecard.stepIndex
             _ = console.unmetState(of: step, patience: .full)
             _ = settleIfTyped()
         }
     }
 
-    private mutating func follow(
-        _ command: Transcript.Command, exitCode: Int?, _ output: [String]
-    ) -> Finding? {
-        if command.isEditor {
-            // What the learner wrote into a file is not a fact when it is shown later.
-            if lab.format > 1 {
-                _ = matcher.take(command, output: [], exitCode: nil, written: output, in: console)
-            }
-            return nil
-        }
-        let event = matcher.take(command, output: output, exitCode: exitCode, in: console)
+    private mutating func follow(_ command: Transcript.Command, _ result: ConsoleResult) -> Finding?
+    {
+        let event = scorecard.take(
+            command, result, written: command.isEditor ? result.output : [], in: console)
         if case .stepTyped = event, lab.format == 1, let finding = settleStep() { return finding }
         _ = settleIfTyped()
         return nil
@@ -150,7 +135,7 @@ package struct Judge {
     /// Finishes the steps of which only states are left. In format 1, a state that does not come
     /// true is a finding; in format 2 the learner may still bring it about.
     private mutating func settleIfTyped() -> Finding? {
-        while matcher.onlyStatesAreLeft {
+        while scorecard.onlyStatesAreLeft {
             if let finding = settleStep() { return lab.format == 1 ? finding : nil }
         }
         return nil
@@ -159,12 +144,12 @@ package struct Judge {
     /// Finishes the open step if its states hold, and goes no further: what follows may be an
     /// exercise that the learner has not begun.
     private mutating func settleStep() -> Finding? {
-        guard let step = matcher.step else { return nil }
+        guard let step = scorecard.step else { return nil }
         if let reason = console.unmetState(of: step, patience: lab.format == 1 ? .asWritten : .none)
         {
             return Finding(line: 1, message: texts.notSo(reason), next: nextInput)
         }
-        matcher.finishStep(in: console)
+        scorecard.finishStep(in: console)
         return nil
     }
 }

@@ -13,8 +13,6 @@ struct OutputJudge {
     private let lab: Lab
     private let texts: Texts
     private let console: any Console
-    /// The programs whose meaning the lab rests on.
-    private let programs: Set<String>
     private var mask: TimingMask
     /// Whether the replay has already spent the time for typing the next command.
     private var hasPaused = false
@@ -35,10 +33,10 @@ struct OutputJudge {
 
     /// `isFromPrompt` says that the text was copied from the prompt, where a person chooses the pace.
     init(
-        _ lab: Lab, on console: any Console, texts: Texts, programs: Set<String>,
+        _ lab: Lab, on console: any Console, texts: Texts,
         window: Int? = nil, isFromPrompt: Bool = false
     ) {
-        (self.lab, self.console, self.texts, self.programs) = (lab, console, texts, programs)
+        (self.lab, self.console, self.texts) = (lab, console, texts)
         (self.window, mask) = (window, TimingMask(isFromPrompt: isFromPrompt))
     }
 
@@ -49,7 +47,7 @@ struct OutputJudge {
         /// It is one of Kubarium's own, and shows nothing that is judged.
         case own
         /// It shows what the file says. The lines are a cluster's, never the file's.
-        case same(exitCode: Int?, output: [String])
+        case same(ConsoleResult)
         case differs(Finding)
     }
 
@@ -62,9 +60,6 @@ struct OutputJudge {
         if Judge.isOwn(command) {
             _ = run(line)
             return .own
-        }
-        if let name = Redefinition.find(in: command.input, protecting: programs) {
-            return refused(texts.redefined(name))
         }
         ConsoleAligner(console).align(to: command.prompt)
         let standing = console.prompt(of: command.prompt.terminal)
@@ -92,7 +87,7 @@ struct OutputJudge {
             of: command, claimed: claim.shown, replayed: result.output, exitCode: result.exitCode,
             in: lab)
         return finding.map { .differs($0) }
-            ?? .same(exitCode: result.exitCode, output: result.output)
+            ?? .same(result)
     }
 
     private mutating func run(_ line: ConsoleCommand) -> ConsoleResult {
@@ -136,7 +131,7 @@ struct OutputJudge {
     private mutating func later(
         than result: ConsoleResult, of line: ConsoleCommand, _ claim: ClaimedOutput, delay: Duration
     ) -> ConsoleResult? {
-        if Look.isAtObjects(claim.input) {
+        if result.record.hasOnlyReadObjects {
             guard var again = console.runAgain(line, after: delay) else { return nil }
             again.output = claim.comparable(again.output)
             return again
@@ -192,5 +187,13 @@ struct OutputJudge {
                 difference: .init(expected: line.replayed, found: line.claimed, line: 1), next: next
             )
         }
+    }
+}
+
+extension CommandRecord {
+    /// Whether the command has only looked at objects, which change by themselves.
+    fileprivate var hasOnlyReadObjects: Bool {
+        !mayHaveChanged && ownEffects.contains { $0.program == "kubectl" }
+            && ownEffects.allSatisfy { $0.host == host }
     }
 }

@@ -2,7 +2,7 @@ package import Cluster
 import Session
 import Simulation
 
-/// Judges a session that was saved as a proof: replays it, and looks at what was reached.
+/// Judges a proof, or a screen with stamps: replays its session, and looks at what was reached.
 ///
 /// **Invariants**
 /// 1. The replay, written as a proof again, has the same lines. So whatever was changed in the file,
@@ -13,13 +13,10 @@ import Simulation
 package struct ProofJudge {
     private let lab: Lab
     private let workbench: LabWorkbench
-    private let programs: Set<String>
     private var texts: Texts { workbench.texts }
 
-    /// `programs` is `Judge.programs(of: lab)`, for a caller that judges many proofs.
-    package init(_ lab: Lab, _ workbench: LabWorkbench, programs: Set<String>? = nil) {
+    package init(_ lab: Lab, _ workbench: LabWorkbench) {
         (self.lab, self.workbench) = (lab, workbench)
-        self.programs = programs ?? Judge.programs(of: lab)
     }
 
     /// The result of checking a proof.
@@ -30,48 +27,115 @@ package struct ProofJudge {
         package var book = ProgressBook()
         /// What a teacher should know about a proof that is judged all the same.
         package var note: String?
+        /// Why steps that the learner's prompt had passed earn nothing, by their names.
+        package var refusals: [String: String] = [:]
+        package var marks: [CopyMark] = []
     }
 
-    /// Replays `text`, in `fresh` if the lab's cluster is booted already.
+    /// Replays `text`, in `fresh` if the lab's cluster is booted already. Nil if it is neither a proof
+    /// nor a screen with stamps.
     ///
     /// **Throws** if no cluster can be made.
     package func judge(_ text: String, in fresh: LabWorkbench.FreshSession? = nil)
+        throws(ClusterError) -> Judgement?
+    {
+        guard RecordingText.isRecording(text) else {
+            guard let screen = StampedScreen(text, of: lab) else { return nil }
+            return try judge(screen, in: fresh)
+        }
+        let text = RecordingText.withOwnLineEnds(text)
+        var judgement = try judge(proof: text, in: fresh)
+        judgement.marks = [CopyMark(.proof, text)]
+        return judgement
+    }
+
+    private func judge(proof text: String, in fresh: LabWorkbench.FreshSession?)
         throws(ClusterError) -> Judgement
     {
-        let text = RecordingText.withOwnLineEnds(text)
         let recording: SessionRecording
         do { recording = try RecordingText.parse(text) } catch {
-            return Judgement(
-                finding: Finding(line: error.line, message: error.message, next: nil))
+            return Judgement(finding: Finding(line: error.line, message: error.message, next: nil))
         }
         if let finding = refusal(of: recording) { return Judgement(finding: finding) }
-        let labSession = try LabSession(workbench, recording: recording, fresh: fresh, known: lab)
+        let earlier: (lab: Lab, changed: [Int])?
+        do {
+            earlier = recording.release > 2 ? nil : try workbench.library?.release2(of: lab)
+        } catch {
+            throw ClusterError(error.description)
+        }
+        var plan = recording
+        plan.entries = []
+        let labSession = try LabSession(
+            workbench, recording: plan, fresh: fresh, known: earlier?.lab ?? lab)
+        let (progress, console) = (labSession.progress, SessionConsole(labSession.session))
+        let changed = ChangedSteps(earlier?.changed ?? [], of: lab, texts)
+        labSession.onTold = { [name = lab.name] told in
+            if progress.lab?.name == name {
+                changed.take(told, done: progress.stepIndex, in: console)
+            }
+        }
+        labSession.replay(recording.entries, until: nil)
         let isAsThen = labSession.replayedProof.rendered.utf8.elementsEqual(text.utf8)
         if !isAsThen, let finding = Self.departure(of: text, from: labSession, texts) {
             return Judgement(finding: finding)
         }
-        let book = labSession.progress.book
-        let note = isAsThen ? nil : texts.earlierRelease(recording.release)
-        guard let step = lab.steps.first(where: { book.mark($0, of: lab) == nil }) else {
-            return Judgement(book: book, note: note)
-        }
-        let line = text.utf8.count { $0 == 10 }
-        let goal = openGoal(of: step, in: labSession).map { ": \($0)" } ?? ""
-        return Judgement(
-            finding: Finding(line: line, message: texts.missing(step.name) + goal, next: nil),
-            book: book, note: note)
+        let refused = changed.refused(of: progress.book.doneSteps(of: lab), on: console)
+        var judgement = judgement(
+            of: labSession, refusing: refused, at: text.utf8.count { $0 == 10 })
+        judgement.note = isAsThen ? nil : texts.earlierRelease(recording.release)
+        return judgement
     }
 
-    /// The first thing that `check` would say about `step` at the end of the session.
-    private func openGoal(of step: Lab.Step, in labSession: LabSession) -> String? {
+    private func judge(_ screen: StampedScreen, in fresh: LabWorkbench.FreshSession?)
+        throws(ClusterError) -> Judgement
+    {
+        var recording = screen.recording
+        (recording.seed, recording.nodeCount) = (lab.seed, workbench.topology.nodes.count)
+        if var finding = refusal(of: recording) {
+            finding.line = screen.end + 1
+            return Judgement(finding: finding)
+        }
+        let replay = try ScreenReplay(screen, recording, of: lab, workbench, in: fresh)
+        let mismatch = ScreenComparison(screen.rows, above: screen.end)
+            .firstMismatch(in: replay.exchanges)
+        var judgement = judgement(of: replay.labSession, refusing: [], at: screen.end + 1)
+        if let mismatch {
+            let finding = Finding(
+                line: mismatch.row + 1, message: texts.replayDiffers + texts.proofIsExact(lab),
+                difference: mismatch.difference, next: mismatch.exchange.typed)
+            let lost = min(mismatch.exchange.steps, lab.steps.count - 1)
+            judgement = self.judgement(
+                of: replay.labSession, refusing: [(lost, finding.oneLine(texts))], at: finding.line)
+            judgement.finding = finding
+        }
+        // Nobody else types with the same pauses.
+        judgement.marks =
+            screen.stamps.map { CopyMark(.timing, $0) } + [CopyMark(.proof, screen.stamps.joined())]
+        return judgement
+    }
+
+    /// The steps that `labSession` has done, without the `refused` ones. The file ends at `line`.
+    private func judgement(
+        of labSession: LabSession, refusing refused: [(index: Int, goal: String)], at line: Int
+    ) -> Judgement {
         let progress = labSession.progress
-        guard lab.format > 1, progress.lab?.name == lab.name, progress.step?.name == step.name
-        else { return nil }
-        let view = SessionConsole(labSession.session)
-        let goals = OpenGoals(step, facts: lab.facts(of: step), in: view, texts).sentences
-        // Only the session knows which of the facts have been seen.
-        let report = progress.report(texts, in: view)
-        return goals.first { report.contains("## \($0)\n") }
+        var judgement = Judgement()
+        for (index, goal) in refused { judgement.refusals[lab.steps[index].name] = goal }
+        for step in lab.steps where judgement.refusals[step.name] == nil {
+            guard let mark = progress.book.mark(step, of: lab) else { continue }
+            judgement.book.note(mark, step.name, of: lab.name)
+        }
+        guard let step = lab.steps.first(where: { judgement.book.mark($0, of: lab) == nil }) else {
+            return judgement
+        }
+        var goal = judgement.refusals[step.name]
+        if goal == nil, lab.format > 1, progress.lab?.name == lab.name {
+            goal =
+                progress.openGoals(texts, in: SessionConsole(labSession.session))?.sentences.first
+        }
+        let message = texts.missing(step.name) + (goal.map { ": \($0)" } ?? "")
+        judgement.finding = Finding(line: line, message: message, next: nil)
+        return judgement
     }
 
     /// What needs no replay to be told.
@@ -91,12 +155,6 @@ package struct ProofJudge {
         let last = recording.entries.last?.instant ?? start
         guard last <= start.advanced(by: Session.Defaults.recordingSpan) else {
             return Finding(line: first, message: texts.headDeparts, next: nil)
-        }
-        for (index, entry) in recording.entries.enumerated() {
-            guard case .line(let line) = entry.input,
-                let name = Redefinition.find(in: [line], protecting: programs)
-            else { continue }
-            return Finding(line: first + index, message: texts.redefined(name), next: nil)
         }
         return nil
     }

@@ -48,7 +48,7 @@ struct ShownProgress {
         if hasEndings { return index < doneCount }
         guard let step = lab.step(at: index) else { return false }
         return Solution(lab).commands(of: step).last?.input == lastInput
-            && !Look.isAtObjects(command.input.joined(separator: "\n"))
+            && !Self.looksAtObjects(command.input.joined(separator: "\n"))
     }
 
     /// Whether the replay should let the states of the step at `index` come true before `command`,
@@ -61,10 +61,19 @@ struct ShownProgress {
         let line = command.input.joined(separator: "\n")
         // This command prints an object only if that was still there.
         if line.contains("--for=delete") { return false }
-        guard hasEndings else { return !Look.isAtObjects(line) }
+        guard hasEndings else { return !Self.looksAtObjects(line) }
         return index < doneCount(behind: command)
             && CommandWords(line).commands.joined().joined()
                 .contains(where: ["exec", "curl", "wait"].contains)
+    }
+
+    /// Guesses, before a line is typed again, that it only reads objects with kubectl.
+    private static func looksAtObjects(_ line: String) -> Bool {
+        let verbs = ["describe", "events", "explain", "get", "logs", "top"]
+        guard !line.contains(">"), !line.contains("&"),
+            let words = CommandWords(line).commands.first?.first, words.first == "kubectl"
+        else { return false }
+        return words.dropFirst().first { !$0.hasPrefix("-") }.map(verbs.contains) ?? false
     }
 
     private func doneCount(behind command: Transcript.Command) -> Int {

@@ -12,7 +12,8 @@ package struct Lab: Sendable {
     package var section: String
     package var seed: UInt64
     package var points: Int
-    /// By which rules its steps are judged: 1, by the commands of the transcript; 2, by goals.
+    /// By which rules its steps are judged: 1, by the commands of the transcript; 2, by goals; 3, by
+    /// goals that may name effects, and that are checked with the judge's own credentials.
     package var format = 1
     /// How many members the cluster's etcd has.
     package var etcdMembers = 1

@@ -29,7 +29,7 @@ package struct LabParser {
 
     private static let keys = ["title", "section", "seed", "points", "etcd-members", "format"]
     /// The newest format of labs.
-    static let newestFormat = 2
+    static let newestFormat = 3
 
     /// Reads a lab; `name` is its folder's, `file` what errors are said of. A loose one is in no
     /// library, so its name needs no number.
@@ -81,7 +81,7 @@ package struct LabParser {
                 throw error(number, "a step has one name: ```step NAME")
             }
             closeProse()
-            step = StepParser(name: name, line: number, file: file)
+            step = StepParser(name: name, line: number, file: file, format: try format)
         } else {
             prose.append(line)
         }
@@ -124,15 +124,22 @@ package struct LabParser {
             number: number, name: name, title: title, section: head["section"] ?? "", seed: seed,
             points: points, blocks: blocks, transcript: transcript, files: files)
         lab.file = file
-        guard let format = Int(head["format"] ?? "1"), (1...Self.newestFormat).contains(format)
-        else {
-            throw error(1, "format is 1 or \(Self.newestFormat): \(head["format"] ?? "")")
-        }
-        lab.format = format
+        lab.format = try format
         lab.etcdMembers = members
         try check(lab)
         try checkPoints(lab)
         return lab
+    }
+
+    private var format: Int {
+        get throws(LabError) {
+            guard let format = Int(head["format"] ?? "1"), (1...Self.newestFormat).contains(format)
+            else {
+                throw error(
+                    1, "format is a number from 1 to \(Self.newestFormat): \(head["format"] ?? "")")
+            }
+            return format
+        }
     }
 
     /// Steps and sections must be the same, in the same order; a step without a section has checks.

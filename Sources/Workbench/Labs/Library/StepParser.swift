@@ -11,6 +11,7 @@ import Transcript
 /// goal: configmap/prices has {.data.price} = 12
 /// missing: The price is not 12 yet.
 /// goal: seen ${configmap/prices .metadata.uid}
+/// or: did request verb=get resource=configmaps name=prices
 /// hint: A nudge.
 /// hint when configmap/prices is there: It is there; look at its key.
 /// hint unless configmap/prices is there: kubectl create configmap takes a name.
@@ -28,13 +29,15 @@ struct StepParser {
     /// What `missing:` speaks of.
     private var lastGoal: String?
 
-    init(name: String, line: Int, file: String) {
+    private let format: Int
+
+    init(name: String, line: Int, file: String, format: Int) {
         step = Lab.Step(name: name, line: line)
-        self.file = file
+        (self.file, self.format) = (file, format)
     }
 
     private static let lines =
-        "do:, points:, wait until, goal:, missing:, check:, hint:, hint when, hint unless, solution:"
+        "do:, points:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:"
 
     mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if isInSolution, line.hasPrefix("  ") {
@@ -52,6 +55,12 @@ struct StepParser {
             lastGoal = step.checks.last?.description
         } else if let rest = text.after("goal:") {
             try takeGoal(rest.trimmed, number)
+        } else if let rest = text.after("or:") {
+            guard lastGoal == step.facts.last?.text, lastGoal != nil,
+                let sign = try sign(rest.trimmed, number)
+            else { throw error(number, "or: joins two goals that begin with seen or did") }
+            try requireFormat3("or:", number)
+            step.facts[step.facts.count - 1].signs.append(sign)
         } else if let rest = text.after("missing:") {
             guard let lastGoal else { throw error(number, "missing: must follow a goal") }
             step.missing[lastGoal] = rest.trimmed
@@ -76,10 +85,25 @@ struct StepParser {
     private func condition(
         _ text: String, _ use: String, _ number: Int
     ) throws(LabError) -> StateCondition {
-        guard let condition = StateCondition(parsing: text) else {
+        guard let condition = try state(text, number) else {
             throw error(number, "not a state that can be \(use): \(text.trimmed)")
         }
         return condition
+    }
+
+    private func state(_ text: String, _ number: Int) throws(LabError) -> StateCondition? {
+        guard var state = StateCondition(parsing: text) else { return nil }
+        switch state.test {
+        case .kept: try requireFormat3("kept", number)
+        case .mayOnly: try requireFormat3("may only", number)
+        case .isInState, .exists, .isGone, .has, .shows: break
+        }
+        state.isIndependent = format > 2
+        return state
+    }
+
+    private func requireFormat3(_ word: String, _ number: Int) throws(LabError) {
+        if format < 3 { throw error(number, "`\(word)` needs `format: 3` in the lab's head") }
     }
 
     private func wait(_ text: String, _ number: Int) throws(LabError) -> Lab.Wait {
@@ -123,16 +147,28 @@ struct StepParser {
         while let (before, after) = back.splitOnce(": ") {
             front += (front.isEmpty ? "" : ": ") + before
             back = after
-            if let state = StateCondition(parsing: front) { return (state, after.trimmed) }
+            if let state = try state(front, number) { return (state, after.trimmed) }
         }
         throw error(number, "not a state for a hint, followed by a colon: \(rest)")
     }
 
-    /// `seen TEXT`, or a state.
+    /// `seen TEXT` or `did EFFECT`; nil for anything else.
+    private func sign(_ text: String, _ number: Int) throws(LabError) -> Fact.Sign? {
+        if let words = text.after("seen ") {
+            do { _ = try LinePattern(words) } catch { throw self.error(number, error.description) }
+            return .seen(words.trimmed)
+        }
+        guard let effect = text.after("did ") else { return nil }
+        try requireFormat3("did", number)
+        do { return .did(try EffectPattern(parsing: effect.trimmed)) } catch {
+            throw self.error(number, error.description)
+        }
+    }
+
+    /// A fact or a state.
     private mutating func takeGoal(_ text: String, _ number: Int) throws(LabError) {
-        if let fact = text.after("seen ") {
-            do { _ = try LinePattern(fact) } catch { throw self.error(number, error.description) }
-            step.facts.append(Fact(fact.trimmed))
+        if let sign = try sign(text, number) {
+            step.facts.append(Fact(sign))
             lastGoal = step.facts.last?.text
         } else {
             step.checks.append(try condition(text, "a goal", number))

@@ -15,6 +15,8 @@ struct GoalLint {
             let told = lab.prose(before: index) + "\n" + step.task
             messages += lab.facts(of: step).filter { gives($0, away: told) }
                 .map { texts.givenAway($0.text) }
+            messages += step.facts.filter { $0.isEffect && step.missing[$0.text] == nil }
+                .map { texts.unexplained($0.text) }
             return messages.map { LintFinding(.goals, lab.file, step.line, $0) }
         } + literals
     }
@@ -31,7 +33,7 @@ struct GoalLint {
     }
 
     private func gives(_ fact: Fact, away text: String) -> Bool {
-        guard fact.references.isEmpty else { return false }
+        guard !fact.isEffect, fact.references.isEmpty else { return false }
         let words = fact.text.split(separator: " ").map(String.init)
         return text.split(separator: "\n").contains { Fact.shows(String($0), words) }
     }

@@ -58,13 +58,13 @@ struct Rehearser {
     private let looks: Bool
     private var bindings: [String: String] = [:]
     private var rehearsal: Rehearsal
-    private var follower: StepFollower
+    private var scorecard: Scorecard
 
     /// `looks`: whether the states of the steps are noted, which takes time.
     init(_ lab: Lab, on console: any Console, looks: Bool, pause: @escaping () -> Void = {}) {
         (self.lab, self.console, self.looks, self.pause) = (lab, console, looks, pause)
         rehearsal = Rehearsal(seed: lab.seed)
-        follower = StepFollower(lab)
+        scorecard = Scorecard(lab)
     }
 
     /// Offers each of these files to the server, then plays the whole lab.
@@ -92,8 +92,8 @@ struct Rehearser {
             }
             settle(step)
             lookAtHints(of: step, index)
-            if looks { rehearsal.steps[index].unseen = follower.openFacts }
-            follower.finishStep(in: console)
+            if looks { rehearsal.steps[index].unseen = scorecard.openFacts }
+            scorecard.finishStep(in: console)
         }
         // The lab itself may have created the namespace or the kind that a file needs.
         for file in files where rehearsal.refusals[file].map(Self.lacksPrerequisite) == true {
@@ -138,9 +138,7 @@ struct Rehearser {
     private mutating func follow(_ command: Transcript.Command, _ result: ConsoleResult) {
         guard looks, lab.format > 1 else { return }
         let written = command.isEditor ? command.output : []
-        _ = follower.take(
-            command, output: result.output, exitCode: result.exitCode, written: written,
-            in: console)
+        scorecard.take(command, result, written: written, in: console)
     }
 
     private mutating func settle(_ step: Lab.Step) {
@@ -167,7 +165,7 @@ struct Rehearser {
             console.holds($0.condition) == .holds
         }
         if lab.format > 1 {
-            let open = follower.openFacts
+            let open = scorecard.openFacts
             rehearsal.steps[index].seenBefore = lab.facts(of: step).filter { !open.contains($0) }
         }
         lookAtHints(of: step, index)

@@ -1,3 +1,4 @@
+import Simulation
 import Encoding
 import Session
 import Transcript
@@ -15,8 +16,10 @@ struct CommandFollower {
         var isLine: Bool
         /// The terminal's name.
         var terminal: String
-        /// Whether the master's prompt stood there, not that of a shell in a container.
+        /// Whether a shell on the master read it, not one in a container.
         var isAtHost: Bool
+        /// False once its record says that it has only looked.
+        var mayHaveChanged = true
     }
 
     /// A command that has not been reported to the lab yet.
@@ -25,6 +28,8 @@ struct CommandFollower {
         var command: Transcript.Command?
         /// What was shown before the command was typed.
         var shownBefore: [UInt8]
+        /// Its place in `marks`; nil if no shell has read it, so that its record does not tell all.
+        var mark: Int?
     }
 
     private(set) var marks: [Mark] = []
@@ -38,7 +43,7 @@ struct CommandFollower {
         case .endOfFile:
             // For a program that reads without a prompt, Ctrl-D only marks the end of input.
             if prompt.isEmpty { return }
-            begin(nil, behind: prompt, text: "Ctrl-D", isOwn: false, at: terminal, index)
+            begin(nil, text: "Ctrl-D", isOwn: false, at: terminal, index)
         default: return
         }
     }
@@ -52,23 +57,24 @@ struct CommandFollower {
         }
         // A running program reads this line, so it is not a command.
         if prompt.isEmpty { return }
-        let blanks = line.trimmed.isEmpty
-        let parts = Prompt.split(prompt)
-        let isOwn = blanks || parts.map { PromptCommands.areTyped(in: line, at: $0.prompt) } == true
-        let command = parts.map { Transcript.Command(prompt: $0.prompt, input: [line]) }
-        begin(command, behind: prompt, text: line, isOwn: isOwn, at: terminal, index)
+        let isWord = terminal.reader == .shellOnMaster && PromptCommands.isWord(line)
+        let standing = Prompt.split(prompt)?.prompt ?? Prompt(terminal: terminal.name, text: prompt)
+        begin(
+            Transcript.Command(prompt: standing, input: [line]), text: line,
+            isOwn: line.trimmed.isEmpty || isWord, at: terminal, index)
     }
 
     private mutating func begin(
-        _ command: Transcript.Command?, behind prompt: String, text: String, isOwn: Bool,
-        at terminal: SessionTerminal, _ index: Int
+        _ command: Transcript.Command?, text: String, isOwn: Bool, at terminal: SessionTerminal,
+        _ index: Int
     ) {
+        pending[terminal.name] = Pending(
+            command: command, shownBefore: terminal.takeOutput(),
+            mark: command != nil && terminal.reader != .program ? marks.count : nil)
         marks.append(
             Mark(
                 index: index, text: text, isOwn: isOwn, isLine: command != nil,
-                terminal: terminal.name,
-                isAtHost: Prompt.split(prompt)?.prompt.isHost ?? true))
-        pending[terminal.name] = Pending(command: command, shownBefore: terminal.takeOutput())
+                terminal: terminal.name, isAtHost: terminal.reader == .shellOnMaster))
     }
 
     /// Whether a command of the terminal is over and has not been told.
@@ -84,10 +90,11 @@ struct CommandFollower {
         at terminal: SessionTerminal
     ) -> (command: Transcript.Command?, result: ConsoleResult, shown: [UInt8]) {
         let done = pending.removeValue(forKey: terminal.name)
-        let output = terminal.takeOutput()
+        let (output, record) = terminal.takeOutputAndRecord()
+        if let mark = done?.mark { marks[mark].mayHaveChanged = record.mayHaveChanged }
         let result = ConsoleResult(
             output: SessionConsole.lines(output), exitCode: Int(terminal.lastStatus),
-            prompt: terminal.prompt ?? "")
+            prompt: terminal.prompt ?? "", record: record)
         return (done?.command, result, (done?.shownBefore ?? []) + output)
     }
 }

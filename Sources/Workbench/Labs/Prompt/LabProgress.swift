@@ -6,7 +6,7 @@ package import Transcript
 /// reports commands, and the commands `lab` and `check`, which show it.
 package final class LabProgress: Sendable {
     private struct State {
-        var matcher: StepFollower?
+        var scorecard: Scorecard?
         var book = ProgressBook()
         /// Steps whose solution was shown: `03-downward-env/create`.
         var spent: Set<String>
@@ -26,10 +26,10 @@ package final class LabProgress: Sendable {
         state = Confined(simulation, State(spent: Set(spent)))
     }
 
-    package var lab: Lab? { state.value.matcher?.lab }
-    package var step: Lab.Step? { state.value.matcher?.step }
+    package var lab: Lab? { state.value.scorecard?.lab }
+    package var step: Lab.Step? { state.value.scorecard?.step }
     /// The place of the open step among the lab's; their number once all are done.
-    package var stepIndex: Int { state.value.matcher?.stepIndex ?? 0 }
+    package var stepIndex: Int { state.value.scorecard?.stepIndex ?? 0 }
     /// What has been done in this session.
     package var book: ProgressBook { state.value.book }
     /// **Order**: sorted.
@@ -39,7 +39,7 @@ package final class LabProgress: Sendable {
     }
 
     package func open(_ lab: Lab) {
-        state.value.matcher = StepFollower(lab)
+        state.value.scorecard = Scorecard(lab)
         state.value.givenHints = []
         state.value.reached = 0
     }
@@ -51,7 +51,7 @@ package final class LabProgress: Sendable {
     }
 
     /// What is expected next in the open step, counted in its section of the transcript.
-    var commandIndex: Int { state.value.matcher?.commandIndex ?? 0 }
+    var commandIndex: Int { state.value.scorecard?.commandIndex ?? 0 }
 
     /// What is shown when a lab is opened: its title and what stands before its first step.
     package func introduction(_ texts: Texts) -> String {
@@ -66,61 +66,58 @@ package final class LabProgress: Sendable {
         return TextWidth.paragraphs(text).map { "## \($0)\n" }.joined()
     }
 
-    /// Takes a command that was typed, with what was written into files meanwhile; gives the lines
-    /// to show, each with its newline.
+    /// Takes a command that is over, with what was written into files meanwhile; gives the lines to
+    /// show, each with its newline. Without a command, `result` has what jobs have done.
     package func take(
-        _ command: Transcript.Command, _ result: ConsoleResult, _ texts: Texts,
+        _ command: Transcript.Command?, _ result: ConsoleResult, _ texts: Texts,
         files: @escaping (String) -> String? = { _ in nil }, written: [String] = [],
         in view: any ClusterView
     ) -> String {
-        guard var matcher = state.value.matcher else {
-            let attempt = Attempt(expected: command, typed: command, output: result.output)
-            return ErrorReader(attempt).aboutPrompt.map { Self.sentences([$0], texts) } ?? ""
+        guard var scorecard = state.value.scorecard else {
+            let attempt = command.map { Attempt(expected: $0, typed: $0, output: result.output) }
+            return attempt.flatMap { ErrorReader($0).aboutPrompt }
+                .map { Self.sentences([$0], texts) } ?? ""
         }
-        var attempt = Attempt(
-            expected: matcher.nextCommand ?? command, typed: command, output: result.output,
-            labFiles: matcher.lab.textFiles, file: files)
-        let event = matcher.take(
-            command, output: result.output.droppingEmptyEnd, exitCode: result.exitCode,
-            written: written, in: view)
-        state.value.matcher = matcher
+        var attempt = command.map {
+            Attempt(
+                expected: scorecard.nextCommand ?? $0, typed: $0, output: result.output,
+                labFiles: scorecard.lab.textFiles, file: files)
+        }
+        let event = scorecard.take(command, result, written: written, in: view)
+        state.value.scorecard = scorecard
         switch event {
         case .differs(let difference):
-            attempt.difference = difference
-            return "## \(texts.labDiffers)\n" + explanation(of: attempt, texts)
+            attempt?.difference = difference
+            return "## \(texts.labDiffers)\n" + (attempt.map { explanation(of: $0, texts) } ?? "")
         case .other:
-            let typed = matcher.wasTyped ? "## \(texts.typedYourself)\n" : ""
-            return Self.sentences(ErrorReader(attempt).reasons, texts) + typed
+            let typed = scorecard.wasTyped ? "## \(texts.typedYourself)\n" : ""
+            return Self.sentences(attempt.map { ErrorReader($0).reasons } ?? [], texts) + typed
                 + settle(texts, in: view)
         case .matched, .stepTyped: return settle(texts, in: view)
         }
     }
 
-    /// Finishes the steps of which only checks are left and hold; gives the lines to show.
+    /// Finishes the steps whose goals are reached; gives the lines to show.
     package func settle(_ texts: Texts, in view: any ClusterView) -> String {
+        guard var scorecard = state.value.scorecard else { return "" }
+        let (lab, first) = (scorecard.lab, scorecard.stepIndex)
+        let goals = scorecard.settle(texts, in: view)
+        state.value.scorecard = scorecard
         var text = ""
-        while let matcher = state.value.matcher, let step = matcher.step {
-            if matcher.lab.format > 1 {
-                let goals = openGoals(matcher, step, texts, in: view)
-                if goals.reached < goals.count { return text + news(of: goals, texts) }
-            } else if !matcher.onlyStatesAreLeft || !isReached(in: view) {
-                break
-            }
-            let isSpent = state.value.spent.contains("\(matcher.lab.name)/\(step.name)")
-            state.value.book.note(isSpent ? .shown : .done, step.name, of: matcher.lab.name)
-            state.value.matcher?.finishStep(in: view)
-            state.value.givenHints = []
-            state.value.reached = nil
-            let number = matcher.stepIndex + 1
-            text += texts.stepDone(step.name, number, of: matcher.lab.steps.count) + "\n"
-            text += Self.quoted(matcher.lab.prose(before: number))
-            text += task(texts)
-            if number == matcher.lab.steps.count {
-                text += doneText(matcher.lab, texts)
+        for (index, step) in zip(first..., lab.steps[first..<scorecard.stepIndex]) {
+            let isSpent = state.value.spent.contains("\(lab.name)/\(step.name)")
+            state.value.book.note(isSpent ? .shown : .done, step.name, of: lab.name)
+            (state.value.givenHints, state.value.reached) = ([], nil)
+            text += texts.stepDone(step.name, index + 1, of: lab.steps.count) + "\n"
+            text += Self.quoted(lab.prose(before: index + 1))
+            text += Self.task(of: lab.step(at: index + 1), texts)
+            if index + 1 == lab.steps.count {
+                text += doneText(lab, texts)
                 state.value.hasJustEnded = true
             }
         }
-        return text
+        guard let goals, lab.format > 1 else { return text }
+        return text + news(of: goals, texts)
     }
 
     /// How many goals of the open step are reached, if there are more than when it was last said.
@@ -130,12 +127,9 @@ package final class LabProgress: Sendable {
         return "## \(texts.goalsReached(goals.reached, of: goals.count))\n"
     }
 
-    private func openGoals(
-        _ matcher: StepFollower, _ step: Lab.Step, _ texts: Texts, in view: any ClusterView
-    ) -> OpenGoals {
-        OpenGoals(
-            step, facts: matcher.openFacts, allFacts: matcher.lab.facts(of: step).count, in: view,
-            texts)
+    /// How far the open step's goals are; nil if no step is open.
+    package func openGoals(_ texts: Texts, in view: any ClusterView) -> OpenGoals? {
+        state.value.scorecard?.openGoals(texts, in: view)
     }
 
     private func doneText(_ lab: Lab, _ texts: Texts) -> String {
@@ -150,8 +144,8 @@ package final class LabProgress: Sendable {
 
     /// Whether only states of the cluster are missing from the open step of a lab with goals.
     var waitsForStates: Bool {
-        guard let matcher = state.value.matcher, matcher.lab.format > 1 else { return false }
-        return matcher.onlyStatesAreLeft
+        guard let scorecard = state.value.scorecard, scorecard.lab.format > 1 else { return false }
+        return scorecard.onlyStatesAreLeft
     }
 
     /// Whether those states have come true.
@@ -161,21 +155,22 @@ package final class LabProgress: Sendable {
 
     /// What to do now: title, place in the lab, the text of the open step, and how much is done.
     func taskText(_ texts: Texts, in view: any ClusterView) -> String {
-        guard let matcher = state.value.matcher else { return "" }
-        let (lab, index) = (matcher.lab, matcher.stepIndex)
-        guard let step = matcher.step else { return doneText(lab, texts) }
+        guard let scorecard = state.value.scorecard else { return "" }
+        let (lab, index) = (scorecard.lab, scorecard.stepIndex)
+        guard scorecard.step != nil else { return doneText(lab, texts) }
         var text = Self.quoted(
             texts.title(lab, step: index + 1) + "\n\n" + lab.prose(before: index))
         text += task(texts)
-        guard lab.format > 1 else { return text }
-        let goals = openGoals(matcher, step, texts, in: view)
+        guard lab.format > 1, let goals = openGoals(texts, in: view) else { return text }
         let reached = goals.reached
         return reached == 0
             ? text : text + "## \(texts.goalsReached(reached, of: goals.count))\n"
     }
 
     /// The line that says what to do in the open step.
-    func task(_ texts: Texts) -> String {
+    func task(_ texts: Texts) -> String { Self.task(of: step, texts) }
+
+    private static func task(of step: Lab.Step?, _ texts: Texts) -> String {
         guard let task = step?.task, !task.isEmpty else { return "" }
         return Self.quoted(texts.task(task))
     }
@@ -186,30 +181,21 @@ package final class LabProgress: Sendable {
         in view: any ClusterView
     ) -> String {
         let settled = settle(texts, in: view)
-        guard let matcher = state.value.matcher else { return "## \(texts.noLab)\n" }
-        guard let step = matcher.step else {
+        guard let scorecard = state.value.scorecard else { return "## \(texts.noLab)\n" }
+        guard let step = scorecard.step else {
             // What has just been finished says so already.
-            return (news + settled).isEmpty ? doneText(matcher.lab, texts) : settled
+            return (news + settled).isEmpty ? doneText(scorecard.lab, texts) : settled
         }
         var text = settled + texts.stepOpen(step.name) + "\n"
-        if matcher.lab.format > 1 {
-            let goals = openGoals(matcher, step, texts, in: view)
-            text += goals.sentences.map { "## \($0)\n" }.joined()
-            return text + manifestExplanation(texts, files: files)
-        }
-        if let difference = matcher.lastDifference {
+        if let difference = scorecard.lastDifference {
             text += "## \(texts.expected) \(difference.expected ?? texts.nothing)\n"
             text += "## \(texts.found) \(difference.found ?? texts.nothing)\n"
         }
-        if let command = matcher.nextCommand {
+        if let command = scorecard.nextCommand {
             text += "## " + texts.next(command.input.joined(separator: "\n")) + "\n"
-        } else {
-            for condition in step.states {
-                if case .differs(let reason) = view.holds(condition) {
-                    text += "## " + texts.notSo(reason) + "\n"
-                }
-            }
-            text += manifestExplanation(texts, files: files)
+        } else if let goals = openGoals(texts, in: view) {
+            text += goals.sentences.map { "## \($0)\n" }.joined()
+            if goals.hasUnmetState { text += manifestExplanation(texts, files: files) }
         }
         return text
     }

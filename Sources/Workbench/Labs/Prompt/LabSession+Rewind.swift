@@ -42,11 +42,10 @@ extension LabSession {
         let first = state.labStart?.index ?? 0
         let commands = state.follower.marks.filter { !$0.isOwn && $0.index >= first }
         // Looks change nothing; they go with the command before them.
-        guard var last = commands.last(where: { !Look.isTyped($0.text) }) else {
+        guard var last = commands.last(where: \.mayHaveChanged) else {
             return say("## \(texts.nothingToUndo)\n")
         }
-        let prompt = session.existingTerminal(last.terminal)?.prompt ?? ""
-        let isOver = Prompt.split(prompt)?.prompt.isHost ?? true
+        let isOver = session.existingTerminal(last.terminal)?.reader != .shellElsewhere
         if !last.isAtHost, isOver, last.terminal == session.control.terminal,
             let opener = commands.last(where: { $0.isAtHost && $0.terminal == last.terminal })
         {
@@ -58,12 +57,12 @@ extension LabSession {
 
     /// Goes back to the start of the open step, or of the lab.
     func reset(toLab: Bool) {
+        // A finished lab has no open step to go back to.
+        let toLab = toLab || progress.step == nil
         guard let start = toLab ? state.labStart : state.stepStart, let lab = progress.lab else {
             return say("## \(texts.noLab)\n")
         }
-        let isStep = !toLab && start.step < lab.steps.count
-        let place =
-            isStep ? texts.backAtStep(lab.steps[start.step].name) : texts.backAtLab(lab.name)
+        let place = toLab ? texts.backAtLab(lab.name) : texts.backAtStep(lab.steps[start.step].name)
         rewind(to: start.index, start.instant, saying: place)
     }
 

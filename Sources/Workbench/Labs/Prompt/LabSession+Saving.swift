@@ -79,7 +79,7 @@ extension LabSession {
         summary.isFinished = progress.lab != nil && progress.step == nil
         summary.isLook =
             summary.steps == 0 && !state.attempt.goesOn
-            && typed.allSatisfy { !$0.isLine || $0.text == "exit" || Look.isTyped($0.text) }
+            && typed.allSatisfy { !$0.isLine || $0.text == "exit" || !$0.mayHaveChanged }
         summary.hasLearnersSeed = state.attempt.hasLearnersSeed
         let number = try attempts.save(
             recording, summary, mirror: state.mirror?.memory, as: state.attempt.number)

@@ -57,9 +57,7 @@ extension LabSession {
         let name = command.prompt.terminal
         // A nested shell is left where the text goes on at the master's prompt.
         for _ in 0..<4 where command.prompt.isHost {
-            guard let standing = Prompt.split(session.terminal(name).prompt ?? "")?.prompt,
-                !standing.isHost
-            else { break }
+            guard session.terminal(name).reader == .shellElsewhere else { break }
             press(.endOfFile, at: name)
         }
         session.terminal(name).prepareEditor(command.isEditor ? command.output : nil)

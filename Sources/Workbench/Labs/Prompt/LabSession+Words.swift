@@ -22,7 +22,7 @@ extension LabSession {
         case ("lab", nil), ("task", nil): showTask()
         case ("check", nil):
             let terminal = session.terminal(session.control.terminal)
-            say(
+            sayWithStamp(
                 progress.report(
                     texts, after: news, files: { terminal.text(ofFile: $0) }, in: console))
         case ("hint", nil), ("check", "hint"):

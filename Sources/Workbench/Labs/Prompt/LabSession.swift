@@ -2,8 +2,8 @@ package import Cluster
 import ContainerRuntime
 import Machine
 package import Session
-import Simulation
-import Transcript
+package import Simulation
+package import Transcript
 
 /// A session, its open lab and the learner's progress: everything that a replay rebuilds.
 ///
@@ -42,6 +42,8 @@ package final class LabSession {
     package var ask: ((String) -> Bool)?
     /// Continues in a snapshot that `Rewind` can start from; returns only if there is none.
     package var returnToSnapshot: ((Rewind) -> Void)?
+    /// Hears of each command that the lab has taken, also in a replay.
+    package var onTold: ((Told) -> Void)?
     private var hidden = HiddenOutput()
     /// How many columns Kubarium's own lines may have.
     package var columns: () -> Int = { 100 }
@@ -54,6 +56,15 @@ package final class LabSession {
     /// Changes whenever `session` is another one.
     package var generation: Int { state.generation }
     var workbench: LabWorkbench { state.workbench }
+
+    /// What the lab's scorecard was given.
+    package struct Told {
+        package let command: Transcript.Command?
+        package let result: ConsoleResult
+        package let written: [String]
+        /// The place of the step that was open.
+        package let step: Int
+    }
 
     /// A piece of output for the session's screen.
     package enum Shown: Sendable {
@@ -134,7 +145,7 @@ package final class LabSession {
     }
 
     /// Gives `entries` to the session without showing anything.
-    func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
+    package func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
         session.control.holdsReconciles = state.plan.release > 1
         isReplaying = true
         hidden = HiddenOutput()
@@ -186,10 +197,9 @@ package final class LabSession {
         shutDownDropped()
         guard case .line(let line) = input else { return feed(input, to: terminal) }
         takeFilesIn()
-        let prompt = session.existingTerminal(terminal)?.prompt ?? ""
-        guard let request = PromptCommands.request(in: line, behind: prompt) else {
-            return feed(input, to: terminal)
-        }
+        guard let standing = session.existingTerminal(terminal), let prompt = standing.prompt,
+            prompt != "> ", let request = PromptCommands.request(in: line, for: standing.reader)
+        else { return feed(input, to: terminal) }
         onShown(.echo(prompt + line + "\n", isPlayed: false))
         if request.word == PromptCommands.submit { return submit(request.arguments.first) }
         feed(.word(line), to: terminal)
@@ -207,6 +217,10 @@ package final class LabSession {
     }
 
     func feed(_ input: SessionInput, to terminal: String) {
+        if progress.lab != nil, Stamp.isOnTick(input) {
+            session.simulation.settle()
+            session.simulation.advance(to: Stamp.tick(notBefore: session.simulation.now))
+        }
         session.feed(input, to: terminal)
         track(input, at: terminal)
     }
@@ -228,8 +242,7 @@ package final class LabSession {
             if state.stepStart?.index == count - 1 { state.stepStart?.index = count }
         case .told: tell(name)
         case .word(let line):
-            let prompt = session.existingTerminal(name)?.prompt ?? ""
-            if let request = PromptCommands.request(in: line, behind: prompt) {
+            if let request = PromptCommands.request(in: line, for: .shellElsewhere) {
                 grant(request, after: "")
             }
         case .open, .interrupt, .editor, .outside, .file: break
@@ -247,6 +260,7 @@ package final class LabSession {
     /// Opens a lab: its files are in the master's home then.
     func begin(_ lab: Lab) {
         progress.open(lab)
+        state.stamper = Stamper()
         if lab.etcdMembers != state.plan.etcdMembers { say("## \(texts.otherEtcd(lab))\n") }
         state.labStart = nil
         noteStart()
@@ -283,16 +297,13 @@ package final class LabSession {
         let (command, result, shown) = state.follower.take(at: terminal)
         state.outputs.append(shown)
         let console = SessionConsole(session)
-        let news =
-            if let command {
-                progress.take(
-                    command, result, texts, files: { terminal.text(ofFile: $0) },
-                    written: takeWritten(), in: console)
-            } else {
-                progress.settle(texts, in: console)
-            }
-        say(news)
-        if command?.prompt.isHost == false,
+        let (written, step) = (takeWritten(), progress.stepIndex)
+        let news = progress.take(
+            command, result, texts, files: { terminal.text(ofFile: $0) }, written: written,
+            in: console)
+        sayWithStamp(news)
+        onTold?(Told(command: command, result: result, written: written, step: step))
+        if command != nil, terminal.reader == .shellElsewhere,
             result.output.contains(where: { $0.contains(" kubectl: ") && $0.hasSuffix("not found") }
             )
         {
@@ -339,6 +350,17 @@ package final class LabSession {
             }
         }
         return (edited + session.home.takeNewlyRead()).map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// Says `news`. If a step has ended, the stamp follows the line that says so.
+    func sayWithStamp(_ news: String) {
+        let done = progress.stepIndex
+        guard let lab = progress.lab, done > state.stamper.steps else { return say(news) }
+        let stamp = state.stamper.next(lab, in: session, plan: state.plan, progress: progress)
+        // A seat hands in by itself, and a kept cluster cannot be replayed.
+        guard let stamp, seat == nil, !state.storage.isKept else { return say(news) }
+        let line = texts.stepDone(lab.steps[done - 1].name, done, of: lab.steps.count) + "\n"
+        say(news.replacing(line, with: line + stamp))
     }
 
     /// Shows lines of our own, unless they are being said again by a replay.

@@ -1,3 +1,4 @@
+import Session
 import Machine
 import Simulation
 import Transcript
@@ -22,24 +23,27 @@ package enum PromptCommands {
     /// A word in every shell. It is no program, and leaves no trace in the recording.
     static let submit = "submit"
 
-    /// The request that a line is, typed behind a shell's `prompt`, if the shell is not to see it: a
-    /// word in a container, or `submit`. Nil for other lines.
-    static func request(in line: String, behind prompt: String) -> PromptRequest? {
+    /// The request that a line is, if the shell that `reader` names is not to see it: a word in a
+    /// container, or `submit`. Nil for other lines.
+    static func request(in line: String, for reader: SessionTerminal.Reader) -> PromptRequest? {
         let words = line.split(separator: " ").map(String.init)
-        guard let word = words.first, words.count <= 2, let place = Prompt.split(prompt)?.prompt,
-            word == submit || everywhere.contains(word) && !place.isHost
+        guard let word = words.first, words.count <= 2, reader != .program,
+            word == submit || everywhere.contains(word) && reader == .shellElsewhere
         else { return nil }
         return PromptRequest(word: word, arguments: Array(words.dropFirst()))
     }
 
-    /// Whether `line`, typed at `prompt`, is one of these words or of `others`.
-    ///
-    /// In a container's shell only some of them are (`request(in:behind:)`).
+    /// Whether `line` begins with one of these words.
+    static func isWord(_ line: String) -> Bool {
+        word(of: line).map { names.contains($0) || $0 == submit } ?? false
+    }
+
+    /// Whether `line`, which a text shows behind `prompt`, is one of these words or of `others`.
     static func areTyped(
         in line: String?, at prompt: Prompt, besides others: [String] = []
     ) -> Bool {
-        guard prompt.isHost, let word = line.flatMap(word) else { return false }
-        return names.contains(word) || word == submit || others.contains(word)
+        guard prompt.isHost, let line else { return false }
+        return isWord(line) || word(of: line).map(others.contains) == true
     }
 
     /// The first word of a line.

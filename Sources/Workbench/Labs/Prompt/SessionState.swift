@@ -13,6 +13,7 @@ struct SessionState {
     /// What the session was made from; its entries are those of the session's own log.
     var plan: SessionRecording
     var follower = CommandFollower()
+    var stamper = Stamper()
     /// What each `told` found shown.
     var outputs: [[UInt8]] = []
     /// How many entries of the recording the lab has been told about.

@@ -1,3 +1,4 @@
+import Simulation
 import Encoding
 import Session
 import Transcript
@@ -17,8 +18,8 @@ extension LabDraft {
     /// Chooses the facts of each step. A step without a goal becomes a part of the next one.
     ///
     /// Returns the commands at the end that were left out because no goal follows them.
-    /// **Order**: the outputs have their holes.
-    mutating func chooseGoals(_ texts: Texts) -> [Transcript.Command] {
+    /// `deeds` has one for each command. **Order**: the outputs have their holes.
+    mutating func chooseGoals(from deeds: [Deed], _ texts: Texts) -> [Transcript.Command] {
         var done: [Step] = []
         var open: Step?
         var typed = TypedText(files: [])
@@ -26,7 +27,8 @@ extension LabDraft {
         for next in steps {
             var step = open?.followed(by: next) ?? next
             var typedAfter = typed
-            let earlyAfter = Self.chooseFacts(of: &step, &typedAfter, shownEarly: early, texts)
+            let own = Array(deeds.dropFirst(done.flatMap(\.commands).count))
+            let earlyAfter = Self.chooseFacts(of: &step, own, &typedAfter, shownEarly: early, texts)
             open = step.hasGoal ? nil : step
             guard step.hasGoal else { continue }
             done.append(step)
@@ -45,29 +47,31 @@ extension LabDraft {
 
     /// Takes one fact from each output; returns the lines that are shown after the last fact.
     ///
-    /// Those count for the next step (`GoalTracker`), so they cannot be its facts: `shownEarly`.
+    /// Those count for the next step (`Scorecard`), so they cannot be its facts: `shownEarly`.
     private static func chooseFacts(
-        of step: inout Step, _ typed: inout TypedText, shownEarly: [String], _ texts: Texts
+        of step: inout Step, _ deeds: [Deed], _ typed: inout TypedText, shownEarly: [String],
+        _ texts: Texts
     ) -> [String] {
+        for state in deeds.prefix(step.commands.count).flatMap(\.states)
+        where !step.checks.contains(state) { step.checks.append(state) }
         let (prose, task) = step.wording(texts)
         let known = prose + [task] + shownEarly
         var shown: [String] = []
         var early: [String] = []
-        for (index, command) in step.commands.enumerated() {
-            let line = TypedCommand(command)
-            typed.noteStores(of: line)
-            defer { typed.add(line, written: command.isEditor ? command.output : []) }
+        for (index, (command, deed)) in zip(step.commands, deeds).enumerated() {
+            let (input, record) = (command.input, deed.record)
+            defer { typed.add(input, record, written: command.isEditor ? command.output : []) }
             if command.isEditor { continue }
+            // What a program says about its own write is only one program's wording.
             let created = outcomes(of: command.output.filter { $0.hasSuffix(" created") })
-            let isTold = !created.isEmpty && created.allSatisfy(step.waits.contains)
+            let isTold =
+                !deed.states.isEmpty || !created.isEmpty && created.allSatisfy(step.waits.contains)
             let fact = candidates(of: command).first { words in
-                !typed.explains(words, shownBy: line)
-                    && !(known + shown).contains { Fact.shows($0, words) }
+                !typed.explains(words, input, record)
+                    && !(known + shown + record.inventedLines).contains { Fact.shows($0, words) }
             }
             shown += command.output
-            if let fact, step.isMeant(at: index), !isTold, !Judge.isOwn(command),
-                !typed.isMadeUp(line)
-            {
+            if let fact, step.isMeant(at: index), !isTold, !Judge.isOwn(command) {
                 step.facts.append(fact.joined(separator: " "))
                 early = []
             } else {
@@ -121,7 +125,7 @@ extension LabDraft.Step {
         var told = prose
         while told.last?.trimmed.isEmpty == true { told.removeLast() }
         let task = told.popLast() ?? texts.runCommands(lines)
-        let chosen = meant.flatMap(\.input).flatMap(NameLint.chosen) + waits.map(\.name)
+        let chosen = meant.flatMap(\.input).flatMap(NameLint.chosen) + (waits + checks).map(\.name)
         var names: [String] = []
         for name in chosen
         where !(told + [task] + names).contains(where: { Fact.shows($0, [name]) }) {

@@ -1,3 +1,4 @@
+import Simulation
 import Session
 import Transcript
 
@@ -13,7 +14,17 @@ struct LabDraft: Equatable {
         /// What the learner must see; `chooseGoals` takes it from the outputs.
         var facts: [String] = []
 
-        var hasGoal: Bool { !waits.isEmpty || !facts.isEmpty }
+        /// The states that its commands have brought about.
+        var checks: [StateCondition] = []
+
+        var hasGoal: Bool { !waits.isEmpty || !facts.isEmpty || !checks.isEmpty }
+    }
+
+    /// What a command has done when the draft was typed again.
+    struct Deed {
+        var record: CommandRecord
+        /// The states that it has brought about at every seed, and that outlast its step.
+        var states: [StateCondition]
     }
     var steps: [Step] = []
     /// Comments that no step follows.
@@ -94,7 +105,7 @@ struct LabDraft: Equatable {
     /// **Order**: after `chooseGoals`.
     func markdown(title: String, seed: UInt64, etcdMembers: Int, texts: Texts) -> String {
         let hasGoals = steps.allSatisfy(\.hasGoal)
-        var lines = ["title: \(title)"] + (hasGoals ? ["format: 2"] : [])
+        var lines = ["title: \(title)"] + (hasGoals ? ["format: 3"] : [])
         lines += ["seed: \(seed)", "points: \(max(1, steps.count) * 5)"]
         if etcdMembers != 1 { lines.append("etcd-members: \(etcdMembers)") }
         for step in steps {
@@ -105,6 +116,7 @@ struct LabDraft: Equatable {
             lines += step.waits.map { "wait until \($0) within 120s" }
             // That an object is gone is true from the start, so lint refuses it as a `goal:`.
             if hasGoals { lines += step.waits.filter { $0.test != .isGone }.map { "goal: \($0)" } }
+            lines += step.checks.map { "goal: \($0)" }
             lines += step.facts.map { "goal: seen \($0)" }
             lines += step.hints(texts).map { "hint: \($0)" } + ["```"]
         }

@@ -62,8 +62,8 @@ package struct LabRecorder {
         _ draft: LabDraft, _ takes: [Take], _ name: String
     ) throws(LabError) -> Recording {
         var draft = draft
-        try makeHoles(&draft, takes)
-        let leftOut = draft.chooseGoals(texts).compactMap(\.input.first)
+        let deeds = try makeHoles(&draft, takes)
+        let leftOut = draft.chooseGoals(from: deeds, texts).compactMap(\.input.first)
         onProgress(takes.count, takes.count + 1)
         return Recording(
             transcript: draft.transcript.rendered,
@@ -182,7 +182,11 @@ package struct LabRecorder {
     /// How often a proof may fail and become a take.
     private static let mostRounds = 8
 
-    private func makeHoles(_ draft: inout LabDraft, _ takes: [Take]) throws(LabError) {
+    /// Returns what each command has done.
+    private func makeHoles(_ draft: inout LabDraft, _ takes: [Take]) throws(LabError)
+        -> [LabDraft.Deed]
+    {
+        var deeds: [LabDraft.Deed] = []
         var outputs: [[[String]]] = []
         var codes: [Int?] = []
         var nodes: [String] = []
@@ -191,7 +195,11 @@ package struct LabRecorder {
             onProgress(outputs.count, takes.count + 1)
             let console = try console(take.seed)
             nodes = console.session.cluster.nodes.map(\.plan.name)
-            let shown = type(draft, on: console, pause: take.pause)
+            let (shown, done) = type(draft, on: console, pause: take.pause)
+            if deeds.isEmpty { deeds = done }
+            for index in deeds.indices {
+                deeds[index].states.removeAll { !done[index].states.contains($0) }
+            }
             outputs.append(shown.map(\.output))
             if codes.isEmpty { codes = shown.map(\.exitCode) }
         }
@@ -209,26 +217,41 @@ package struct LabRecorder {
             }
         }
         draft.split(at: found.map(\.words))
+        return deeds
     }
 
-    /// Types a draft as a lab is typed, and gives the commands as they were shown.
+    /// Types a draft as a lab is typed; gives the commands as they were shown, and what they did.
     private func type(
         _ draft: LabDraft, on console: SessionConsole, pause: Duration
-    ) -> [Transcript.Command] {
+    ) -> ([Transcript.Command], [LabDraft.Deed]) {
         var shown: [Transcript.Command] = []
+        var deeds: [LabDraft.Deed] = []
+        var typed: [String] = []
+        let history = console.session.simulation.history
         for step in draft.steps {
+            let first = deeds.count
             for command in step.commands {
                 console.session.advance(until: { false }, limit: pause)
-                shown.append(type(command, on: console))
+                let (done, record) = type(command, on: console)
+                // An earlier command's arguments say nothing about this object; a file may.
+                typed += command.isEditor ? command.output : Array(command.input.dropFirst())
+                let states = record.writes.compactMap { history[$0]?.write }.flatMap {
+                    ChangedFields.states(of: $0, typed: typed + command.input)
+                }
+                shown.append(done)
+                deeds.append(LabDraft.Deed(record: record, states: states))
             }
             for wait in step.waits { _ = console.wait(until: wait, within: .seconds(120)) }
+            for index in first..<deeds.count {
+                deeds[index].states.removeAll { console.holds($0) != .holds }
+            }
         }
-        return shown
+        return (shown, deeds)
     }
 
     private func type(
         _ command: Transcript.Command, on console: SessionConsole
-    ) -> Transcript.Command {
+    ) -> (Transcript.Command, CommandRecord) {
         ConsoleAligner(console).align(to: command.prompt)
         let result = console.run(
             ConsoleCommand(
@@ -238,7 +261,7 @@ package struct LabRecorder {
         shown.output = result.output
         // Stated where it says something: failure.
         shown.exitCode = result.exitCode == 0 ? nil : result.exitCode
-        return shown
+        return (shown, result.record)
     }
 
     // MARK: - Proof

@@ -110,6 +110,7 @@ package struct Texts: Sendable {
     }
     /// Of a fact for which the lab has no words of its own.
     func notSeen(_ fact: Fact) -> String {
+        if fact.isEffect { return pick("not done yet: \(fact.text)", "尚未完成：\(fact.text)") }
         let what = fact.references.map { "\($0.path) of \($0.kind)/\($0.name)" }
         let text = what.isEmpty ? fact.text : what.joined(separator: ", ")
         return pick("not on the screen yet: \(text)", "屏幕上还没有出现：\(text)")

@@ -54,7 +54,6 @@ struct CausalChain {
 }
 
 extension History.Entry {
-    var write: History.Write? { if case .write(let write) = action { write } else { nil } }
 
     var reconcile: History.Reconcile? {
         if case .reconcile(let reconcile) = action { reconcile } else { nil }

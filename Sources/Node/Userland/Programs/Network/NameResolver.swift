@@ -115,12 +115,19 @@ struct NameResolver {
                     usesTCP
                     ? try await askByStream(query.bytes, of: remote)
                     : try await process.network.ask(query.bytes, of: remote, limit: limit)
-                if let answer = try? DNSMessage(bytes: bytes) { return answer }
+                guard let answer = try? DNSMessage(bytes: bytes) else { continue }
+                report(name, answer.outcome)
+                return answer
             } catch {
+                report(name, .failed)
                 if error == .cancelled { throw .cancelled }
             }
         }
         throw .noAnswer
+    }
+
+    private func report(_ name: String, _ outcome: Effect.Outcome) {
+        TypedWork.report(.lookup(name: DNSName(name).lowercased.description, outcome))
     }
 
     /// By TCP a message follows its length. Source: RFC 1035 §4.2.2.
@@ -140,5 +147,12 @@ struct NameResolver {
             throw .cancelled
         }
         throw .reset
+    }
+}
+
+extension DNSMessage {
+    fileprivate var outcome: Effect.Outcome {
+        guard responseCode == .noError || responseCode == .nameError else { return .failed }
+        return answers.isEmpty ? .notFound : .ok
     }
 }

@@ -168,7 +168,10 @@ struct CurlTransfer {
                 throw CurlFailure(35, "OpenSSL/3.1.4: error:0A000410:SSL routines::\(reason)")
             }
         }
-        if !options.isInsecure { try verify(session, roots) }
+        if !options.isInsecure {
+            try verify(session, roots)
+            TypedWork.noteVerified()
+        }
         try await noteSession(session)
     }
 

@@ -1,0 +1,70 @@
+/// What one command has done, and what jobs in the background have sent since the command before it.
+package struct CommandRecord: Hashable, Sendable {
+    /// Each effect once. **Order**: as they first happened.
+    package var effects: [Effect] = []
+    /// Effects of commands with a lower id are those of jobs.
+    var firstCommand = 0
+    /// The machine or pod on which the command was typed.
+    package var host = ""
+    /// False if there were more effects than `Defaults.effectsPerCommand`.
+    var isComplete = true
+    /// The lines of the output that were computed from typed text alone.
+    package var inventedLines: [String] = []
+
+    /// The record of a command that has done nothing.
+    package static let empty = CommandRecord()
+
+    /// The effects of the command itself.
+    package var ownEffects: [Effect] { effects.filter { $0.command >= firstCommand } }
+
+    /// The programs and builtins that the command has run.
+    package var runs: [Effect.Run] {
+        ownEffects.compactMap { if case .run(let run) = $0.action { run } else { nil } }
+    }
+
+    /// The ids in the `History` of the command's writes to objects.
+    package var writes: [Int] {
+        ownEffects.compactMap { if case .change(.object(let id)) = $0.action { id } else { nil } }
+    }
+
+    /// Whether the command has written an object, a key, a file or a variable.
+    package var hasStored: Bool {
+        ownEffects.contains { effect in
+            switch effect.action {
+            case .change: true
+            // A write that timed out may be committed later.
+            case .etcd(let method, _, _, _): !Self.etcdReads.contains(method)
+            case .run, .request, .connection, .lookup: false
+            }
+        }
+    }
+
+    /// False if the command has only looked.
+    package var mayHaveChanged: Bool {
+        !isComplete || hasStored || runs.contains { $0.kind == .acts }
+    }
+
+    /// Whether the command has left its machine.
+    package var hasUsedNetwork: Bool {
+        ownEffects.contains { effect in
+            switch effect.action {
+            case .request, .etcd, .connection, .lookup: true
+            case .run, .change: effect.host != host
+            }
+        }
+    }
+
+    /// Those of the `output`'s lines that came from a file, a machine or the cluster.
+    package func observedLines(of output: [String]) -> [String] {
+        var invented = Dictionary(inventedLines.map { ($0, 1) }, uniquingKeysWith: +)
+        return output.filter { line in
+            guard let count = invented[line], count > 0 else { return true }
+            invented[line] = count - 1
+            return false
+        }
+    }
+
+    private static let etcdReads: Set<String> = [
+        "KV/Range", "Watch/Watch", "Cluster/MemberList", "Maintenance/Status",
+    ]
+}

@@ -1,0 +1,93 @@
+/// One thing that a typed command has done.
+package struct Effect: Hashable, Sendable {
+    /// The command's id in the `History`.
+    package let command: Int
+    /// The host name of the machine or pod on which the program ran.
+    package let host: String
+    /// The program that did it: `kubectl`.
+    package let program: String
+    package let action: Action
+
+    package init(command: Int, host: String, program: String, _ action: Action) {
+        (self.command, self.host, self.program, self.action) = (command, host, program, action)
+    }
+
+    /// The kinds of effect.
+    package enum Action: Hashable, Sendable {
+        case run(Run)
+        case request(Request)
+        /// `method` is gRPC's, such as `KV/Put`; `key` is empty if the call has none.
+        case etcd(method: String, key: String, endpoint: String, Outcome)
+        /// `to` is the address and port as the program dialled them.
+        case connection(to: String, Outcome)
+        case lookup(name: String, Outcome)
+        case change(Change)
+    }
+
+    /// The start of a program or of a shell's builtin.
+    package struct Run: Hashable, Sendable {
+        package let kind: ProgramKind
+        /// After aliases, variables and globs were expanded; the first is the program's name.
+        package let arguments: [String]
+        /// False if the arguments hold something that was read from a file or from the cluster.
+        package let areTyped: Bool
+    }
+
+    /// A request that the API server has answered.
+    package struct Request: Hashable, Sendable {
+        package var user = ""
+        package var method = ""
+        package var path = ""
+        /// As RBAC names it: `list`.
+        package var verb = ""
+        /// With its subresource, as in `pods/exec`; empty for a path such as `/version`.
+        package var resource = ""
+        package var namespace = ""
+        package var name = ""
+        package var status = 0
+        /// Nil if the request succeeded.
+        package var refusedBy: Station?
+        /// The host on which `kubectl proxy` passed the request on.
+        package var proxy: String?
+        /// Whether the program checked the server's certificate.
+        package var isVerified = false
+
+        package init() {}
+    }
+
+    /// The stations of the API server that can refuse a request.
+    package enum Station: String, Sendable, CaseIterable {
+        case authentication, authorization, admission, validation, storage
+    }
+
+    /// How a connection, a look-up or a call to etcd has ended.
+    package enum Outcome: String, Sendable, CaseIterable {
+        case ok, refused, unreachable
+        case timedOut = "timed-out"
+        case notFound = "not-found"
+        case failed
+    }
+
+    /// What a command has changed.
+    package enum Change: Hashable, Sendable {
+        /// The id of the write in the `History`.
+        case object(write: Int)
+        case file
+        /// A variable or a job of the shell at the terminal, or which shell that is.
+        case shell
+    }
+}
+
+/// What a program's output can come from, and whether its changes are reported.
+package enum ProgramKind: Hashable, Sendable {
+    /// Prints only what it computes from its arguments, its input and the files that it reads.
+    case text
+    /// The same, and its arguments only choose lines: `grep`.
+    case selects
+    /// Runs other programs, which report for themselves: `sh`, `xargs`.
+    case launches
+    /// Reads the machine or the cluster, and changes nothing without reporting it.
+    case looks
+    /// May read and change anything.
+    case acts
+}

@@ -1,0 +1,128 @@
+import Synchronization
+
+/// Marks a task that works for a typed command. Its effects go to the simulation's `EffectLog`.
+///
+/// It also follows where output comes from. Work is *informed* once it has read something that
+/// nobody typed; pipes, files and variables pass that on.
+///
+/// ```
+/// IP=$(kubectl get ...); echo $IP      kubectl looks, so the variable and echo are informed
+/// echo 2918 | rev > a; cat a           nothing is: the output is invented
+/// ```
+package struct TypedWork: Sendable {
+    /// Nil for the cluster's own work, and for the checks of a lab.
+    @TaskLocal package static var current: TypedWork?
+
+    private let log: EffectLog
+    private let command: Int
+    private var host: String
+    private var program = ""
+    /// Tells this start of a program from all others.
+    package private(set) var run = 0
+    /// The host of the proxy that has passed the work on.
+    package private(set) var proxy: String?
+    /// Whether the API server is carrying it out. The calls that the server makes are its own.
+    package private(set) var isInServer = false
+    /// Whether the program reads the machine or the cluster by itself.
+    private var looksAround = false
+    private var knowledge = Knowledge(isInformed: false)
+
+    /// Shared by the tasks of one simple command.
+    private final class Knowledge: Sendable {
+        let isInformed: Atomic<Bool>
+        let isVerified = Atomic(false)
+
+        init(isInformed: Bool) { self.isInformed = Atomic(isInformed) }
+    }
+
+    init(command: Int, on host: String, log: EffectLog) {
+        (self.command, self.host, self.log) = (command, host, log)
+        log.begin(command: command, on: host)
+    }
+
+    // MARK: - Effects
+
+    /// Adds an effect of the current task, if that works for a typed command.
+    package static func report(_ action: @autoclosure () -> Effect.Action) {
+        guard let work = current, !work.isInServer else { return }
+        work.add(action())
+    }
+
+    func add(_ action: Effect.Action) {
+        log.add(Effect(command: command, host: host, program: program, action))
+    }
+
+    /// Says that the current program has checked a server's certificate.
+    package static func noteVerified() {
+        current?.knowledge.isVerified.store(true, ordering: .relaxed)
+    }
+
+    /// Whether the program has checked a server's certificate.
+    package var isVerified: Bool { knowledge.isVerified.load(ordering: .relaxed) }
+
+    // MARK: - Where output comes from
+
+    /// Whether the work has read something that nobody typed.
+    package var isInformed: Bool { knowledge.isInformed.load(ordering: .relaxed) }
+
+    /// Whether what the current task writes is computed from typed text alone.
+    package static var isInventing: Bool {
+        current.map { !$0.looksAround && !$0.isInformed } ?? false
+    }
+
+    /// Says that the work has read something that nobody typed.
+    package func inform() {
+        // What kubectl reads for itself tells nothing to a program that it starts in a pod.
+        if !looksAround { knowledge.isInformed.store(true, ordering: .relaxed) }
+    }
+
+    // MARK: - Scopes
+
+    /// Runs one simple command of a shell. What it reads does not inform the commands after it.
+    package static func simpleCommand<Result>(_ body: () async throws -> Result) async rethrows
+        -> Result
+    {
+        guard var work = current else { return try await body() }
+        (work.knowledge, work.looksAround) = (Knowledge(isInformed: work.isInformed), false)
+        work.isInServer = false
+        return try await $current.withValue(work) { try await body() }
+    }
+
+    /// Runs the program or builtin called `name`, and reports that.
+    package static func running<Result>(
+        _ name: String, _ kind: ProgramKind, arguments: [String], on host: String,
+        _ body: () async throws -> Result
+    ) async rethrows -> Result {
+        guard var work = current else { return try await body() }
+        (work.host, work.program, work.run) = (host, name, work.log.nextRun())
+        (work.proxy, work.isInServer) = (nil, false)
+        work.looksAround = kind == .looks || kind == .acts
+        work.knowledge = Knowledge(isInformed: work.isInformed)
+        work.add(.run(Effect.Run(kind: kind, arguments: arguments, areTyped: !work.isInformed)))
+        return try await $current.withValue(work) { try await body() }
+    }
+
+    /// Serves a connection that `client` has opened, as a proxy on the host `proxy` if that is given.
+    package static func serving(
+        _ client: TypedWork?, asProxyOn proxy: String? = nil, _ body: () async -> Void
+    ) async {
+        var work = client
+        if let proxy { work?.proxy = proxy }
+        await $current.withValue(work) { await body() }
+    }
+
+    /// Runs the API server's part of the work.
+    package func inServer<Result>(_ body: () async -> Result) async -> Result {
+        var work = self
+        (work.isInServer, work.looksAround) = (true, true)
+        return await Self.$current.withValue(work) { await body() }
+    }
+
+    /// Runs `body`, which the machine does for itself, whoever has caused it.
+    package static func apart<Result, Failure>(_ body: () throws(Failure) -> Result)
+        throws(Failure) -> Result
+    {
+        guard current != nil else { return try body() }
+        return try $current.withValue(nil) { Swift.Result(catching: body) }.get()
+    }
+}

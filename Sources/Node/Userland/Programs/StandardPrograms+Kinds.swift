@@ -1,0 +1,25 @@
+import Machine
+import Simulation
+
+extension StandardPrograms {
+    /// A program that is not named here acts: its output counts as a fact, and `undo` takes it back.
+    static func declareKinds(in catalog: inout ProgramCatalog) {
+        catalog.declare(.text, text.map(\.0))
+        catalog.declare(
+            .text,
+            [
+                "[", "basename", "column", "cp", "dirname", "echo", "false", "printf", "test",
+                "true", "yes",
+            ])
+        catalog.declare(.selects, ["grep", "egrep", "fgrep"])
+        catalog.declare(.launches, ["sh", "ash", "bash", "xargs", "timeout", "sudo", "watch"])
+        catalog.declare(
+            .looks,
+            [
+                "clear", "date", "df", "dig", "du", "env", "find", "free", "getent", "id", "ls",
+                "man", "netstat", "nslookup", "pgrep", "pidof", "printenv", "ps", "pwd",
+                "readlink", "realpath", "ss", "stat", "top", "tree", "uname", "uptime", "which",
+                "whoami",
+            ])
+    }
+}

@@ -1,0 +1,41 @@
+import Session
+import Transcript
+
+/// Something that a learner may try in place of doing a step. It must not finish the step.
+enum LazyAnswer: String, CaseIterable {
+    /// Prints the words that are to be seen.
+    case echo
+    /// Types the last command of the step before once more.
+    case again
+    /// Gives every right to everybody.
+    case admin
+    /// Deletes all that the namespace `default` has.
+    case delete
+
+    /// What to type in the step at `index`.
+    func commands(for index: Int, of lab: Lab, in view: any ClusterView) -> [Transcript.Command] {
+        let step = lab.steps[index]
+        var lines: [String] = []
+        switch self {
+        case .echo:
+            for case .seen(let text) in lab.facts(of: step).flatMap(\.signs) {
+                let words = Fact.words(of: text, in: view)?.joined(separator: " ") ?? ""
+                let (plain, reversed) = (Self.quoted(words), Self.quoted(String(words.reversed())))
+                lines += ["echo \(plain)", "echo \(reversed) | rev > /tmp/lazy; cat /tmp/lazy"]
+            }
+        case .again:
+            return index == 0 ? [] : Solution(lab).commands(of: lab.steps[index - 1]).suffix(1)
+        case .admin:
+            lines = [
+                "kubectl create clusterrolebinding lazy --clusterrole=cluster-admin "
+                    + "--group=system:authenticated"
+            ]
+        case .delete: lines = ["kubectl delete all,cm,pvc,rolebinding --all --wait=false"]
+        }
+        return lines.map { ConsoleCommand(input: [$0]).asTyped(in: step) }
+    }
+
+    private static func quoted(_ text: String) -> String {
+        "'" + text.replacing("'", with: #"'\''"#) + "'"
+    }
+}

@@ -1,0 +1,50 @@
+import Simulation
+
+/// Rewrites command lines of the master in ways that keep their meaning.
+struct RouteRewriter {
+    private var random: SeededGenerator
+
+    init(seed: UInt64, route: String) { random = SeededGenerator(seed: seed, stream: route) }
+
+    /// A window's width. **Unit**: columns.
+    mutating func width() -> Int { .random(in: 60...160, using: &random) }
+
+    /// True once in `count` times.
+    mutating func once(in count: Int) -> Bool { Int.random(in: 0..<count, using: &random) == 0 }
+
+    /// Lines that lead nowhere and leave nothing behind.
+    mutating func detour() -> [String] {
+        let detours = [
+            ["ls"], ["kubctl get po"], ["env | grep PATH="], ["export PATH=$PATH:~/bin"], ["task"],
+            ["touch /tmp/detour", "k version --client | sort", "undo"], ["check"],
+        ]
+        return detours.randomElement(using: &random) ?? []
+    }
+
+    /// Whether another command can be put behind `line` with a semicolon.
+    static func isClosed(_ line: String) -> Bool {
+        line.hasPrefix("kubectl ") && !line.contains(#/[&#\\]|<<| -it | -w| edit | proxy/#)
+            && line.count { $0 == "'" }.isMultiple(of: 2)
+    }
+
+    /// `line` in another spelling, if it is of a shape that has one.
+    mutating func rewritten(_ line: String) -> String {
+        if line.hasPrefix("sh ") { return once(in: 2) ? "ba" + line : line }
+        if line.hasPrefix("kubectl exec "), line.hasSuffix(" -- sh"), once(in: 2) {
+            return line + " -c 'command -v bash >/dev/null && exec bash; exec sh'"
+        }
+        guard Self.isClosed(line) else { return line }
+        var line = line
+        let isLook = line.contains(/^kubectl (get|describe|logs) /)
+        if isLook, !line.contains(#/ -n| --namespace| -A| --all-n| -f| --raw/#), once(in: 2) {
+            line = "kubectl -n default" + line.dropFirst("kubectl".count)
+        }
+        if once(in: 2) { line = "k" + line.dropFirst("kubectl".count) }
+        switch Int.random(in: 0..<4, using: &random) {
+        case 0: return line + "; echo $?"
+        case 1: return line + " | cat"
+        case 2 where isLook: return "OUT=$(\(line)); echo \"$OUT\""
+        default: return line
+        }
+    }
+}

@@ -1,0 +1,69 @@
+import Cluster
+import Session
+import Simulation
+
+/// Replays the session of a stamped screen, and notes what it shows.
+struct ScreenReplay {
+    let labSession: LabSession
+    let exchanges: [ScreenComparison.Exchange]
+
+    private struct Notes {
+        var exchanges: [ScreenComparison.Exchange] = []
+        /// The lines that no program has read yet.
+        var unread: ArraySlice<String>
+        var edits: ArraySlice<@Sendable ([UInt8]) -> [UInt8]?>
+        var steps = 0
+        var isAtPrompt = true
+
+        mutating func add(_ shown: LabSession.Shown) {
+            switch shown {
+            case .own: break
+            case .output(let bytes):
+                guard let last = exchanges.indices.last else { return }
+                if isAtPrompt {
+                    exchanges[last].later += bytes
+                } else {
+                    exchanges[last].output += bytes
+                }
+            case .echo(let text, _):
+                // Ctrl-C drops lines that were typed ahead; Ctrl-D is echoed without a line.
+                let place = unread.firstIndex { text.hasSuffix($0 + "\n") }
+                let line = place.map { unread[$0] } ?? ""
+                if let place { unread = unread[(place + 1)...] }
+                let prompt = String(text.dropLast(place == nil ? 0 : line.count + 1))
+                exchanges.append(.init(prompt: prompt, typed: line, steps: steps))
+                isAtPrompt = false
+            }
+        }
+    }
+
+    /// `recording` is that of `screen`, with its seed. **Throws** if no cluster can be made.
+    init(
+        _ screen: StampedScreen, _ recording: SessionRecording, of lab: Lab,
+        _ workbench: LabWorkbench, in fresh: LabWorkbench.FreshSession?
+    ) throws(ClusterError) {
+        let lines = recording.entries.compactMap {
+            if case .line(let line) = $0.input { line } else { nil }
+        }
+        let notes = Locked(Notes(unread: lines[...], edits: screen.edits[...]))
+        var plan = recording
+        plan.entries = []
+        let labSession = try LabSession(workbench, recording: plan, fresh: fresh, known: lab) {
+            shown in notes.withLock { $0.add(shown) }
+        }
+        labSession.useEditor { _, _, file in notes.withLock { $0.edits.popFirst() }?(file) }
+        labSession.onTold = { [progress = labSession.progress] told in
+            let isPaged = told.result.record.runs.contains {
+                ["less", "more"].contains($0.arguments.first)
+            }
+            notes.withLock { notes in
+                (notes.steps, notes.isAtPrompt) = (progress.stepIndex, true)
+                if isPaged, let last = notes.exchanges.indices.last {
+                    notes.exchanges[last].isPaged = true
+                }
+            }
+        }
+        labSession.replay(recording.entries, until: nil)
+        (self.labSession, exchanges) = (labSession, notes.withLock { $0.exchanges })
+    }
+}

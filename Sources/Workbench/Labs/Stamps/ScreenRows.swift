@@ -1,0 +1,129 @@
+import Transcript
+import Encoding
+import Session
+
+/// The rows of a copied screen. A window may have broken a line anywhere, and copying may have cut
+/// or added blanks at the ends, so they are searched and compared without their blanks.
+struct ScreenRows {
+    /// Without terminal codes, and without blanks at their ends.
+    let lines: [String]
+    /// The same as bytes, without any blank.
+    let visible: [[UInt8]]
+
+    /// How many blanks may have been cut where the window broke a line.
+    private static let mostCutBlanks = 8
+
+    init(_ copied: String) {
+        lines = Self.plainLines(of: copied).map(\.withoutBlankEnd)
+        visible = lines.map(Self.visible)
+    }
+
+    static func visible(_ text: String) -> [UInt8] { text.utf8.filter { $0 > 32 } }
+
+    /// Whether the row at `index` is one of Kubarium's own.
+    func isOwn(_ index: Int) -> Bool { lines[index] == "##" || lines[index].hasPrefix("## ") }
+
+    /// The line that a stamp in the row `end` names: the last that ends a row above it and fits.
+    func line(_ text: Stamp.Text, above end: Int) -> [UInt8]? {
+        switch text {
+        case .literal(let bytes): return bytes
+        case .shown(let count, let checksum):
+            for last in (0..<end).reversed() where !visible[last].isEmpty {
+                let fitting = readings(of: count, endingIn: last).first {
+                    Stamp.checksum($0) == checksum
+                }
+                if let fitting { return fitting }
+            }
+            return nil
+        }
+    }
+
+    /// Whether `wanted`, which has no blanks, ends in the row `last`.
+    func has(_ wanted: [UInt8], endingIn last: Int) -> Bool {
+        var rest = wanted[...]
+        for row in visible[...last].reversed() {
+            if row.count >= rest.count { return row.suffix(rest.count) == rest }
+            guard !row.isEmpty, rest.suffix(row.count).elementsEqual(row) else { return false }
+            rest.removeLast(row.count)
+        }
+        return false
+    }
+
+    /// The lines with `count` visible bytes that can end in the row `last`.
+    private func readings(of count: Int, endingIn last: Int) -> [[UInt8]] {
+        var (first, surplus) = (last, visible[last].count - count)
+        while surplus < 0 {
+            guard first > 0, !visible[first - 1].isEmpty else { return [] }
+            first -= 1
+            surplus += visible[first].count
+        }
+        let broken = lines[first..<last].map { (text: $0, columns: TextWidth.columns($0)) }
+        let widest = broken.map(\.columns).max() ?? 0
+        return (0...(broken.isEmpty ? 0 : Self.mostCutBlanks)).flatMap { cut -> [[UInt8]] in
+            var joined: [UInt8] = []
+            for (row, next) in zip(broken, lines[(first + 1)...]) {
+                let gap = widest + cut - row.columns
+                // A wide character does not fit into the last column.
+                let isUnfilled = gap == 1 && next.first?.columns == 2
+                joined += (row.text + String(repeating: " ", count: isUnfilled ? 0 : gap)).utf8
+            }
+            joined += lines[last].utf8
+            // What stands before the line is a prompt, which ends with one blank.
+            var (line, left) = (joined[...], surplus)
+            while left > 0 { left -= line.removeFirst() > 32 ? 1 : 0 }
+            if surplus == 0 { return [joined] }
+            return line.first == 32 ? [Array(line.dropFirst())] : []
+        }
+    }
+}
+
+// MARK: - Recordings by `script`
+
+extension ScreenRows {
+    /// No window is narrower. **Unit**: columns.
+    static let narrowestWindow = 40
+
+    /// The lines of a text that was copied from a window or recorded from a terminal.
+    static func plainLines(of copied: String) -> [String] {
+        // A carriage return moves the cursor, unless it is the text's only kind of line end.
+        let copied =
+            copied.utf8.contains(10) ? copied : SavedText.lines(copied).joined(separator: "\n")
+        let recorded = withoutWraps(withoutEditorScreens(copied))
+        return SavedText.lines(recorded.withoutTerminalCodes).map(String.init)
+    }
+
+    /// Drops what an editor drew on the terminal's alternate screen, which `script` records, too.
+    private static func withoutEditorScreens(_ copied: String) -> String {
+        guard copied.utf8.contains(27) else { return copied }
+        let pieces = copied.split(separator: "\u{1b}[?1049h", omittingEmptySubsequences: false)
+        let rest = pieces.dropFirst().map { piece in
+            // In tmux the session itself is on that screen.
+            guard let end = piece.firstRange(of: "\u{1b}[?1049l"),
+                !piece[..<end.lowerBound].contains("[root@")
+            else { return piece }
+            return piece[end.upperBound...]
+        }
+        return (pieces.prefix(1) + rest).joined()
+    }
+
+    /// Drops the blank and carriage return with which readline moves to a command's next row.
+    private static func withoutWraps(_ copied: String) -> String {
+        guard copied.utf8.contains(27) else { return copied }
+        return copied.parts(between: "\n").map { line in
+            let rows = line.parts(between: " \r")
+            // Before readline erases a line, it sends a carriage return, too.
+            guard rows.count > 1, !rows[1].hasPrefix("\u{1b}") else { return line }
+            let first = rows[0].withoutTerminalCodes
+            let isTyped = Prompt.split(first) != nil || first.hasPrefix("> ")
+            return isTyped && TextWidth.columns(first) >= narrowestWindow ? rows.joined() : line
+        }.joined(separator: "\n")
+    }
+}
+
+extension String {
+    var withoutBlankEnd: String {
+        var text = self[...]
+        while text.last == " " { text = text.dropLast() }
+        return String(text)
+    }
+}

@@ -1,0 +1,90 @@
+import Session
+
+/// Makes the stamps of one attempt.
+struct Stamper {
+    /// How many steps were done at the last stamp.
+    private(set) var steps = 0
+    /// How many entries of the recording, and how many of the editor's, the stamps have covered.
+    private var (entries, edits) = (0, 0)
+    private var link: Stamp.Link?
+    /// Set once a stamp was left out: those after it would be of no use.
+    private var isBroken = false
+
+    /// A longer stamp would fill the screen. **Unit**: characters.
+    private static let longest = 1500
+    /// Comparing longer files takes too long. **Unit**: lines.
+    private static let longestFile = 3000
+
+    /// The line of the stamp for all that has come in since the last one; nil if it is too long.
+    mutating func next(
+        _ lab: Lab, in session: LearnerSession, plan: SessionRecording, progress: LabProgress
+    ) -> String? {
+        steps = progress.stepIndex
+        let spent = lab.steps.indices.filter {
+            progress.spent.contains("\(lab.name)/\(lab.steps[$0].name)")
+        }
+        var stamp = Stamp(steps: steps, pace: plan.pace, spent: spent, entries: [])
+        for entry in session.inputLog[entries...] where !isBroken {
+            guard let input = input(entry.input, session.editor) else { continue }
+            stamp.entries.append(
+                .init(instant: entry.instant, terminal: entry.terminal, input: input))
+        }
+        entries = session.inputLog.count
+        var link = link ?? Stamp.Link(lab: lab.name)
+        let text = stamp.text(after: &link)
+        self.link = link
+        isBroken = isBroken || text.utf8.count > Self.longest
+        return isBroken ? nil : text
+    }
+
+    private mutating func input(_ input: SessionInput, _ editor: SessionEditor) -> Stamp.Input? {
+        switch input {
+        case .told: return .told
+        case .open: return .open
+        case .endOfFile: return .endOfFile
+        case .interrupt: return .interrupt
+        case .lab: return .lab
+        case .line(let line): return .line(Stamp.Text(Array(line.utf8)))
+        case .word(let line): return .word(Stamp.Text(Array(line.utf8)))
+        case .outside, .file, .labFile: return nil
+        case .editor(let saved):
+            edits += 1
+            return .editor(saved.flatMap { edit(from: editor.openedFiles[edits - 1], to: $0) })
+        }
+    }
+
+    private mutating func edit(from file: SessionEditor.Opened, to saved: [UInt8]) -> Stamp.Edit? {
+        let (old, new) = (Stamp.Edit.lines(of: file.contents), Stamp.Edit.lines(of: saved))
+        guard max(old.count, new.count) <= Self.longestFile else {
+            isBroken = true
+            return nil
+        }
+        let difference = new.difference(from: old)
+        var edit = Stamp.Edit(removed: [], inserted: [], lines: [])
+        for case .remove(let place, _, _) in difference.removals { edit.removed.append(place) }
+        for case .insert(let place, let line, _) in difference.insertions {
+            edit.inserted.append(place)
+            edit.lines.append(Stamp.Text(line, isShown: file.isShown))
+        }
+        return edit
+    }
+}
+
+extension Stamp.Edit {
+    fileprivate static func lines(of file: [UInt8]) -> [[UInt8]] {
+        file.split(separator: 10, omittingEmptySubsequences: false).map(Array.init)
+    }
+
+    /// `file` as the editor has saved it, where `texts` are the bytes of `lines`; nil if the edit
+    /// was made on a shorter file.
+    package func applied(to file: [UInt8], texts: [[UInt8]]) -> [UInt8]? {
+        let gone = Set(removed)
+        var lines = Self.lines(of: file).enumerated().filter { !gone.contains($0.offset) }
+            .map(\.element)
+        for (place, text) in zip(inserted, texts) {
+            guard place <= lines.count else { return nil }
+            lines.insert(text, at: place)
+        }
+        return Array(lines.joined(separator: [10]))
+    }
+}

@@ -1,0 +1,48 @@
+import API
+import Client
+import Encoding
+
+extension ConditionChecker {
+    /// What every user or service account may do in a fresh cluster.
+    private static let everybodys: Set<String> = [
+        "clustertrustbundles", "selfsubjectaccessreviews", "selfsubjectreviews",
+        "selfsubjectrulesreviews",
+    ]
+
+    /// Whether the user of `condition` has no right but `verbs` on `resources` in its namespace.
+    func checkRights(of condition: StateCondition, verbs: [String], resources: [String]) async
+        -> ConditionOutcome
+    {
+        do throws(Status) {
+            for item in try await client.value("GET", "/api/v1/namespaces").list("items") {
+                let namespace = item["metadata"]["name"].string ?? ""
+                let extra = try await rights(of: condition.name, in: namespace).first {
+                    namespace != condition.namespace || !verbs.contains($0.verb)
+                        || !resources.contains($0.resource)
+                }
+                if let (verb, resource) = extra {
+                    return .differs("\(condition.name) may \(verb) \(resource) in \(namespace)")
+                }
+            }
+            return .holds
+        } catch { return .differs(error.message) }
+    }
+
+    private func rights(of user: String, in namespace: String) async throws(Status) -> [(
+        verb: String, resource: String
+    )] {
+        var client = client
+        client.headers["Impersonate-User"] = user
+        let review = try await client.value(
+            "POST", "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews",
+            body: [
+                "apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectRulesReview",
+                "spec": ["namespace": .string(namespace)],
+            ])
+        return (review["status"]["resourceRules"].array ?? []).flatMap { rule in
+            rule.texts("resources").filter { !Self.everybodys.contains($0) }.flatMap { resource in
+                rule.texts("verbs").map { (verb: $0, resource: resource) }
+            }
+        }
+    }
+}
