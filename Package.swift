@@ -153,7 +153,7 @@ let node: [Target] =
     + component("ImageCatalog", in: "Node", imports: onMachine + ["ContainerRuntime", "PKI"])
     + component("Databases", in: "Node", imports: onMachine + ["CSQLite"], tests: nil)
     + component(
-        "Docker", in: "Node", imports: onMachine + ["CNI", "ContainerRuntime", "Template"],
+        "Docker", in: "Tools", imports: onMachine + ["CNI", "ContainerRuntime", "Template"],
         tests: nil)
     + component(
         "CNI", in: "Node",
@@ -186,16 +186,16 @@ let addOns: [Target] =
 
 let workbench: [Target] =
     component(
-        "Kubectl", in: "Workbench",
+        "Kubectl", in: "Tools",
         imports: ["API", "Client", "Encoding", "GoCommandLine", "Simulation", "Template"],
         tests: ["TestSupport"])
     + component(
-        "Etcdctl", in: "Workbench", imports: ["Encoding", "Etcd", "GoCommandLine", "Simulation"],
+        "Etcdctl", in: "Tools", imports: ["Encoding", "Etcd", "GoCommandLine", "Simulation"],
         testdata: ["testdata"])
     + component(
-        "Helm", in: "Workbench", imports: onMachine + ["PublicFiles", "Template"], tests: nil)
+        "Helm", in: "Tools", imports: onMachine + ["PublicFiles", "Template"], tests: nil)
     + component("UserFiles", in: "Workbench")
-    + component("Transcript", in: "Workbench", imports: ["Encoding"])
+    + component("Transcript", in: "Teaching", imports: ["Encoding"])
     + component(
         "Cluster", in: "Workbench",
         imports: [
@@ -230,7 +230,7 @@ let workbench: [Target] =
             "PodNetwork", "Simulation", "Transcript", "UserFiles", "Userland",
         ], tests: ["TestSupport"], testdata: ["testdata"])
     + component(
-        "Labs", in: "Workbench",
+        "Labs", in: "Teaching",
         imports: [
             "API", "Cluster", "ContainerRuntime", "Encoding", "Etcdctl", "GoCommandLine", "Kubectl",
             "Machine", "Session", "Simulation", "Transcript", "UserFiles", "Userland",
