@@ -153,9 +153,6 @@ let node: [Target] =
     + component("ImageCatalog", in: "Node", imports: onMachine + ["ContainerRuntime", "PKI"])
     + component("Databases", in: "Node", imports: onMachine + ["CSQLite"], tests: nil)
     + component(
-        "Docker", in: "Tools", imports: onMachine + ["CNI", "ContainerRuntime", "Template"],
-        tests: nil)
-    + component(
         "CNI", in: "Node",
         imports: ["API", "ContainerRuntime", "Encoding", "Machine", "PodNetwork", "Simulation"],
         tests: nil)
@@ -184,7 +181,7 @@ let addOns: [Target] =
     component(name, in: "AddOns", imports: inContainer + ["AddOnSupport"] + more, tests: nil)
 }
 
-let workbench: [Target] =
+let tools: [Target] =
     component(
         "Kubectl", in: "Tools",
         imports: ["API", "Client", "Encoding", "GoCommandLine", "Simulation", "Template"],
@@ -194,8 +191,36 @@ let workbench: [Target] =
         testdata: ["testdata"])
     + component(
         "Helm", in: "Tools", imports: onMachine + ["PublicFiles", "Template"], tests: nil)
-    + component("UserFiles", in: "Workbench")
-    + component("Transcript", in: "Teaching", imports: ["Encoding"])
+    + component(
+        "Docker", in: "Tools", imports: onMachine + ["CNI", "ContainerRuntime", "Template"],
+        tests: nil)
+
+/// What the modules that judge and teach work with.
+let inSession: [Target.Dependency] = [
+    "API", "Cluster", "Encoding", "Machine", "Session", "Simulation", "Transcript", "UserFiles",
+]
+
+let teaching: [Target] =
+    component("Transcript", in: "Teaching", imports: ["Encoding"])
+    // Its tests are those of the whole tier.
+    + component(
+        "Labs", in: "Teaching",
+        imports: inSession + ["Etcdctl", "Kubectl", "Userland"],
+        tests: ["Authoring", "Grading", "ScreenImport", "TestSupport", "Tutor"],
+        testdata: ["routes", "testdata"])
+    + component(
+        "Tutor", in: "Teaching",
+        imports: inSession + ["ContainerRuntime", "GoCommandLine", "Kubectl", "Labs", "Userland"],
+        tests: nil)
+    + component("ScreenImport", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
+    + component(
+        "Grading", in: "Teaching", imports: inSession + ["Labs", "ScreenImport", "Tutor"],
+        tests: nil)
+    + component(
+        "Authoring", in: "Teaching", imports: inSession + ["Grading", "Labs", "Tutor"], tests: nil)
+
+let workbench: [Target] =
+    component("UserFiles", in: "Workbench")
     + component(
         "Cluster", in: "Workbench",
         imports: [
@@ -230,25 +255,17 @@ let workbench: [Target] =
             "PodNetwork", "Simulation", "Transcript", "UserFiles", "Userland",
         ], tests: ["TestSupport"], testdata: ["testdata"])
     + component(
-        "Labs", in: "Teaching",
-        imports: [
-            "API", "Cluster", "ContainerRuntime", "Encoding", "Etcdctl", "GoCommandLine", "Kubectl",
-            "Machine", "Session", "Simulation", "Transcript", "UserFiles", "Userland",
-        ], tests: ["TestSupport"], testdata: ["routes", "testdata"])
-    + component(
         "REPL", in: "Workbench",
         imports: [
-            "API", "APIServer", "CReadline", "Cluster", "Encoding", "Etcdctl", "Kubectl", "Labs",
-            "Machine",
-            "Session", "Simulation", "UserFiles", "Userland",
+            "API", "APIServer", "CReadline", "Cluster", "Encoding", "Etcdctl", "Grading", "Kubectl",
+            "Labs", "Machine", "Session", "Simulation", "Tutor", "UserFiles", "Userland",
         ], tests: ["TestSupport"])
     // The labs travel as resources when this package is a dependency of another.
     + component(
         "Commands", in: "Workbench",
         imports: [
-            "API", "CMalloc", "Cluster", "Encoding", "Labs", "PodNetwork", "REPL", "Session",
-            "Simulation",
-            "Transcript", "UserFiles", arguments,
+            "API", "Authoring", "CMalloc", "Cluster", "Encoding", "Grading", "Labs", "PodNetwork",
+            "REPL", "Session", "Simulation", "Transcript", "Tutor", "UserFiles", arguments,
         ], tests: nil,
         resources: [.copy("../../../labs"), .copy("../../../transcripts"), .copy("../../../page")])
     + component(
@@ -272,7 +289,7 @@ let workbench: [Target] =
             "kubarium-server",
             imports: [
                 "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
-                "Etcdctl", "Gateway",
+                "Etcdctl", "Gateway", "Grading",
                 "Labs", "ManifestFuzz", "PKI", "RaftSimulation", "RequestFuzz", "Session",
                 "Simulation", "UserFiles", arguments,
             ]),
@@ -299,7 +316,7 @@ let package = Package(
         .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
         .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
     ],
-    targets: (machinery + controlPlane + node + addOns + workbench).filter {
+    targets: (machinery + controlPlane + node + addOns + tools + teaching + workbench).filter {
         !$0.isTest || chosenTests?.contains($0.name) ?? true
     },
     swiftLanguageModes: [.v6]

@@ -34,6 +34,18 @@ struct CheckCommandTests {
         }
     }
 
+    @Test(
+        "prompt, proof and screen agree on routes in other spellings, widths and paces",
+        arguments: [false, true])
+    func rewrittenRoutes(hasPauses: Bool) async throws {
+        let labs = hasPauses ? ["02-watch", "21-optimistic-locking"] : ["03-downward-env"]
+        try await with([:]) { folder in
+            let options = ["--rewrite"] + (hasPauses ? ["--homework", folder] : [])
+            let (output, code) = try Self.check(options + labs.map(Self.routes))
+            #expect(code == 0, "\(output)")
+        }
+    }
+
     @Test("every exercise of the course material shows what it claims")
     func allExercises() async throws {
         try await onOwnThread {

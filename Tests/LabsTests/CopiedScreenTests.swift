@@ -1,3 +1,4 @@
+@testable import ScreenImport
 import Session
 import Testing
 import Transcript

@@ -1,3 +1,5 @@
+@testable import Tutor
+@testable import Grading
 import Foundation
 import Session
 import Synchronization
@@ -65,7 +67,7 @@ final class Desk {
     /// What `kubarium submit` chooses.
     func best(of lab: Lab) -> HandIn? {
         store.attempts(at: lab).best(of: lab, seed: lab.seed) { [workbench] in
-            SubmissionJudge($1, texts: workbench.texts).proof($0, workbench)
+            verdict(ofProof: $0, in: $1, workbench)
         }?.handIn
     }
 
@@ -135,4 +137,10 @@ final class Desk {
             return terminal
         }
     }
+}
+
+/// What `grade` gives a proof, without a process of its own.
+func verdict(ofProof text: String, in lab: Lab, _ workbench: LabWorkbench) -> Verdict {
+    let judge = SubmissionJudge(lab, texts: workbench.texts)
+    return judge.exact(text, workbench) ?? judge.broken("it is no proof")
 }

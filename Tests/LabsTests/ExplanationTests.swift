@@ -1,3 +1,4 @@
+@testable import Tutor
 import Session
 import Testing
 import Transcript

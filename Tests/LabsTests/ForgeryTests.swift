@@ -1,3 +1,5 @@
+@testable import Tutor
+@testable import ScreenImport
 import Foundation
 import Session
 import Testing
@@ -102,7 +104,7 @@ private struct HonestSession {
         for (index, command) in commands.enumerated() {
             let place = recording.position
             // What our own words show is no proof of anything, and not judged.
-            if !command.isEditor, !Judge.isOwn(command) {
+            if !command.isEditor, !command.isOwn {
                 // Nor are blank lines below an output.
                 let end = command.output.lastIndex { !$0.allSatisfy(\.isWhitespace) } ?? -1
                 visit(Array(command.output[...end])) { output in
@@ -222,33 +224,6 @@ struct ForgeryTests {
         let version = try #require(text.firstRange(of: "ModRevision\" : "))
         #expect(judge(text.replacingCharacters(in: version, with: "ModRevision\" : 1")) != nil)
         #expect(judge(text.replacing(/uid: ./, with: "uid: g")) != nil)
-    }
-
-    @Test("a fact that the learner prints is not seen", arguments: RealLab.chosen)
-    func typedFacts(_ name: String) throws {
-        let lab = try RealLab.lab(name)
-        let prompt = Prompt(terminal: "", text: "[root@server4-master ~]$ ")
-        var tracker = GoalTracker(lab)
-        while tracker.step != nil {
-            for words in tracker.openFacts.compactMap({ $0.words(in: AnyValue()) }) {
-                let text = words.joined(separator: " ")
-                let quoted = text.replacing("'", with: "'\\''")
-                let reversed = String(text.reversed()).replacing("'", with: "'\\''")
-                for line in ["echo '\(quoted)'", "echo '\(reversed)' | rev"] {
-                    var forger = tracker
-                    let command = Transcript.Command(prompt: prompt, input: [line])
-                    let hasSeen = forger.take(command, output: [text], in: AnyValue())
-                    #expect(!hasSeen, "\(line)")
-                }
-            }
-            tracker.finishStep(in: AnyValue())
-        }
-    }
-
-    /// A cluster in which every reference has a value.
-    private struct AnyValue: ClusterView {
-        func value(of reference: FieldReference) -> String? { "4711" }
-        func holds(_ condition: StateCondition) -> ConditionOutcome { .holds }
     }
 
     @Test("another seed's session is rejected")

@@ -1,3 +1,4 @@
+@testable import Tutor
 import Session
 import Simulation
 import Testing
@@ -79,98 +80,103 @@ struct GoalTests {
         #expect(!Fact.shows("b a", ["a", "b"]))
     }
 
-    @Test(
-        "whatever command shows it counts",
-        arguments: [
-            "kubectl exec web -- env | grep POD", "printenv POD_IP X", "echo $POD_IP",
-            "echo the limit is ${LIMIT}", "kubectl get po web -o yaml", "cat notes.txt",
-            "echo $((KIB * 1024))", "echo $(cat /etc/x)",
-            "kubectl get po -o wide | grep 10.244.1.3",
-            "awk '{print $2}' notes.txt", "rev < notes.txt", "sleep 5", "grep -r POD",
-            "echo ---; kubectl get po -o wide | awk '{print $6}'", "sh -c 'head -n 3 notes.txt'",
-            "echo $POD_IP | rev | rev > a; cat a", "echo x | rev > a; env > a; cat a",
-        ])
-    func shown(by line: String) throws {
-        var tracker = GoalTracker(try lab())
-        tracker.finishStep(in: Self.view)
-        #expect(tracker.openFacts.count == 2)
-        let hasSeen = tracker.take(
-            command(line), output: ["a=10.244.1.3", "b=8192"], in: Self.view)
-        #expect(hasSeen && tracker.openFacts.isEmpty)
+    /// A scorecard at the step `address`.
+    private func scorecard(files: [String: [UInt8]] = [:]) throws -> Scorecard {
+        var lab = try lab()
+        lab.files = files
+        var scorecard = Scorecard(lab)
+        scorecard.finishStep(in: Self.view)
+        return scorecard
     }
 
-    @Test(
-        "what the learner typed or wrote does not count",
-        arguments: [
-            ["echo 8192"], ["echo 81\"\"92"], ["printf '%s' 8192"], ["echo 8192 > a", "cat a"],
-            ["cat <<E\n8192\nE"], ["echo $((8191 + 1))"], ["seq 9000"], ["x=81; echo ${x}92"],
-            ["echo {8000..9000}"], ["printf '\\x38192'"], ["read y", "echo $y"],
-            ["kubectl create cm a --from-literal=b=8192", "kubectl get cm a -o yaml"],
-            ["export LIMIT=8192", "echo $LIMIT"],
-            ["awk 'BEGIN{print 2^13}'"], ["awk -v n=13 'BEGIN{print 2^n}' web.yaml"],
-            ["echo 2918 | rev"], ["rev <<E\n2918\nE"], ["sh -c 'echo 2918 | rev'"],
-            ["(echo 7081 | tr 7081 8192)"], ["echo $(awk 'BEGIN{print 2^13}')"],
-            ["echo 2918 | rev > a; cat a"], ["seq 9000 > /tmp/a", "tail /tmp/a"],
-            ["echo 2918 | rev | tee a", "cp a b", "grep 8 b"], ["echo $((8191 + 1)) > a", "cat a"],
-            ["echo 2918 | rev > a", "sh -c 'cat a'"],
-        ])
-    func typed(_ lines: [String]) throws {
-        var tracker = GoalTracker(try lab())
-        tracker.finishStep(in: Self.view)
-        for (index, line) in lines.enumerated() {
+    /// Whether these lines, typed beside the pod of lab 3, show its memory limit.
+    private func showLimit(_ lines: [String], on console: SessionConsole) throws -> Bool {
+        var scorecard = try scorecard()
+        var output: [String] = []
+        for line in lines {
             var typed = command("")
             typed.input = line.split(separator: "\n").map(String.init)
-            _ = tracker.take(typed, output: index == lines.count - 1 ? ["8192"] : [], in: Self.view)
+            let result = console.run(ConsoleCommand(input: typed.input))
+            scorecard.take(typed, result, in: Self.view)
+            output = result.output
         }
-        #expect(tracker.openFacts.map(\.text).contains("8192"))
-        // It can still be found where it comes from.
-        _ = tracker.take(command("printenv X", at: "/ # "), output: ["8192"], in: Self.view)
-        #expect(!tracker.openFacts.map(\.text).contains("8192"))
-        var inside = GoalTracker(try lab())
-        inside.finishStep(in: Self.view)
-        _ = inside.take(command("echo 8192", at: "/ # "), output: ["8192"], in: Self.view)
-        #expect(inside.openFacts.count == 2)
-        _ = inside.take(command("printenv X", at: "/ # "), output: ["8192"], in: Self.view)
-        #expect(inside.openFacts.count == 1)
-        var written = GoalTracker(try lab())
-        written.finishStep(in: Self.view)
-        _ = written.take(command("vi a"), output: [], written: ["limit\n8192\n"], in: Self.view)
-        _ = written.take(command("cat a"), output: ["limit", "8192"], in: Self.view)
-        #expect(written.openFacts.count == 2)
+        #expect(output.contains { Fact.shows($0, ["8192"]) }, "\(lines) show \(output)")
+        return !scorecard.openFacts.map(\.text).contains("8192")
     }
 
-    @Test("a file of the lab that was typed again is not the learner's own text")
-    func retyped() throws {
-        var lab = try lab()
-        lab.files = ["web.yaml": Array("limit:\n  memory: 8192\n".utf8)]
-        var tracker = GoalTracker(lab)
-        tracker.finishStep(in: Self.view)
-        _ = tracker.take(
-            command("vi web.yaml"), output: [], written: ["limit:\n  memory: 8192\n"], in: Self.view
-        )
-        _ = tracker.take(command("kubectl exec web -- env"), output: ["A=8192"], in: Self.view)
-        #expect(!tracker.openFacts.map(\.text).contains("8192"))
+    private func consoleWithPod() throws -> SessionConsole {
+        let console = try RealLab.console(RealLab.lab("03-downward-env"))
+        _ = console.run(ConsoleCommand(input: ["kubectl create -f dow.yaml; sleep 20"]))
+        return console
+    }
+
+    @Test("a fact counts whatever command shows it")
+    func shown() throws {
+        let (console, env) = (try consoleWithPod(), "kubectl exec downward -- env")
+        let name = "CONTAINER_MEMORY_LIMIT_KIBIBYTES"
+        for lines in [
+            [env], ["\(env); echo $?"], ["k -n default exec downward -- printenv \(name) | cat"],
+            ["\(env) | grep 8192"], ["OUT=$(\(env)); echo \"$OUT\""],
+            ["OUT=$(\(env))", "echo $OUT"],
+            ["\(env) > a", "cp a b", "awk -F= '{print $2}' b"], ["\(env) | rev | rev"],
+            ["\(env) | while read line; do echo $line; done"], ["\(env) | xargs echo"],
+            ["kubectl exec downward -- sh -c 'env | grep 8192'"],
+            ["echo 8192 > a", env], ["export PATH=$PATH:~/bin", "env | grep PATH=", env],
+            ["kubectl exec -it downward -- sh", "echo 8192", "echo $\(name)"],
+        ] {
+            #expect(try showLimit(lines, on: console), "\(lines)")
+        }
+    }
+
+    @Test("what the learner typed, wrote or computed does not count")
+    func typed() throws {
+        let console = try consoleWithPod()
+        for lines in [
+            ["echo 8192"], ["echo 81\"\"92"], ["printf '%s' 8192"], ["echo 8192 > a", "cat a"],
+            ["cat <<E\n8192\nE"], ["echo $((8191 + 1))"], ["seq 9000"], ["x=81; echo ${x}92"],
+            ["echo {8000..9000}"], ["echo 2918 | { read y; echo $y | rev; }"], ["8192"],
+            ["cat 8192"],
+            ["kubectl create cm a --from-literal=b=8192", "kubectl get cm a -o yaml"],
+            ["export LIMIT=8192", "env"], ["awk 'BEGIN{print 2^13}'"], ["rev <<E\n2918\nE"],
+            ["sh -c 'echo 2918 | rev'"], ["echo $(awk 'BEGIN{print 2^13}')"],
+            ["echo 2918 | rev | tee a", "cp a b", "grep 8 b"],
+            ["echo 2918 | rev > a", "sh -c 'cat a'"],
+            ["kubectl get ns; echo 2918 | rev"], ["kubectl get ns | sed 's/.*/8192/'"],
+            ["kubectl exec downward -- echo 81''92"], ["f() { echo $1 | rev; }", "f 2918"],
+            ["alias kubectl='echo 2918 | rev #'", "kubectl get po"],
+        ] {
+            #expect(try !showLimit(lines, on: console), "\(lines)")
+        }
+    }
+
+    @Test(
+        "an editor's text is the learner's own, unless it is a file of the lab",
+        arguments: [true, false])
+    func written(isOfLab: Bool) throws {
+        let text = "limit:\n  memory: 8192\n"
+        var scorecard = try scorecard(files: isOfLab ? ["web.yaml": Array(text.utf8)] : [:])
+        scorecard.take(command("vi web.yaml"), ConsoleResult(), written: [text], in: Self.view)
+        scorecard.take(command("cat web.yaml"), ConsoleResult(output: ["A=8192"]), in: Self.view)
+        #expect(scorecard.openFacts.count == (isOfLab ? 1 : 2))
     }
 
     @Test("what is shown while a step waits for a state counts for the next step")
     func early() throws {
-        var tracker = GoalTracker(try lab())
-        #expect(tracker.openFacts.isEmpty)
-        _ = tracker.take(command("env"), output: ["10.244.1.3"], in: Self.view)
-        tracker.finishStep(in: Self.view)
-        #expect(tracker.openFacts.map(\.text) == ["8192"])
+        var scorecard = Scorecard(try lab())
+        #expect(scorecard.openFacts.isEmpty)
+        scorecard.take(command("env"), ConsoleResult(output: ["10.244.1.3"]), in: Self.view)
+        scorecard.finishStep(in: Self.view)
+        #expect(scorecard.openFacts.map(\.text) == ["8192"])
     }
 
     @Test("an address that the cluster no longer has does not count")
     func present() throws {
-        var tracker = GoalTracker(try lab())
-        tracker.finishStep(in: Self.view)
-        var view = Self.view
+        var (scorecard, view) = (try scorecard(), Self.view)
         view.values = ["pod/web .status.podIP": "10.244.1.4"]
-        _ = tracker.take(command("env"), output: ["10.244.1.3"], in: view)
-        #expect(tracker.openFacts.count == 2)
-        _ = tracker.take(command("env"), output: ["10.244.1.4"], in: view)
-        #expect(tracker.openFacts.count == 1)
+        scorecard.take(command("env"), ConsoleResult(output: ["10.244.1.3"]), in: view)
+        #expect(scorecard.openFacts.count == 2)
+        scorecard.take(command("env"), ConsoleResult(output: ["10.244.1.4"]), in: view)
+        #expect(scorecard.openFacts.count == 1)
     }
 
     @Test("goals that are open are told in words")

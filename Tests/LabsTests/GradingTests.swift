@@ -1,3 +1,4 @@
+@testable import Grading
 import API
 import Encoding
 import Testing

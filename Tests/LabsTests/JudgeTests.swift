@@ -1,3 +1,6 @@
+@testable import Tutor
+@testable import ScreenImport
+@testable import Grading
 import Encoding
 import Session
 import Simulation
@@ -172,8 +175,6 @@ struct JudgeTests {
         let text = SampleLab.session.replacing(
             "kubectl create -f web.yaml", with: "echo pod/web created")
         #expect(try SampleLab.judge(text, extra: extra) != nil)
-        let alias = "[root@server4-master ~]$ alias kubectl='echo'\n"
-        #expect(try SampleLab.judge(alias + SampleLab.session, extra: alias) != nil)
     }
 
     @Test("what Kubarium says itself is no output")

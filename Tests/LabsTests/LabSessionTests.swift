@@ -1,3 +1,6 @@
+@testable import Tutor
+@testable import ScreenImport
+@testable import Grading
 import Foundation
 import Session
 import Synchronization

@@ -1,3 +1,4 @@
+@testable import Authoring
 import Foundation
 import Session
 import Testing

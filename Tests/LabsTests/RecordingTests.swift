@@ -1,3 +1,6 @@
+import Simulation
+
+@testable import Authoring
 import Session
 import Testing
 import Transcript
@@ -96,10 +99,15 @@ struct LabDraftTests {
         Transcript.Command(prompt: Self.prompt, input: [input], output: output)
     }
 
+    /// Commands that have changed nothing.
+    private func deeds(of draft: LabDraft) -> [LabDraft.Deed] {
+        draft.transcript.commands.map { _ in LabDraft.Deed(record: .empty, states: []) }
+    }
+
     /// The lab that a draft becomes.
     private func lab(_ draft: LabDraft) throws -> Lab {
         var draft = draft
-        _ = draft.chooseGoals(Texts(.english))
+        _ = draft.chooseGoals(from: deeds(of: draft), Texts(.english))
         return try LabParser.parse(
             draft.markdown(title: "07-web", seed: 9, etcdMembers: 5, texts: Texts(.english)),
             file: "lab.md", name: "07-web",
@@ -117,7 +125,7 @@ struct LabDraftTests {
         draft.add(command("kubectl get po", ["NAME   STATUS   AGE", "web   Running   ${:age}"]))
         #expect(draft.steps.map(\.name) == ["create-the-pod", "part-2"])
         let lab = try self.lab(draft)
-        #expect(lab.format == 2 && lab.seed == 9 && lab.points == 10 && lab.etcdMembers == 5)
+        #expect(lab.format == 3 && lab.seed == 9 && lab.points == 10 && lab.etcdMembers == 5)
         #expect(lab.steps.map(\.task) == ["Make it run a shell.", "看一看"])
         #expect(lab.steps[0].states.map(\.description) == ["pod/web is Running"])
         #expect(lab.steps.map { lab.facts(of: $0).map(\.text) } == [[], ["web Running"]])
@@ -133,7 +141,7 @@ struct LabDraftTests {
         slip.exitCode = 1
         draft.add(slip)
         draft.add(command("kubectl get no -o name", ["node/a"]))
-        _ = draft.chooseGoals(Texts(.english))
+        _ = draft.chooseGoals(from: deeds(of: draft), Texts(.english))
         let text = draft.markdown(title: "t", seed: 1, etcdMembers: 1, texts: Texts(.english))
         #expect(text.contains("hint: kubectl get no -o name") && !text.contains("nods"))
     }
@@ -146,7 +154,7 @@ struct LabDraftTests {
         draft.begin("List the nodes.")
         draft.add(command("kubectl get no -o name", ["node/a"]))
         let lab = try self.lab(draft)
-        #expect(lab.format == 2 && lab.transcript.commands.count == 2)
+        #expect(lab.format == 3 && lab.transcript.commands.count == 2)
         #expect(lab.steps.map { $0.facts.map(\.text) } == [["node/a"]])
     }
 

@@ -1,3 +1,6 @@
+@testable import Tutor
+@testable import ScreenImport
+@testable import Grading
 import Cluster
 import Encoding
 import Foundation
@@ -113,7 +116,7 @@ struct ReleaseTests {
         #expect(try ProofJudge(lab, workbench).judge(proof).finding == nil)
         guard screenPasses else { return }
         var judge = Judge(
-            lab, on: LimitedConsole(try workbench.judgingConsole(for: lab)), texts: texts)
+            lab, on: try UnstampedText.console(for: lab, workbench), texts: texts)
         #expect(judge.judge(try text("screens/\(number).txt", in: Self.second)) == nil)
     }
 
@@ -127,7 +130,7 @@ struct ReleaseTests {
         let attempts = desk.store.attempts(at: lab)
         func best() -> HandIn? {
             attempts.best(of: lab, seed: lab.seed) {
-                SubmissionJudge($1, texts: texts).proof($0, workbench)
+                verdict(ofProof: $0, in: $1, workbench)
             }?.handIn
         }
         #expect(desk.store.load().book.doneSteps(of: lab) == 1 && attempts.unfinished == 0)

@@ -1,3 +1,4 @@
+@testable import Grading
 import Testing
 
 @testable import Labs

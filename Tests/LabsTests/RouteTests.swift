@@ -1,3 +1,5 @@
+import ScreenImport
+import Authoring
 import Foundation
 import Labs
 import Session
@@ -176,7 +178,9 @@ struct RouteTests {
             let routes = try #require(LearnerRoute.parse(text))
             // A route with mistakes expects advice; a correct one expects only news of progress.
             let correct = routes.filter { route in
-                route.lines.allSatisfy { !$0.hasPrefix("?? ") || $0.hasSuffix(" done") }
+                route.lines.allSatisfy {
+                    !$0.hasPrefix("!! ") && (!$0.hasPrefix("?? ") || $0.hasSuffix(" done"))
+                }
             }
             let starts = correct.compactMap(\.lines.first)
             #expect(correct.count >= 5, "\(lab) has \(correct.count) correct routes")

@@ -1,3 +1,6 @@
+@testable import Tutor
+@testable import ScreenImport
+@testable import Grading
 import Cluster
 import Encoding
 import Foundation
@@ -78,13 +81,17 @@ struct SavedWorkTests {
     func refused() throws {
         let window = try desk.window(lab: lab)
         window.type("kubectl create configmap one", "export PATH=$PATH:/opt")
+        // A judge that refuses all proofs but the first.
+        let judge = SubmissionJudge(lab, texts: Texts(.english))
         _ = finish(window)
         let best = try #require(
             desk.store.attempts(at: lab).best(of: lab, seed: 3) {
-                SubmissionJudge($1, texts: Texts(.english)).proof($0, desk.workbench)
+                $0.contains("PATH")
+                    ? judge.broken("PATH") : verdict(ofProof: $0, in: $1, desk.workbench)
             })
         #expect(best.handIn.points == 2 && best.loss?.claimed == 6)
         #expect(best.loss?.reason.contains("PATH") == true)
+        #expect(desk.best(of: lab)?.points == 6)
     }
 
     @Test("every command is saved before the first step, and a look hides no attempt")
@@ -130,7 +137,10 @@ struct SavedWorkTests {
         var points: [Int] = []
         func sitDown() throws -> Desk.Window {
             let window = try desk.window(hasWorkspace: false)
+            let workbench = window.labSession.workbench
             let seat = ClassSeat {
+                FileJudge($1, workbench).verdict(ofProof: $0)
+            } deliver: {
                 if case .proof(let handIn, false) = $0 { points.append(handIn.points) }
             }
             window.labSession.takeSeat(seat, opening: nil)

@@ -1,3 +1,4 @@
+import ScreenImport
 import Labs
 import Session
 import Simulation

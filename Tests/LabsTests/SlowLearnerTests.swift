@@ -1,3 +1,6 @@
+@testable import Tutor
+@testable import ScreenImport
+@testable import Grading
 import Foundation
 import Session
 import Simulation
@@ -53,7 +56,8 @@ struct SlowLearnerTests {
     }
 
     private func judge(_ text: String, _ lab: Lab) throws -> Finding? {
-        let console = try LabWorkbench(library: nil, texts: Self.texts).judgingConsole(for: lab)
+        let console = try UnstampedText.console(
+            for: lab, LabWorkbench(library: nil, texts: Self.texts))
         var judge = Judge(lab, on: console, texts: Self.texts)
         return judge.judge(text)
     }
@@ -141,8 +145,8 @@ struct SlowLearnerTests {
 
     @Test("a session with a job that floods the terminal is not typed again at other paces")
     func runaway() throws {
-        let console = try LabWorkbench(library: nil, texts: Self.texts)
-            .judgingConsole(for: RealLab.lab("03-downward-env"))
+        let console = try UnstampedText.console(
+            for: RealLab.lab("03-downward-env"), LabWorkbench(library: nil, texts: Self.texts))
         for (line, output) in [("echo a", ["a"]), ("seq 30000 &", nil), ("echo b", nil)] {
             let start = console.run(ConsoleCommand(input: [line])).start
             #expect(console.result(ofCommandAt: start, withPausesOf: .seconds(9))?.output == output)

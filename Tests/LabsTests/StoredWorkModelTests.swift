@@ -1,3 +1,4 @@
+import Tutor
 import Encoding
 import Foundation
 import Session

@@ -1,3 +1,4 @@
+@testable import Tutor
 import Foundation
 import Session
 import Synchronization

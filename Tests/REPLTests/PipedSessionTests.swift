@@ -1,3 +1,4 @@
+import Tutor
 import Labs
 import REPL
 import Session

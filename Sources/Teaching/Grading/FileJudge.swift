@@ -1,3 +1,6 @@
+package import Labs
+package import Tutor
+import ScreenImport
 package import Cluster
 import Session
 
@@ -78,13 +81,16 @@ package struct FileJudge {
     private func work(_ text: String) -> StrictAnswer {
         let judge = SubmissionJudge(lab, texts: texts)
         do {
-            if let judgement = try ProofJudge(lab, workbench).judge(text) {
+            if let judgement = try ProofJudge(lab, workbench).judgeIfExact(text) {
                 return judgement.finding.map { .failed($0, step: 0) }
                     ?? .decided(judge.verdict(judgement))
             }
-            let console = LimitedConsole(try workbench.judgingConsole(for: lab))
-            var strict = Judge(lab, on: console, texts: texts)
-            return strict.judge(text).map { .failed($0, step: 0) } ?? .decided(judge.passed())
+            let console = try UnstampedText.console(for: lab, workbench)
+            let answer = judge.strict(text, on: console)
+            guard case .decided(let verdict) = answer, let reason = verdict.reason else {
+                return StrictAnswer(answer)
+            }
+            return .failed(Finding(line: verdict.line ?? 1, message: reason, next: nil), step: 0)
         } catch { return .failed(finding(error.description), step: 0) }
     }
 }

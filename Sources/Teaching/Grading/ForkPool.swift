@@ -1,3 +1,4 @@
+import Labs
 import Foundation
 
 /// Runs jobs in forked processes, so that a job cannot harm other jobs or the caller.

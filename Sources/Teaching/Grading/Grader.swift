@@ -1,3 +1,6 @@
+package import Labs
+package import Tutor
+import ScreenImport
 import Cluster
 import Session
 import Transcript
@@ -163,7 +166,7 @@ package struct Grader {
             return Array(screen.utf8)
         } finished: { _, answer in
             guard case .bytes(let screen) = answer else { return }
-            _ = judge.strict(String(decoding: screen, as: UTF8.self), on: LimitedConsole(spare))
+            _ = judge.strict(String(decoding: screen, as: UTF8.self), on: spare)
         }
     }
 
@@ -203,9 +206,9 @@ package struct Grader {
         if let verdict = judge.with(seed: own.seed).exact(text, workbench, in: fresh) {
             return .decided(verdict)
         }
-        let console: LimitedConsole
+        let console: any Console
         do {
-            console = LimitedConsole(try workbench.judgingConsole(for: own, in: fresh?.session))
+            console = try UnstampedText.console(for: own, workbench, in: fresh?.session)
         } catch { return .decided(judge.broken("\(error)")) }
         guard let (finding, step) = job.failed else {
             return StrictAnswer(judge.strict(text, on: console))

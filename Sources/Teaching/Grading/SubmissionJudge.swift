@@ -1,3 +1,6 @@
+package import Labs
+package import Tutor
+import ScreenImport
 import Cluster
 package import Session
 import Transcript
@@ -39,15 +42,12 @@ package struct SubmissionJudge {
 
     /// Whether the text passes as a whole. **Order**: `console` is fresh.
     package func strict(_ text: String, on console: any Console) -> Strict {
-        let (screen, transcript): (CopiedScreen, Transcript)
-        do { (screen, transcript) = try CopiedScreen.read(text, of: lab, texts) } catch {
+        let unstamped: UnstampedText
+        do { unstamped = try UnstampedText(text, of: lab, texts) } catch {
             return .decided(lostAll(.failed, error.message, line: error.line))
         }
-        var judge = Judge(lab, on: console, texts: texts)
-        if let finding = judge.judge(transcript, window: screen.window) {
-            return .failed(finding, step: judge.stepIndex)
-        }
-        return .decided(passed(marks: judge.marks + [CopyMark(.text, screen.text)]))
+        let (finding, step, marks) = unstamped.judge(on: console)
+        return finding.map { .failed($0, step: step) } ?? .decided(passed(marks: marks))
     }
 
     /// Everything is done.
@@ -63,7 +63,9 @@ package struct SubmissionJudge {
     package func exact(
         _ text: String, _ workbench: LabWorkbench, in fresh: LabWorkbench.FreshSession? = nil
     ) -> Verdict? {
-        do { return try ProofJudge(lab, workbench).judge(text, in: fresh).map(verdict) } catch {
+        do {
+            return try ProofJudge(lab, workbench).judgeIfExact(text, in: fresh).map(verdict)
+        } catch {
             return broken(error.description)
         }
     }
@@ -92,16 +94,13 @@ package struct SubmissionJudge {
     package func partial(
         _ text: String, first: Finding, step: Int, on console: any Console
     ) -> Verdict {
-        guard let (screen, transcript) = try? CopiedScreen.read(text, of: lab, texts),
-            !lab.steps.isEmpty
-        else { return lostAll(.failed, first.oneLine(texts), line: first.line) }
-        var judge = PartialJudge(
-            lab, commands: TakenBack.removed(from: transcript.commands), on: console, texts: texts,
-            window: screen.window)
-        let steps = judge.judge(first: first, lost: step)
+        guard let unstamped = try? UnstampedText(text, of: lab, texts), !lab.steps.isEmpty else {
+            return lostAll(.failed, first.oneLine(texts), line: first.line)
+        }
+        let (steps, marks) = unstamped.judgeSteps(first: first, lost: step, on: console)
         return Verdict(
             .failed, steps: steps, reason: first.oneLine(texts),
             line: first.line > 1 ? first.line : nil,
-            marks: judge.marks + [CopyMark(.text, screen.text)])
+            marks: marks)
     }
 }

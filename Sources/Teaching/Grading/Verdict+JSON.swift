@@ -1,3 +1,4 @@
+import Labs
 package import API
 
 /// The JSON form in which a forked process returns a verdict.

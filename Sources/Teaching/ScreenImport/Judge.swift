@@ -1,6 +1,7 @@
+package import Labs
 import Encoding
 package import Session
-import Transcript
+package import Transcript
 
 /// Checks the console text that a learner submits by replaying its commands.
 ///
@@ -34,19 +35,6 @@ package struct Judge {
         outputs = OutputJudge(lab, on: console, texts: texts)
     }
 
-    /// Whether a command is one of Kubarium's own, which only show progress and prove nothing.
-    static func isOwn(_ command: Transcript.Command) -> Bool {
-        // An earlier release let the container's shell look for such a program.
-        let isOwnInShell =
-            PromptCommands.request(
-                in: command.input.first ?? "",
-                for: command.prompt.isHost ? .shellOnMaster : .shellElsewhere) != nil
-            && command.output.allSatisfy { $0.hasPrefix("##") || $0.isEmpty }
-        return isOwnInShell
-            || PromptCommands.areTyped(
-                in: command.input.first, at: command.prompt, besides: ["clock", "timeline"])
-    }
-
     /// Nil if the text passes; else the first thing that does not.
     package mutating func judge(_ text: String) -> Finding? {
         do {
@@ -58,7 +46,7 @@ package struct Judge {
     }
 
     /// The same for a text that is parsed already, copied from a window that is `window` wide.
-    mutating func judge(_ transcript: Transcript, window: Int?) -> Finding? {
+    package mutating func judge(_ transcript: Transcript, window: Int?) -> Finding? {
         let commands = TakenBack.removed(from: transcript.commands)
         shown.survey(commands)
         outputs = OutputJudge(

@@ -1,3 +1,4 @@
+import Labs
 import Session
 import Simulation
 import Transcript
@@ -10,7 +11,7 @@ final class LimitedConsole: Console {
     /// Room for a lesson that lets days go by.
     static let mostTime: Duration = .hours(24 * 60)
     /// What all commands together may show: more than a submission can hold. **Unit**: bytes.
-    static let mostOutput = 4 * SubmissionReader.mostBytes
+    static let mostOutput = 64 << 20
 
     private let console: any Console
     private var commands = 0

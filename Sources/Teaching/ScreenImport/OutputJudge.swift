@@ -1,3 +1,4 @@
+import Labs
 import Encoding
 import Session
 import Simulation
@@ -57,7 +58,7 @@ struct OutputJudge {
             .differs(Finding(line: command.line, message: message, next: next))
         }
         var line = ConsoleCommand(terminal: command.prompt.terminal, input: command.input)
-        if Judge.isOwn(command) {
+        if command.isOwn {
             _ = run(line)
             return .own
         }

@@ -1,3 +1,5 @@
+import Tutor
+import Authoring
 import ArgumentParser
 import Foundation
 import Labs

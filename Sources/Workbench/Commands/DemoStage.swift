@@ -1,3 +1,5 @@
+import Tutor
+import Authoring
 import Foundation
 import Labs
 import REPL

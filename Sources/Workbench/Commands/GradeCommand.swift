@@ -1,3 +1,5 @@
+import Tutor
+import Grading
 import ArgumentParser
 import Foundation
 import Labs

@@ -1,3 +1,6 @@
+import Tutor
+import Grading
+import Authoring
 import ArgumentParser
 import Cluster
 import Foundation

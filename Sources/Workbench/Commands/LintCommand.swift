@@ -1,3 +1,4 @@
+import Authoring
 import ArgumentParser
 import Cluster
 import Foundation

@@ -1,3 +1,4 @@
+import Tutor
 import ArgumentParser
 import Foundation
 import Labs

@@ -1,3 +1,4 @@
+import Tutor
 import Cluster
 import ArgumentParser
 import Foundation

@@ -1,3 +1,5 @@
+import Tutor
+import Grading
 package import ArgumentParser
 package import Cluster
 import Foundation

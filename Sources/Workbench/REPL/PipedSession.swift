@@ -1,3 +1,4 @@
+package import Tutor
 import Encoding
 import Foundation
 package import Labs

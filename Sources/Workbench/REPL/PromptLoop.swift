@@ -1,3 +1,4 @@
+package import Tutor
 import Foundation
 package import Labs
 import Session
@@ -76,7 +77,7 @@ package final class PromptLoop {
         labSession.useEditor { learnersEditor.edit($0, $1, $2) }
         labSession.ask = Question.isYes
         labSession.columns = { FullScreen.Size.current.columns }
-        if let seat = page?.seat {
+        if let seat = page?.seat(on: labSession.workbench) {
             labSession.takeSeat(seat, opening: lab)
         } else if let lab {
             Screen.show(appearance.paint(labSession.open(lab)))

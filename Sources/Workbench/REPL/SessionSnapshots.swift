@@ -1,3 +1,4 @@
+import Tutor
 import Labs
 import Session
 import Simulation

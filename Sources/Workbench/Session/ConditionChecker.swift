@@ -71,9 +71,11 @@ struct ConditionChecker: Sendable {
         case .shows, .mayOnly: return .differs("\(name) is not an object")
         case .kept(let path, let bound, let since):
             let versions = versions(of: object, sinceChangeAt: since)
-            let numbers = versions.map { Int(Self.text(at: path, in: $0)) ?? 0 }
-            guard let number = numbers.first(where: { !bound.admits($0) }) else { return .holds }
-            return .differs("\(name) had \(path) = \(number)")
+            // A count of zero is left out of an object.
+            let broken = versions.map { Self.text(at: path, in: $0) }.first {
+                ($0.isEmpty ? 0 : Int($0)).map(bound.admits) != true
+            }
+            return broken.map { .differs("\(name) had \(path) = \($0)") } ?? .holds
         case .has(let path, let value):
             let found = Self.text(at: path, in: object)
             return found == value ? .holds : .differs("\(name) has \(path) = \(found)")

@@ -120,6 +120,14 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         return nil
     }
 
+    /// Whether it only forbids something, and so may hold before the learner has done anything.
+    package var isRestriction: Bool {
+        switch test {
+        case .kept, .mayOnly: true
+        case .isInState, .exists, .isGone, .has, .shows: false
+        }
+    }
+
     package var description: String {
         if case .shows(let text) = test { return "`\(command)` shows \(text)" }
         let object = "\(kind)/\(name)" + (namespace == "default" ? "" : " in \(namespace)")

@@ -1,3 +1,4 @@
+import Grading
 import Cluster
 import Foundation
 import Labs

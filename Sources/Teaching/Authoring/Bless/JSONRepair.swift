@@ -1,3 +1,4 @@
+import Labs
 import API
 import Transcript
 

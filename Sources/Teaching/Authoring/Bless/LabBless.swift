@@ -1,3 +1,4 @@
+package import Labs
 package import Session
 import Transcript
 

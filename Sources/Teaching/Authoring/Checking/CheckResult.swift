@@ -1,3 +1,5 @@
+import Labs
+import Grading
 import Foundation
 
 /// How a route or a file of exercises has ended.

@@ -1,3 +1,4 @@
+import Labs
 import Encoding
 
 /// One way through a lab, as a learner types it.

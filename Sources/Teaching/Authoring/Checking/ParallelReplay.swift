@@ -1,3 +1,6 @@
+package import Labs
+package import Tutor
+import Grading
 import Cluster
 import Foundation
 import Session

@@ -1,3 +1,6 @@
+import Labs
+import Tutor
+import Grading
 import Encoding
 import Cluster
 import Session
@@ -65,6 +68,8 @@ final class RouteLearner {
             return isSaid ? [] : ["\(rest) was not said; \(place)"]
         }
         if word == "lazy" { return tryLazyAnswers(in: lab, except: rest.parts(between: " ")) }
+        // A route may begin in another lab.
+        let lab = labSession.progress.lab ?? lab
         guard lab.steps.contains(where: { $0.name == rest }) || line == "solve" else {
             return ["\(line): the lab has no such step"]
         }
@@ -116,7 +121,7 @@ final class RouteLearner {
         guard book.doneSteps(of: lab) > 0 else { return [] }
         let (judge, texts) = (ProofJudge(lab, labSession.workbench), labSession.texts)
         return [("proof", homework.proof), ("screen", homework.screen)].compactMap { kind, text in
-            guard let judgement = try? judge.judge(text) else {
+            guard let judgement = try? judge.judgeIfExact(text) else {
                 return "the \(kind) is not replayed"
             }
             let (got, given) = (judgement.book.points(of: lab), book.points(of: lab))

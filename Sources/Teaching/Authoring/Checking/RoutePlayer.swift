@@ -1,3 +1,5 @@
+package import Labs
+package import Tutor
 package import Cluster
 
 /// Plays routes. Those that start on the same cluster fork from one boot.

@@ -1,3 +1,4 @@
+import Labs
 import Simulation
 
 /// Rewrites command lines of the master in ways that keep their meaning.
@@ -23,7 +24,7 @@ struct RouteRewriter {
 
     /// Whether another command can be put behind `line` with a semicolon.
     static func isClosed(_ line: String) -> Bool {
-        line.hasPrefix("kubectl ") && !line.contains(#/[&#\\]|<<| -it | -w| edit | proxy/#)
+        line.hasPrefix("kubectl ") && !line.contains(/[&#\\]|<<| -it | -w| edit | proxy/)
             && line.count { $0 == "'" }.isMultiple(of: 2)
     }
 
@@ -35,8 +36,11 @@ struct RouteRewriter {
         }
         guard Self.isClosed(line) else { return line }
         var line = line
-        let isLook = line.contains(/^kubectl (get|describe|logs) /)
-        if isLook, !line.contains(#/ -n| --namespace| -A| --all-n| -f| --raw/#), once(in: 2) {
+        let isLook = ["get", "describe", "logs"].contains { line.hasPrefix("kubectl \($0) ") }
+        let namesPlace = [" -n", " --namespace", " -A", " --all-n", " -f", " --raw"].contains {
+            line.contains($0)
+        }
+        if isLook, !namesPlace, once(in: 2) {
             line = "kubectl -n default" + line.dropFirst("kubectl".count)
         }
         if once(in: 2) { line = "k" + line.dropFirst("kubectl".count) }

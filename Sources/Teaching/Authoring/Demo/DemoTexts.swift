@@ -1,3 +1,5 @@
+import Labs
+
 extension Texts {
     package var demoKeys: String {
         pick(

@@ -1,3 +1,5 @@
+import Labs
+
 /// Several terminals side by side on one screen, each below a line with its name.
 ///
 /// ```

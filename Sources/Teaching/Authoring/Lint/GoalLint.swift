@@ -1,3 +1,4 @@
+import Labs
 import Transcript
 
 /// Checks that a format 2 lab's goals are reachable, not already met, and the same on every route.

@@ -1,3 +1,5 @@
+package import Labs
+import Tutor
 package import Cluster
 import Session
 

@@ -1,3 +1,5 @@
+import Labs
+
 /// Checks that the two language versions of a lab differ only in their prose.
 struct LanguageLint {
     private let english: Lab

@@ -1,3 +1,5 @@
+import Labs
+
 /// What is wrong with a lab, and where.
 package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
     /// What a finding is about.

@@ -1,3 +1,4 @@
+import Labs
 import Transcript
 
 /// What `lint` says, in both languages.

@@ -1,3 +1,4 @@
+import Labs
 import Transcript
 
 /// Checks that the solution passes at every seed and pace.
@@ -18,7 +19,7 @@ struct SolutionLint {
                 LintFinding(.solution, lab.file, step.line, texts.noSolution(step.name)))
         }
         for command in lab.transcript.commands
-        where Judge.isOwn(command) && !command.output.allSatisfy({ $0 == "..." }) {
+        where command.isOwn && !command.output.allSatisfy({ $0 == "..." }) {
             findings.append(
                 LintFinding(.solution, lab.transcriptFile, command.line, texts.shownOwn))
         }

@@ -1,3 +1,4 @@
+import Labs
 import Session
 import Transcript
 
@@ -16,7 +17,9 @@ struct StartLint {
             // A check may hold before its step if the steps before have made it so: it says that
             // this one must not undo that.
             var findings = step.checks.indices
-                .filter { seen.heldAtStart[$0] && seen.heldBefore[$0] }
+                .filter {
+                    seen.heldAtStart[$0] && seen.heldBefore[$0] && !step.checks[$0].isRestriction
+                }
                 .map { texts.holdsAlready(step.checks[$0].description) }
             if isSilent(step), seen.waitedBefore, seen.heldBefore.allSatisfy({ $0 }) {
                 findings.append(texts.passesByItself(step.name))

@@ -1,3 +1,4 @@
+import Labs
 import Transcript
 
 /// Finds where outputs must vary, by comparing what the same commands showed from several seeds and

@@ -1,3 +1,4 @@
+import Labs
 import Simulation
 import Encoding
 import Session
@@ -71,7 +72,7 @@ extension LabDraft {
                     && !(known + shown + record.inventedLines).contains { Fact.shows($0, words) }
             }
             shown += command.output
-            if let fact, step.isMeant(at: index), !isTold, !Judge.isOwn(command) {
+            if let fact, step.isMeant(at: index), !isTold, !command.isOwn {
                 step.facts.append(fact.joined(separator: " "))
                 early = []
             } else {

@@ -1,3 +1,5 @@
+package import Labs
+package import Tutor
 import Cluster
 import Session
 import Simulation

@@ -1,3 +1,4 @@
+import Labs
 package import Simulation
 
 /// Something that was typed in a session that is to become a lab.

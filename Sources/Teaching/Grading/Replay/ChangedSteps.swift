@@ -1,3 +1,5 @@
+import Labs
+import Tutor
 import Session
 
 /// Judges, in a proof of release 1 or 2, the steps whose goals have changed since.

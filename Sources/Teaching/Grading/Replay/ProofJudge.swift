@@ -1,3 +1,5 @@
+package import Labs
+package import Tutor
 package import Cluster
 import Session
 import Simulation
@@ -36,13 +38,18 @@ package struct ProofJudge {
     /// nor a screen with stamps.
     ///
     /// **Throws** if no cluster can be made.
-    package func judge(_ text: String, in fresh: LabWorkbench.FreshSession? = nil)
+    package func judgeIfExact(_ text: String, in fresh: LabWorkbench.FreshSession? = nil)
         throws(ClusterError) -> Judgement?
     {
-        guard RecordingText.isRecording(text) else {
-            guard let screen = StampedScreen(text, of: lab) else { return nil }
-            return try judge(screen, in: fresh)
-        }
+        if RecordingText.isRecording(text) { return try judge(text, in: fresh) }
+        guard let screen = StampedScreen(text, of: lab) else { return nil }
+        return try judge(screen, in: fresh)
+    }
+
+    /// The same for a text that must be a proof.
+    package func judge(_ text: String, in fresh: LabWorkbench.FreshSession? = nil)
+        throws(ClusterError) -> Judgement
+    {
         let text = RecordingText.withOwnLineEnds(text)
         var judgement = try judge(proof: text, in: fresh)
         judgement.marks = [CopyMark(.proof, text)]
@@ -56,7 +63,9 @@ package struct ProofJudge {
         do { recording = try RecordingText.parse(text) } catch {
             return Judgement(finding: Finding(line: error.line, message: error.message, next: nil))
         }
-        if let finding = refusal(of: recording) { return Judgement(finding: finding) }
+        if let finding = workbench.refusal(of: recording, in: lab) {
+            return Judgement(finding: finding)
+        }
         let earlier: (lab: Lab, changed: [Int])?
         do {
             earlier = recording.release > 2 ? nil : try workbench.library?.release2(of: lab)
@@ -91,7 +100,7 @@ package struct ProofJudge {
     {
         var recording = screen.recording
         (recording.seed, recording.nodeCount) = (lab.seed, workbench.topology.nodes.count)
-        if var finding = refusal(of: recording) {
+        if var finding = workbench.refusal(of: recording, in: lab) {
             finding.line = screen.end + 1
             return Judgement(finding: finding)
         }
@@ -138,27 +147,6 @@ package struct ProofJudge {
         return judgement
     }
 
-    /// What needs no replay to be told.
-    func refusal(of recording: SessionRecording) -> Finding? {
-        guard recording.seed == lab.seed else {
-            return Finding(line: 2, message: texts.otherSeed(lab.seed), next: nil)
-        }
-        let nodes = workbench.topology.nodes.count
-        guard recording.nodeCount == nodes else {
-            return Finding(line: 3, message: texts.otherCluster(nodes), next: nil)
-        }
-        guard recording.etcdMembers == lab.etcdMembers else {
-            return Finding(line: 4, message: texts.otherEtcd(lab), next: nil)
-        }
-        let first = Self.headLines(of: recording) + 1
-        let start = Simulation(seed: lab.seed).now
-        let last = recording.entries.last?.instant ?? start
-        guard last <= start.advanced(by: Session.Defaults.recordingSpan) else {
-            return Finding(line: first, message: texts.headDeparts, next: nil)
-        }
-        return nil
-    }
-
     /// The first line at which the replay's own proof is another.
     static func departure(
         of text: String, from labSession: LabSession, _ texts: Texts
@@ -172,7 +160,7 @@ package struct ProofJudge {
         let common = zip(claimed, replayed).prefix { $0 == $1 }.count
         if common == claimed.count, common == replayed.count { return nil }
         let entry = common - headLines(of: labSession.recording)
-        let command = labSession.state.follower.marks.last { $0.index <= entry }?.text
+        let command = labSession.command(atEntry: entry)
         return Finding(
             line: common + 1, message: command.map(texts.departs) ?? texts.headDeparts, next: nil)
     }

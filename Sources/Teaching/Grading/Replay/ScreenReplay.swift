@@ -1,3 +1,5 @@
+import Labs
+import Tutor
 import Cluster
 import Session
 import Simulation

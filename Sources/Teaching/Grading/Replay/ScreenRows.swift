@@ -1,3 +1,5 @@
+import Labs
+import Tutor
 import Transcript
 import Encoding
 import Session
@@ -14,7 +16,7 @@ struct ScreenRows {
     private static let mostCutBlanks = 8
 
     init(_ copied: String) {
-        lines = Self.plainLines(of: copied).map(\.withoutBlankEnd)
+        lines = CopiedText.lines(of: copied).map(\.withoutBlankEnd)
         visible = lines.map(Self.visible)
     }
 
@@ -74,56 +76,5 @@ struct ScreenRows {
             if surplus == 0 { return [joined] }
             return line.first == 32 ? [Array(line.dropFirst())] : []
         }
-    }
-}
-
-// MARK: - Recordings by `script`
-
-extension ScreenRows {
-    /// No window is narrower. **Unit**: columns.
-    static let narrowestWindow = 40
-
-    /// The lines of a text that was copied from a window or recorded from a terminal.
-    static func plainLines(of copied: String) -> [String] {
-        // A carriage return moves the cursor, unless it is the text's only kind of line end.
-        let copied =
-            copied.utf8.contains(10) ? copied : SavedText.lines(copied).joined(separator: "\n")
-        let recorded = withoutWraps(withoutEditorScreens(copied))
-        return SavedText.lines(recorded.withoutTerminalCodes).map(String.init)
-    }
-
-    /// Drops what an editor drew on the terminal's alternate screen, which `script` records, too.
-    private static func withoutEditorScreens(_ copied: String) -> String {
-        guard copied.utf8.contains(27) else { return copied }
-        let pieces = copied.split(separator: "\u{1b}[?1049h", omittingEmptySubsequences: false)
-        let rest = pieces.dropFirst().map { piece in
-            // In tmux the session itself is on that screen.
-            guard let end = piece.firstRange(of: "\u{1b}[?1049l"),
-                !piece[..<end.lowerBound].contains("[root@")
-            else { return piece }
-            return piece[end.upperBound...]
-        }
-        return (pieces.prefix(1) + rest).joined()
-    }
-
-    /// Drops the blank and carriage return with which readline moves to a command's next row.
-    private static func withoutWraps(_ copied: String) -> String {
-        guard copied.utf8.contains(27) else { return copied }
-        return copied.parts(between: "\n").map { line in
-            let rows = line.parts(between: " \r")
-            // Before readline erases a line, it sends a carriage return, too.
-            guard rows.count > 1, !rows[1].hasPrefix("\u{1b}") else { return line }
-            let first = rows[0].withoutTerminalCodes
-            let isTyped = Prompt.split(first) != nil || first.hasPrefix("> ")
-            return isTyped && TextWidth.columns(first) >= narrowestWindow ? rows.joined() : line
-        }.joined(separator: "\n")
-    }
-}
-
-extension String {
-    var withoutBlankEnd: String {
-        var text = self[...]
-        while text.last == " " { text = text.dropLast() }
-        return String(text)
     }
 }

@@ -1,3 +1,5 @@
+import Labs
+import Tutor
 import Encoding
 import Session
 import Simulation
@@ -36,7 +38,7 @@ struct StampedScreen {
             let last = found.indices.max(by: {
                 (found[$0].stamp.steps, $0) < (found[$1].stamp.steps, $1)
             }),
-            found[last].stamp.steps >= ShownProgress(lab).doneCount(in: rows.lines)
+            found[last].stamp.steps >= StepEndings(lab).doneCount(in: rows.lines)
         else { return nil }
         let chain = sequence(first: last) { found[$0].parent }.reversed().map { found[$0] }
         for link in chain {

@@ -1,3 +1,5 @@
+package import Labs
+
 /// Finds submissions that are copies of one another.
 ///
 /// **The measure.** A mark is something that the lab does not ask for (`CopyMark`): a line that

@@ -1,3 +1,4 @@
+package import Labs
 import Session
 import API
 

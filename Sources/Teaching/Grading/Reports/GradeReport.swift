@@ -1,3 +1,5 @@
+package import Labs
+
 /// The grading results of all submissions.
 package struct GradeReport: Sendable {
     /// **Order**: by learner, then by file.

@@ -1,3 +1,4 @@
+import Labs
 import Encoding
 
 /// Derives a learner's seed from the learner's name and a word that the class shares.

@@ -1,3 +1,4 @@
+package import Labs
 import Encoding
 import Session
 import Transcript

@@ -2,8 +2,8 @@
 ///
 /// `commands` are the commands between `;`, `&&`, `||` and ends of lines; each is a pipeline of
 /// lists of words, without redirections and assignments. Quotes are taken off.
-struct CommandWords {
-    private(set) var commands: [[[String]]] = []
+package struct CommandWords {
+    package private(set) var commands: [[[String]]] = []
     /// For each of `commands`, the files that it redirects its output to.
     private(set) var targets: [[String]] = []
     private var written: [String] = []
@@ -13,7 +13,7 @@ struct CommandWords {
     /// `<` or `>`, if the next word is the file of a redirection.
     private var redirection: Character?
 
-    init(_ line: String) {
+    package init(_ line: String) {
         var rest = line[...]
         while let character = rest.popFirst() {
             switch character {

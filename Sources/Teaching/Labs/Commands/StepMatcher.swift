@@ -124,7 +124,7 @@ package struct StepMatcher {
 
     /// Whether it proves nothing: it shows nothing, or nothing of the cluster's own.
     private static func isMeans(_ command: Transcript.Command) -> Bool {
-        command.isEditor || command.output.isEmpty || Judge.isOwn(command)
+        command.isEditor || command.output.isEmpty || command.isOwn
             || intent(of: command) == nil
     }
 

@@ -2,7 +2,7 @@ import Session
 import Transcript
 
 /// How long a judge waits for the states of a step.
-enum Patience {
+package enum Patience {
     case none
     /// Only where the lab says `wait until`.
     case asWritten
@@ -12,7 +12,7 @@ enum Patience {
 
 extension Console {
     /// Why the first state of `step` does not hold, after waiting; nil if all do.
-    func unmetState(of step: Lab.Step, patience: Patience) -> String? {
+    package func unmetState(of step: Lab.Step, patience: Patience) -> String? {
         for state in step.states {
             let written = step.waits.first { $0.condition == state }?.limit
             let limit: Duration? =
@@ -28,7 +28,7 @@ extension Console {
     }
 
     /// Waits for the states of `step` whose objects exist already, such as a pod that is starting.
-    func awaitStatesUnderWay(of step: Lab.Step) {
+    package func awaitStatesUnderWay(of step: Lab.Step) {
         for written in step.waits {
             var object = written.condition
             object.test = .exists

@@ -1,4 +1,4 @@
-import Session
+package import Session
 package import Transcript
 
 /// Something that a learner is to see or to cause, whatever command does it.
@@ -41,7 +41,7 @@ package struct Fact: Hashable, Sendable {
 
     /// The words of a `seen` sign, with the values that objects have now; nil while an object is
     /// missing.
-    static func words(of text: String, in view: any ClusterView) -> [String]? {
+    package static func words(of text: String, in view: any ClusterView) -> [String]? {
         // What may vary freely proves nothing: it is left out.
         let filled = (try? LinePattern(text))?.filled { hole in
             hole.reference.map { view.value(of: $0) } ?? " "
@@ -51,7 +51,7 @@ package struct Fact: Hashable, Sendable {
     }
 
     /// Whether `line` has all `words` in their order, each as a word of its own.
-    static func shows(_ line: String, _ words: [String]) -> Bool {
+    package static func shows(_ line: String, _ words: [String]) -> Bool {
         let line = Array(line.utf8)
         var position = 0
         for word in words {

@@ -13,7 +13,7 @@ extension Lab {
     /// then the commands are means.
     package func facts(of step: Step) -> [Fact] {
         if !step.facts.isEmpty { return step.facts }
-        let shown = section(of: step).commands.filter { !$0.isEditor && !Judge.isOwn($0) }
+        let shown = section(of: step).commands.filter { !$0.isEditor && !$0.isOwn }
         let lines = shown.flatMap(\.output).filter { $0 != "..." }
         let references = FieldReference.references(in: lines)
         if !references.isEmpty { return references.map { Fact(Hole($0).source) } }

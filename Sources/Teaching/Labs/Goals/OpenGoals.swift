@@ -1,20 +1,20 @@
-import Session
+package import Session
 import Transcript
 
 /// Describes the unmet goals of a step without revealing the commands that meet them.
 package struct OpenGoals {
     /// How many goals the step has in all.
-    let count: Int
+    package let count: Int
     /// How many of them are reached.
-    let reached: Int
+    package let reached: Int
     /// A sentence for each goal that is not reached. Later goals are left out while they cannot be
     /// checked, because their object does not exist or their pod is not running.
-    let sentences: [String]
+    package let sentences: [String]
     /// Whether a state is among the goals that are not reached.
-    let hasUnmetState: Bool
+    package let hasUnmetState: Bool
 
     /// `facts` are those that have not been seen yet.
-    init(
+    package init(
         _ step: Lab.Step, facts: [Fact], allFacts: Int = 0, in view: any ClusterView, _ texts: Texts
     ) {
         var sentences = facts.map { step.missing[$0.text] ?? texts.notSeen($0) }

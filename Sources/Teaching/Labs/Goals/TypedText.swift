@@ -1,5 +1,5 @@
 import Encoding
-import Simulation
+package import Simulation
 
 /// The text that a learner has typed and that can come back: an output that repeats it proves nothing.
 ///
@@ -13,7 +13,7 @@ import Simulation
 /// ```
 /// A text comes back only from where it was put. So a value that was once written to a file on the
 /// master can still be found in the cluster.
-struct TypedText {
+package struct TypedText {
     private enum Place: Hashable {
         case cluster
         case machine(String)
@@ -27,7 +27,7 @@ struct TypedText {
     private let given: Set<String>
 
     /// `files` are those that the lab lays out.
-    init(files: some Sequence<[UInt8]>) {
+    package init(files: some Sequence<[UInt8]>) {
         given = files.reduce(into: []) { given, file in
             let text = String(decoding: file, as: UTF8.self)
             given.formUnion(text.parts(between: "\n", omittingEmpty: true).map(\.trimmed))
@@ -35,7 +35,7 @@ struct TypedText {
     }
 
     /// Takes a command that is over, with what the learner has written into files meanwhile.
-    mutating func add(_ input: [String], _ record: CommandRecord, written: [String]) {
+    package mutating func add(_ input: [String], _ record: CommandRecord, written: [String]) {
         if record.hasStored {
             for line in Self.lines(input, record) { add(line, at: Self.place(of: record)) }
         }
@@ -48,7 +48,7 @@ struct TypedText {
     }
 
     /// Whether `words`, which the command has shown, can be what the learner typed.
-    func explains(_ words: [String], _ input: [String], _ record: CommandRecord) -> Bool {
+    package func explains(_ words: [String], _ input: [String], _ record: CommandRecord) -> Bool {
         let lines = Self.lines(input, record) + (texts[Self.place(of: record)]?.lines ?? [])
         return words.allSatisfy { word in lines.contains { Fact.shows($0, [word]) } }
     }

@@ -100,7 +100,7 @@ package struct Lab: Sendable {
     }
 
     /// The step at `index` of `steps`, without copying the others; nil behind the last.
-    func step(at index: Int) -> Step? {
+    package func step(at index: Int) -> Step? {
         let positions = blocks.indices.filter { if case .step = blocks[$0] { true } else { false } }
         guard index < positions.count, case .step(let step) = blocks[positions[index]] else {
             return nil

@@ -68,7 +68,7 @@ package struct LabLibrary: Sendable {
     }
 
     /// What names `lab` on the command line.
-    func argument(for lab: Lab) -> String { looseFile ?? String(lab.number) }
+    package func argument(for lab: Lab) -> String { looseFile ?? String(lab.number) }
 
     private static func number(_ name: String) -> Int? { Int(name.prefix { $0.isNumber }) }
 

@@ -1,14 +1,14 @@
-import Session
-import Transcript
+package import Session
+package import Transcript
 
 /// Types a lab's commands into a console, at the prompts where the lab types them.
-struct ConsoleTypist {
+package struct ConsoleTypist {
     private let console: any Console
 
-    init(_ console: any Console) { self.console = console }
+    package init(_ console: any Console) { self.console = console }
 
     /// Types a command of a transcript; gives it as the console showed it.
-    func type(
+    package func type(
         _ command: Transcript.Command
     ) -> (shown: Transcript.Command, result: ConsoleResult) {
         ConsoleAligner(console).align(to: command.prompt)
@@ -25,7 +25,7 @@ struct ConsoleTypist {
     }
 
     /// Types a command of a step's solution, wherever the terminal stands.
-    func type(
+    package func type(
         _ command: ConsoleCommand, line: Int
     ) -> (shown: Transcript.Command, result: ConsoleResult) {
         let standing = Prompt.split(console.prompt(of: command.terminal))?.prompt
@@ -38,12 +38,12 @@ struct ConsoleTypist {
 }
 
 /// Exits nested shells with Ctrl-D when a transcript returns to the host's prompt without `exit`.
-struct ConsoleAligner {
+package struct ConsoleAligner {
     private let console: any Console
 
-    init(_ console: any Console) { self.console = console }
+    package init(_ console: any Console) { self.console = console }
 
-    func align(to prompt: Prompt) {
+    package func align(to prompt: Prompt) {
         for _ in 0..<4 where prompt.isHost {
             let standing = console.prompt(of: prompt.terminal)
             guard let found = Prompt.split(standing)?.prompt, !found.isHost else { return }

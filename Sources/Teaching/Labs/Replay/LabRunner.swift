@@ -125,7 +125,7 @@ package struct Finding: Hashable, Sendable {
 
 extension [String] {
     /// Without the empty lines at the end.
-    var droppingEmptyEnd: [String] {
+    package var droppingEmptyEnd: [String] {
         var lines = self
         while lines.last?.isEmpty == true { lines.removeLast() }
         return lines

@@ -32,7 +32,7 @@ package enum TextWidth {
     }
 
     /// The paragraphs of prose as one line each; lines that are indented or begin a list stay.
-    static func paragraphs(_ text: String) -> [String] {
+    package static func paragraphs(_ text: String) -> [String] {
         var lines: [String] = []
         var isOpen = false
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -53,7 +53,9 @@ package enum TextWidth {
     ///
     /// With `keepsCode`, text in backticks stays on one line even if that is too wide, so that it
     /// can be copied.
-    static func wrapWords(_ line: String, to width: Int, keepsCode: Bool = false) -> [String] {
+    package static func wrapWords(_ line: String, to width: Int, keepsCode: Bool = false)
+        -> [String]
+    {
         let keepsCode = keepsCode && line.count { $0 == "`" }.isMultiple(of: 2)
         var lines: [String] = []
         var current = ""

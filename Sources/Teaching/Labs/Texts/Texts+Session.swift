@@ -50,12 +50,12 @@ extension Texts {
             "no registry of this cluster has \(name); images lists what pods can run",
             "此集群的镜像仓库中没有 \(name)；images 列出可用的镜像")
     }
-    func unpushedImage(_ name: String) -> String {
+    package func unpushedImage(_ name: String) -> String {
         pick(
             "only docker has \(name), and nodes pull from a registry; type: docker push \(name)",
             "只有 docker 有 \(name)，而节点从镜像仓库拉取镜像；请输入：docker push \(name)")
     }
-    func addedImage(_ name: String, like model: String) -> String {
+    package func addedImage(_ name: String, like model: String) -> String {
         pick(
             "pods can now run \(name); it behaves like \(model)",
             "现在 pod 可以使用 \(name)，其行为与 \(model) 相同")
@@ -66,7 +66,7 @@ extension Texts {
         pick("open that address, then press Enter", "请打开上面的地址，然后按回车")
     }
 
-    var kubectlInContainer: String {
+    package var kubectlInContainer: String {
         pick(
             "this shell runs in a container, which has no kubectl; exit leads back",
             "当前 shell 运行在容器中，容器里没有 kubectl；输入 exit 返回")
@@ -81,21 +81,21 @@ extension Texts {
     package func handIn(_ file: String) -> String {
         pick("\(file) is what you hand in", "请提交文件 \(file)")
     }
-    var ownClusterAgain: String {
+    package var ownClusterAgain: String {
         pick("this is your own cluster again, as you left it", "已回到你自己的集群，状态与离开时相同")
     }
-    var exitBringsBack: String {
+    package var exitBringsBack: String {
         pick("exit brings back your own cluster", "exit 可回到你自己的集群")
     }
-    func nextLab(_ lab: Lab) -> String {
+    package func nextLab(_ lab: Lab) -> String {
         pick(
             "next: lab \(lab.number), \(lab.title) (type: next)",
             "下一个：实验 \(lab.number)，\(lab.title)（输入 next）")
     }
-    var noNextLab: String { pick("this was the last lab", "这是最后一个实验") }
-    func title(_ lab: Lab) -> String { lab.name + pick(": ", "：") + lab.title }
+    package var noNextLab: String { pick("this was the last lab", "这是最后一个实验") }
+    package func title(_ lab: Lab) -> String { lab.name + pick(": ", "：") + lab.title }
     /// With the number of the open step, counted from 1.
-    func title(_ lab: Lab, step: Int) -> String {
+    package func title(_ lab: Lab, step: Int) -> String {
         let count = lab.steps.count
         return title(lab) + pick(" (step \(step) of \(count))", "（第 \(step) 步，共 \(count) 步）")
     }
@@ -140,7 +140,7 @@ extension Texts {
             "这不是该实验集群的会话；该实验的种子为 \(seed)")
     }
     /// Of a proof whose digests are not those of today's texts.
-    func earlierRelease(_ release: Int) -> String {
+    package func earlierRelease(_ release: Int) -> String {
         pick(
             "made with release \(release); some texts have been corrected since, so it is judged by "
                 + "what was typed",

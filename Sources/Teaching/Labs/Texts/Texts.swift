@@ -13,12 +13,12 @@ package struct Texts: Sendable {
 
     package init(_ language: Language) { self.language = language }
 
-    func pick(_ english: String, _ chinese: String) -> String {
+    package func pick(_ english: String, _ chinese: String) -> String {
         language == .chinese ? chinese : english
     }
 
     /// `1 point`, `2 points`.
-    func counted(_ count: Int, _ noun: String) -> String {
+    package func counted(_ count: Int, _ noun: String) -> String {
         "\(count) \(noun)" + (count == 1 ? "" : "s")
     }
 
@@ -66,38 +66,15 @@ package struct Texts: Sendable {
             "the command did not end and was interrupted with Ctrl-C",
             "命令没有结束，已用 Ctrl-C 中断")
     }
-    /// Why a command was interrupted, or not typed at all.
-    func stopped(by limit: CommandLimit) -> String {
-        switch limit {
-        case .time: hangs
-        case .work:
-            pick(
-                "the command computed for too long and was interrupted with Ctrl-C",
-                "命令不停地运算，已用 Ctrl-C 中断")
-        case .output:
-            pick(
-                "the command printed too much and was interrupted with Ctrl-C",
-                "命令的输出过多，已用 Ctrl-C 中断")
-        case .commands:
-            pick(
-                "only the first \(LimitedConsole.mostCommands) commands of a text are judged",
-                "只评判文本中的前 \(LimitedConsole.mostCommands) 条命令")
-        case .sessionOutput:
-            pick(
-                "the commands before this one show more than \(LimitedConsole.mostOutput >> 20) "
-                    + "MiB, and what follows is not judged",
-                "之前命令的输出超过 \(LimitedConsole.mostOutput >> 20) MiB，之后的内容不再评判")
-        case .sessionTime:
-            pick(
-                "the commands before this one take more than 60 days of the cluster's time, and "
-                    + "what follows is not judged",
-                "之前的命令耗用了集群的 60 多天时间，之后的内容不再评判")
-        }
+    package func proofIsExact(_ lab: Lab) -> String {
+        pick(
+            "; if your screen showed this, hand in the file that `kubarium submit \(lab.number)` writes",
+            "；如果屏幕上确实是这样，请提交 `kubarium submit \(lab.number)` 生成的文件")
     }
     package var noCommands: String {
         pick("there is no command in this text", "文本中没有任何命令")
     }
-    var noPrompt: String {
+    package var noPrompt: String {
         pick(
             "no line begins with [root@server4-master ~]$; copy the whole session from the terminal",
             "没有以 [root@server4-master ~]$ 开头的行；请从终端复制整个会话")
@@ -116,14 +93,14 @@ package struct Texts: Sendable {
         return pick("not on the screen yet: \(text)", "屏幕上还没有出现：\(text)")
     }
     /// The line at a step's end that says what to do.
-    func task(_ text: String) -> String { pick("Do: \(text)", "任务：\(text)") }
+    package func task(_ text: String) -> String { pick("Do: \(text)", "任务：\(text)") }
     /// Of a fact that came from what the learner typed.
-    var typedYourself: String {
+    package var typedYourself: String {
         pick(
             "this is what you typed yourself; let the cluster show it",
             "这是你自己输入的内容；请让集群显示它")
     }
-    func goalsReached(_ count: Int, of all: Int) -> String {
+    package func goalsReached(_ count: Int, of all: Int) -> String {
         pick("\(count) of \(all) done", "已完成 \(count)/\(all)")
     }
     package func redefined(_ name: String) -> String {

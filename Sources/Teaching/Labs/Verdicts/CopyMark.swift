@@ -1,6 +1,6 @@
 import Encoding
 import Session
-import Transcript
+package import Transcript
 
 /// A digest of something in a learner's file that the lab does not ask for. Two files that share
 /// many marks are copies.
@@ -21,7 +21,7 @@ package struct CopyMark: Sendable, Hashable {
         case text = "f"
 
         /// How much one tells. **Unit**: quarters.
-        var weight: Int {
+        package var weight: Int {
             switch self {
             case .timing, .slip: 4
             case .extra: 1
@@ -52,7 +52,7 @@ package struct CopyMark: Sendable, Hashable {
     package var description: String { kind.rawValue + String(digest, radix: 16) }
 
     /// The marks of one command.
-    static func marks(
+    package static func marks(
         of command: Transcript.Command, claimed: [String], replayed: [String], exitCode: Int?,
         in lab: Lab
     ) -> [CopyMark] {

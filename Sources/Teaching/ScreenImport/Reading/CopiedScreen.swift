@@ -1,3 +1,4 @@
+import Labs
 import Encoding
 import Session
 import Transcript
@@ -28,7 +29,7 @@ struct CopiedScreen {
     /// Nil if the text has no prompt of the master. `commands` are those that the lab expects;
     /// `lab` chooses among the labs on the screen.
     init?(_ copied: String, commands: [Transcript.Command] = [], lab: Lab? = nil) {
-        lines = ScreenRows.plainLines(of: copied)
+        lines = CopiedText.lines(of: copied)
         window = Self.brokenWidth(lines)
         if let window {
             lines = BrokenLines(width: window, known: commands.flatMap(\.input)).joined(lines)
@@ -55,11 +56,7 @@ struct CopiedScreen {
         return (screen, transcript)
     }
 
-    /// Why a text cannot be judged at all.
-    struct Unreadable: Error {
-        var line: Int
-        var message: String
-    }
+    typealias Unreadable = UnstampedText.Unreadable
 
     /// What a judge reads.
     var text: String { lines.map { $0 + "\n" }.joined() }
@@ -69,7 +66,7 @@ struct CopiedScreen {
     /// The width of the widest lines, if there are several of that width.
     private static func brokenWidth(_ lines: [String]) -> Int? {
         let widths = lines.map { TextWidth.columns($0) }
-        guard let widest = widths.max(), widest >= ScreenRows.narrowestWindow,
+        guard let widest = widths.max(), widest >= CopiedText.narrowestWindow,
             widths.count(where: { $0 == widest }) > 2
         else { return nil }
         return widest

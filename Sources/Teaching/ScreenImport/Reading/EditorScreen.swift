@@ -1,3 +1,5 @@
+import Labs
+
 /// Tells what a console text says about an editor, which a replay cannot open.
 ///
 /// An editor has a screen of its own, and that is gone when it ends. What remains is:

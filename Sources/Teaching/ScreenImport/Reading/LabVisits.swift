@@ -1,3 +1,4 @@
+import Labs
 import Encoding
 import Transcript
 
@@ -65,7 +66,7 @@ struct LabVisits {
             }
             wasLeft = visit.isLeft
         }
-        guard attempts.count > 1, let shown = lab.map(ShownProgress.init) else {
+        guard attempts.count > 1, let shown = lab.map(StepEndings.init) else {
             return attempts.first ?? typed.prefix(1).map(\.lines)
         }
         let counts = attempts.map { shown.doneCount(in: $0.flatMap { lines[$0] }) }

@@ -1,3 +1,4 @@
+import Labs
 import Encoding
 import Transcript
 
@@ -12,22 +13,14 @@ import Transcript
 /// ```
 struct ShownProgress {
     private let lab: Lab
-    /// For each line that ends a step, in every language, how many steps are done then.
-    private let endings: [String: Int]
-    /// Whether the text has such lines, and so is a screen of the prompt. `demo --plain` prints none.
+    private let endings: StepEndings
+    /// Whether the text has lines that end steps, and so is a screen of the prompt. `demo --plain` prints none.
     private(set) var hasEndings = false
     private var doneCount = 0
     private var lastInput: [String] = []
 
     init(_ lab: Lab) {
-        self.lab = lab
-        let steps = lab.steps
-        let lines = steps.enumerated().flatMap { index, step in
-            Language.allCases.map {
-                (Texts($0).stepDone(step.name, index + 1, of: steps.count), index + 1)
-            }
-        }
-        endings = Dictionary(lines, uniquingKeysWith: max)
+        (self.lab, endings) = (lab, StepEndings(lab))
     }
 
     /// Looks at the whole text, before its commands are taken one by one.
@@ -57,7 +50,7 @@ struct ShownProgress {
     /// Release 1 announced a step only below the next command. If that command is an `exec`, a
     /// `curl` or a `wait`, the learner's pod was running already.
     func needsStates(of index: Int, _ command: Transcript.Command) -> Bool {
-        if Judge.isOwn(command) { return false }
+        if command.isOwn { return false }
         let line = command.input.joined(separator: "\n")
         // This command prints an object only if that was still there.
         if line.contains("--for=delete") { return false }
@@ -77,12 +70,6 @@ struct ShownProgress {
     }
 
     private func doneCount(behind command: Transcript.Command) -> Int {
-        doneCount(in: command.output)
-    }
-
-    /// How many steps these lines show as done.
-    func doneCount(in lines: [String]) -> Int {
-        lines.lazy.filter { $0.hasPrefix("## ") }
-            .compactMap { endings[$0.withoutBlankEnd] }.max() ?? 0
+        endings.doneCount(in: command.output)
     }
 }

@@ -1,3 +1,4 @@
+import Labs
 import Simulation
 
 /// Checks whether the commands in a learner's file can be given times that agree with all the ages

@@ -1,3 +1,5 @@
+import Labs
+
 /// What one command shows at several paces; decides whether a learner's output lies among them.
 ///
 /// ```

@@ -1,3 +1,4 @@
+import Labs
 package import Transcript
 
 /// A learner's attempt at a step's command, with the data needed to explain a failure.

@@ -1,3 +1,4 @@
+import Labs
 import Encoding
 import Session
 import Transcript

@@ -1,3 +1,4 @@
+import Labs
 import Transcript
 
 /// Explanations of failed attempts.

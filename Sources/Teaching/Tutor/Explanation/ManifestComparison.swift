@@ -1,3 +1,4 @@
+import Labs
 import GoCommandLine
 import Kubectl
 

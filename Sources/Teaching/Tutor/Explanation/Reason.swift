@@ -1,3 +1,5 @@
+import Labs
+
 /// Why a command did not show what the step wants, as data: which field of which object, which line.
 ///
 /// `ReasonTexts` says it in the learner's language.

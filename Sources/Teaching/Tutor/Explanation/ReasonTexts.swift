@@ -1,3 +1,5 @@
+import Labs
+
 /// Reasons as sentences, in both languages.
 extension Texts {
     private var isChinese: Bool { language == .chinese }

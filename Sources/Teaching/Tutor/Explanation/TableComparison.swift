@@ -1,3 +1,4 @@
+import Labs
 import Transcript
 
 /// Compares two tables as kubectl prints them, cell by cell.

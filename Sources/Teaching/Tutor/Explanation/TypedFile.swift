@@ -1,3 +1,4 @@
+import Labs
 import Machine
 package import Session
 import Userland

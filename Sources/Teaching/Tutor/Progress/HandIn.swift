@@ -1,3 +1,4 @@
+package import Labs
 import Session
 
 /// A proof to hand in, and what the teacher's `kubarium grade` will give it.

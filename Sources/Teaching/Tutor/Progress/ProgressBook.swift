@@ -1,3 +1,4 @@
+package import Labs
 import API
 
 /// Which steps of which labs a learner has done, and how.

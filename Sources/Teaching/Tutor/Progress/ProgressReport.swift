@@ -1,3 +1,4 @@
+package import Labs
 import Session
 /// What `progress` shows: a line for each lab, and one for each step of the open lab.
 package struct ProgressReport {

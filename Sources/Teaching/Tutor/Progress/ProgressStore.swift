@@ -1,3 +1,4 @@
+package import Labs
 import Encoding
 import Foundation
 import UserFiles

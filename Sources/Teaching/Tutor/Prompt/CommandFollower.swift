@@ -1,3 +1,4 @@
+import Labs
 import Simulation
 import Encoding
 import Session

@@ -1,3 +1,4 @@
+import Labs
 import Session
 
 /// What background jobs printed in terminals that the learner is not looking at.

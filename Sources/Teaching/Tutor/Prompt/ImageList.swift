@@ -1,3 +1,4 @@
+import Labs
 import ContainerRuntime
 
 /// Lists the images in the cluster's registries, so that learners know what they can run.

@@ -1,3 +1,4 @@
+package import Labs
 package import Session
 package import Simulation
 package import Transcript

@@ -1,3 +1,4 @@
+package import Labs
 import Cluster
 import Encoding
 import Session
@@ -13,9 +14,13 @@ package struct ClassSeat {
         case nothing(Lab?)
     }
 
+    let judge: HandIn.Judge
     let deliver: (Delivery) -> Void
 
-    package init(deliver: @escaping (Delivery) -> Void) { self.deliver = deliver }
+    /// `judge` gives a proof the verdict that the teacher will get.
+    package init(judge: @escaping HandIn.Judge, deliver: @escaping (Delivery) -> Void) {
+        (self.judge, self.deliver) = (judge, deliver)
+    }
 }
 
 /// A session in a class: it hands in each step, and comes back after a restart as it was.
@@ -57,7 +62,7 @@ extension LabSession {
     func handInStep(_ text: String, of lab: Lab) {
         guard let seat else { return }
         // The replay gives the prompt's points to every proof that it does not refuse unseen.
-        let isRefused = ProofJudge(lab, workbench).refusal(of: recording) != nil
+        let isRefused = workbench.refusal(of: recording, in: lab) != nil
         let handIn = HandIn(
             lab: lab, text: text, seed: state.plan.seed,
             points: isRefused ? 0 : progress.book.points(of: lab),
@@ -76,9 +81,7 @@ extension LabSession {
             return say("## \(advice)\n")
         }
         let best = lab.flatMap { lab in
-            store?.attempts(at: lab).best(of: lab, seed: lab.seed) { [workbench] in
-                FileJudge($1, workbench).verdict(ofProof: $0)
-            }
+            store?.attempts(at: lab).best(of: lab, seed: lab.seed, judge: seat.judge)
         }
         seat.deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))
         if let loss = best?.loss { say("## \(texts.lost(loss))\n") }

@@ -1,3 +1,4 @@
+import Labs
 import Cluster
 import ContainerRuntime
 import Session

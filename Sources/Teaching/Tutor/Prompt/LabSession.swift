@@ -1,3 +1,4 @@
+package import Labs
 package import Cluster
 import ContainerRuntime
 import Machine
@@ -55,7 +56,7 @@ package final class LabSession {
     package var progress: LabProgress { state.progress }
     /// Changes whenever `session` is another one.
     package var generation: Int { state.generation }
-    var workbench: LabWorkbench { state.workbench }
+    package var workbench: LabWorkbench { state.workbench }
 
     /// What the lab's scorecard was given.
     package struct Told {
@@ -125,7 +126,7 @@ package final class LabSession {
     package var proof: RecordingText { RecordingText(recording, outputs: state.outputs) }
 
     /// The same with every entry that was given to the session, to be compared with a replayed proof.
-    var replayedProof: RecordingText {
+    package var replayedProof: RecordingText {
         RecordingText(recording(of: session.inputLog), outputs: state.outputs)
     }
 
@@ -137,6 +138,11 @@ package final class LabSession {
 
     /// What was typed so far, command by command.
     package var commands: [String] { state.follower.marks.map(\.text) }
+
+    /// The first line of the command that the recording's entry `index` belongs to.
+    package func command(atEntry index: Int) -> String? {
+        state.follower.marks.last { $0.index <= index }?.text
+    }
 
     /// Says that the seed comes from `--learner` and `--class`: later labs get it, too, and `submit`
     /// prefers it.
@@ -216,7 +222,7 @@ package final class LabSession {
         shutDownDropped()
     }
 
-    func feed(_ input: SessionInput, to terminal: String) {
+    package func feed(_ input: SessionInput, to terminal: String) {
         if progress.lab != nil, Stamp.isOnTick(input) {
             session.simulation.settle()
             session.simulation.advance(to: Stamp.tick(notBefore: session.simulation.now))
@@ -369,7 +375,7 @@ package final class LabSession {
     }
 
     /// Types for the learner: what is typed is shown then.
-    func whilePlaying(_ body: () -> Void) {
+    package func whilePlaying(_ body: () -> Void) {
         let playing = state.playing
         playing.value = true
         body()

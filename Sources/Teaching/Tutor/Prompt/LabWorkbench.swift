@@ -1,3 +1,4 @@
+package import Labs
 package import Cluster
 import Machine
 package import Session
@@ -50,33 +51,19 @@ package struct LabWorkbench: Sendable {
     }
 
     /// The session in which `lab` starts, without the lab's files.
-    func session(for lab: Lab) throws(ClusterError) -> FreshSession {
+    package func session(for lab: Lab) throws(ClusterError) -> FreshSession {
         var workbench = self
         workbench.topology.etcdMembers = lab.etcdMembers
         return try workbench.session(seed: lab.seed, pace: .instant)
     }
 
     /// The console of `lab` in an unused `session`.
-    static func console(
+    package static func console(
         for lab: Lab, in session: LearnerSession,
         commandLimit: Duration = Session.Defaults.commandLimit
     ) -> SessionConsole {
         layOut(lab, in: session)
         return SessionConsole(session, commandLimit: commandLimit)
-    }
-
-    /// How long a command of a learner's text may run. Some wait for a Job of a quarter of an hour.
-    private static let patience: Duration = .hours(1)
-
-    /// The console on which a learner's text is judged, in an `unused` session or in a new one.
-    func judgingConsole(
-        for lab: Lab, in unused: LearnerSession? = nil
-    ) throws(ClusterError) -> PacedConsole {
-        func console(in session: LearnerSession) -> SessionConsole {
-            Self.console(for: lab, in: session, commandLimit: Self.patience)
-        }
-        let first = if let unused { unused } else { try session(for: lab).session }
-        return PacedConsole(console(in: first)) { try? console(in: session(for: lab).session) }
     }
 
     /// Puts the lab's files into the master's home, where none of that name is yet.

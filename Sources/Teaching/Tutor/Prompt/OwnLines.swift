@@ -1,3 +1,5 @@
+import Labs
+
 /// Wraps Kubarium's own lines, which begin with `## `, to the width of the screen.
 enum OwnLines {
     private static let mark = "## "

@@ -1,3 +1,4 @@
+import Labs
 import Session
 
 /// Makes the stamps of one attempt.

@@ -49,14 +49,15 @@ extension Session {
     ///
     /// **Throws** if the command cannot go on: a file is missing, or it was interrupted.
     func attempt<Response: Sendable>(
-        _ method: String, at endpoint: EtcdEndpoint, _ request: @escaping Request<Response>
+        _ method: String, key: Key? = nil, at endpoint: EtcdEndpoint,
+        _ request: @escaping Request<Response>
     ) async throws(Exit) -> Result<Response, RequestFailure> {
         let store: any EtcdService
         do { store = try await resolve(endpoint) } catch {
             switch error {
             case .unusableFile(let text): throw Exit(.badArguments, text)
             case .unreachable(let text):
-                report(method, nil, endpoint, .unreachable)
+                report(method, key, endpoint, .unreachable)
                 try await waitForTimeout()
                 return .failure(
                     RequestFailure(
@@ -69,10 +70,10 @@ extension Session {
             let response = try await withinTimeout { () async throws(EtcdError) in
                 try await request(named)
             }
-            report(method, nil, endpoint, .ok)
+            report(method, key, endpoint, .ok)
             return .success(response)
         } catch {
-            report(method, nil, endpoint, error == .timeout ? .timedOut : .failed)
+            report(method, key, endpoint, error == .timeout ? .timedOut : .failed)
             return .failure(
                 RequestFailure(
                     code: error.grpcCode.name, logged: error.description,

@@ -80,7 +80,9 @@ private func health(
     of endpoint: EtcdEndpoint, _ took: @Sendable () -> String, _ session: Session
 ) async throws(Exit) -> HealthProbe {
     var probe = HealthProbe(endpoint: endpoint)
-    let outcome = try await session.attempt("KV/Range", at: endpoint) {
+    let outcome = try await session.attempt(
+        "KV/Range", key: Key(Array("health".utf8)), at: endpoint
+    ) {
         store throws(EtcdError) -> [Alarm] in
         do throws(EtcdError) { _ = try await store.range(RangeRequest(.key(Key("health")))) } catch
         {

@@ -1,6 +1,8 @@
+package import Tutor
+import Grading
 import API
 import Cluster
-package import Labs
+import Labs
 import Session
 import Simulation
 
@@ -102,9 +104,11 @@ package final class PageFeed {
     }
 
     /// How the session hands in to the class; nil unless `isSeat`.
-    var seat: ClassSeat? {
+    func seat(on workbench: LabWorkbench) -> ClassSeat? {
         guard isSeat else { return nil }
-        return ClassSeat { [link] delivery in
+        return ClassSeat {
+            FileJudge($1, workbench).verdict(ofProof: $0)
+        } deliver: { [link] delivery in
             switch delivery {
             case .proof(let handIn, let isAsked):
                 link.send([

@@ -1,7 +1,7 @@
-import Session
+package import Session
 import Machine
 import Simulation
-import Transcript
+package import Transcript
 
 /// Kubarium's own prompt commands. They concern the session and do not change the cluster.
 ///
@@ -21,11 +21,13 @@ package enum PromptCommands {
     ]
 
     /// A word in every shell. It is no program, and leaves no trace in the recording.
-    static let submit = "submit"
+    package static let submit = "submit"
 
     /// The request that a line is, if the shell that `reader` names is not to see it: a word in a
     /// container, or `submit`. Nil for other lines.
-    static func request(in line: String, for reader: SessionTerminal.Reader) -> PromptRequest? {
+    package static func request(in line: String, for reader: SessionTerminal.Reader)
+        -> PromptRequest?
+    {
         let words = line.split(separator: " ").map(String.init)
         guard let word = words.first, words.count <= 2, reader != .program,
             word == submit || everywhere.contains(word) && reader == .shellElsewhere
@@ -34,12 +36,12 @@ package enum PromptCommands {
     }
 
     /// Whether `line` begins with one of these words.
-    static func isWord(_ line: String) -> Bool {
+    package static func isWord(_ line: String) -> Bool {
         word(of: line).map { names.contains($0) || $0 == submit } ?? false
     }
 
     /// Whether `line`, which a text shows behind `prompt`, is one of these words or of `others`.
-    static func areTyped(
+    package static func areTyped(
         in line: String?, at prompt: Prompt, besides others: [String] = []
     ) -> Bool {
         guard prompt.isHost, let line else { return false }
@@ -47,35 +49,34 @@ package enum PromptCommands {
     }
 
     /// The first word of a line.
-    static func word(of line: String) -> String? {
+    package static func word(of line: String) -> String? {
         line.split(separator: " ").first.map(String.init)
     }
 
-    /// By name, for a session's master.
-    static func programs(_ progress: LabProgress) -> [String: any Program] {
-        var programs: [String: any Program] = [:]
-        for name in names { programs[name] = OwnWord(name: name, progress: progress) }
-        return programs
-    }
 }
 
 /// A request to the prompt: one of Kubarium's own commands with its arguments.
 package struct PromptRequest: Sendable, Hashable {
     package var word: String
     package var arguments: [String]
+
+    package init(word: String, arguments: [String]) {
+        (self.word, self.arguments) = (word, arguments)
+    }
 }
 
-private struct OwnWord: Program {
-    let name: String
-    let progress: LabProgress
-
-    func run(_ process: Process) async -> Int32 {
-        let arguments = Array(process.arguments.dropFirst())
-        guard arguments.count <= 1 || name == "images" else {
-            try? await process.error.write("\(name): one word at most; see: help\n")
-            return 2
-        }
-        progress.request(PromptRequest(word: name, arguments: arguments))
-        return 0
+extension Transcript.Command {
+    /// Whether it is one of Kubarium's own, which only show progress and prove nothing.
+    package var isOwn: Bool {
+        // An earlier release let the container's shell look for such a program.
+        let isOwnInShell =
+            PromptCommands.request(
+                in: input.first ?? "",
+                for: prompt.isHost ? .shellOnMaster : .shellElsewhere) != nil
+            && output.allSatisfy { $0.hasPrefix("##") || $0.isEmpty }
+        return isOwnInShell
+            || PromptCommands.areTyped(
+                in: input.first, at: prompt, besides: ["clock", "timeline"])
     }
+
 }

@@ -1,3 +1,4 @@
+package import Labs
 import Session
 /// The labs as lines of text.
 package enum LabList {

@@ -1,9 +1,11 @@
 import Transcript
 
 /// A piece of a line: text that must be equal, or text that may vary with the time of day.
-enum LineSegment: Hashable, Sendable {
+package enum LineSegment: Hashable, Sendable {
     /// What may vary with time.
-    enum Kind: Hashable, Sendable { case token, version, storeRevision, instant, minute, age }
+    package enum Kind: Hashable, Sendable {
+        case token, version, storeRevision, instant, minute, age
+    }
 
     case literal(String)
     /// A run of two or more blanks; its width follows what stands in the table.
@@ -12,14 +14,14 @@ enum LineSegment: Hashable, Sendable {
 }
 
 /// Cuts a line into text that must be equal and what may vary.
-struct LineScanner {
+package struct LineScanner {
     private let characters: [Character]
     private let allowsBareVersions: Bool
     /// Whatever varies has a digit.
     private let mayVary: Bool
-    private(set) var segments: [LineSegment] = []
+    package private(set) var segments: [LineSegment] = []
 
-    init(_ line: String, _ command: String) {
+    package init(_ line: String, _ command: String) {
         characters = Array(line)
         let lower = command.lowercased()
         allowsBareVersions = lower.contains("resourceversion") || lower.contains("revision")

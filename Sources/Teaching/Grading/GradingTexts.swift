@@ -1,3 +1,5 @@
+import Labs
+
 extension Texts {
     var gradeColumns: [String] {
         language == .chinese
@@ -41,17 +43,6 @@ extension Texts {
         pick(
             "the judge itself failed on this file, perhaps out of memory (signal \(signal))",
             "评判程序在此文件上出错，可能是内存不足（信号 \(signal)）")
-    }
-    func proofIsExact(_ lab: Lab) -> String {
-        pick(
-            "; if your screen showed this, hand in the file that `kubarium submit \(lab.number)` writes",
-            "；如果屏幕上确实是这样，请提交 `kubarium submit \(lab.number)` 生成的文件")
-    }
-    func editNotCopied(_ lab: Lab) -> String {
-        pick(
-            "this edit is not in a copied text, so it cannot be replayed; hand in the file that "
-                + "`kubarium submit \(lab.number)` writes",
-            "复制的文本中没有这次编辑的内容，无法重放；请提交 `kubarium submit \(lab.number)` 生成的文件")
     }
     var nothingHandedIn: String { pick("nothing handed in", "未提交") }
 }

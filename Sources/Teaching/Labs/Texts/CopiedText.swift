@@ -1,0 +1,53 @@
+import Encoding
+import Session
+import Transcript
+
+/// Reads text that was copied from a window, or recorded from a terminal by `script`.
+package enum CopiedText {
+    /// No window is narrower. **Unit**: columns.
+    package static let narrowestWindow = 40
+
+    /// Its lines, as the screen showed them.
+    package static func lines(of copied: String) -> [String] {
+        // A carriage return moves the cursor, unless it is the text's only kind of line end.
+        let copied =
+            copied.utf8.contains(10) ? copied : SavedText.lines(copied).joined(separator: "\n")
+        let recorded = withoutWraps(withoutEditorScreens(copied))
+        return SavedText.lines(recorded.withoutTerminalCodes).map(String.init)
+    }
+
+    /// Drops what an editor drew on the terminal's alternate screen, which `script` records, too.
+    private static func withoutEditorScreens(_ copied: String) -> String {
+        guard copied.utf8.contains(27) else { return copied }
+        let pieces = copied.split(separator: "\u{1b}[?1049h", omittingEmptySubsequences: false)
+        let rest = pieces.dropFirst().map { piece in
+            // In tmux the session itself is on that screen.
+            guard let end = piece.firstRange(of: "\u{1b}[?1049l"),
+                !piece[..<end.lowerBound].contains("[root@")
+            else { return piece }
+            return piece[end.upperBound...]
+        }
+        return (pieces.prefix(1) + rest).joined()
+    }
+
+    /// Drops the blank and carriage return with which readline moves to a command's next row.
+    private static func withoutWraps(_ copied: String) -> String {
+        guard copied.utf8.contains(27) else { return copied }
+        return copied.parts(between: "\n").map { line in
+            let rows = line.parts(between: " \r")
+            // Before readline erases a line, it sends a carriage return, too.
+            guard rows.count > 1, !rows[1].hasPrefix("\u{1b}") else { return line }
+            let first = rows[0].withoutTerminalCodes
+            let isTyped = Prompt.split(first) != nil || first.hasPrefix("> ")
+            return isTyped && TextWidth.columns(first) >= narrowestWindow ? rows.joined() : line
+        }.joined(separator: "\n")
+    }
+}
+
+extension String {
+    package var withoutBlankEnd: String {
+        var text = self[...]
+        while text.last == " " { text = text.dropLast() }
+        return String(text)
+    }
+}

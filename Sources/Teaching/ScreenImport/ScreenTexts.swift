@@ -1,0 +1,40 @@
+import Labs
+import Session
+
+extension Texts {
+    /// Why a command was interrupted, or not typed at all.
+    func stopped(by limit: CommandLimit) -> String {
+        switch limit {
+        case .time: hangs
+        case .work:
+            pick(
+                "the command computed for too long and was interrupted with Ctrl-C",
+                "命令不停地运算，已用 Ctrl-C 中断")
+        case .output:
+            pick(
+                "the command printed too much and was interrupted with Ctrl-C",
+                "命令的输出过多，已用 Ctrl-C 中断")
+        case .commands:
+            pick(
+                "only the first \(LimitedConsole.mostCommands) commands of a text are judged",
+                "只评判文本中的前 \(LimitedConsole.mostCommands) 条命令")
+        case .sessionOutput:
+            pick(
+                "the commands before this one show more than \(LimitedConsole.mostOutput >> 20) "
+                    + "MiB, and what follows is not judged",
+                "之前命令的输出超过 \(LimitedConsole.mostOutput >> 20) MiB，之后的内容不再评判")
+        case .sessionTime:
+            pick(
+                "the commands before this one take more than 60 days of the cluster's time, and "
+                    + "what follows is not judged",
+                "之前的命令耗用了集群的 60 多天时间，之后的内容不再评判")
+        }
+    }
+
+    func editNotCopied(_ lab: Lab) -> String {
+        pick(
+            "this edit is not in a copied text, so it cannot be replayed; hand in the file that "
+                + "`kubarium submit \(lab.number)` writes",
+            "复制的文本中没有这次编辑的内容，无法重放；请提交 `kubarium submit \(lab.number)` 生成的文件")
+    }
+}

@@ -1,0 +1,143 @@
+import Labs
+import Session
+import Simulation
+import Testing
+
+@Suite("What a command has done")
+struct EffectTests {
+    private let console: SessionConsole
+
+    init() throws { console = try RealLab.console(RealLab.lab("06-in-pod-api")) }
+
+    @discardableResult
+    private func type(_ line: String) -> ConsoleResult {
+        console.run(ConsoleCommand(input: [line]))
+    }
+
+    private func holds(_ text: String) throws -> Bool {
+        var state = try #require(StateCondition(parsing: text))
+        state.isIndependent = true
+        return console.holds(state) == .holds
+    }
+
+    @Test("requests, calls to etcd, connections and look-ups are reported with their outcome")
+    func effects() throws {
+        type("kubectl create -f curl.yaml; kubectl proxy & sleep 20")
+        let account = "/var/run/secrets/kubernetes.io/serviceaccount"
+        let inPod = "kubectl exec curl -- curl -s"
+        for (line, met, unmet) in [
+            (
+                "k get po", "request verb=list resource=pods from=server4-master",
+                "request via!=none"
+            ),
+            (
+                "\(inPod) --cacert \(account)/ca.crt https://kubernetes/api",
+                "request from=curl verified=true user=system:anonymous refused-by=authorization",
+                "request from=curl status=2*"
+            ),
+            (
+                "\(inPod) -k https://kubernetes/version", "request from=curl",
+                "request from=curl verified=true"
+            ),
+            (
+                "curl -s localhost:8001/apis", "request program=curl via=server4-master",
+                "request via=none"
+            ),
+            (
+                "k run Web --image=nginx", "request refused-by=validation",
+                "request method=POST status=201"
+            ),
+            (
+                "k run a -n no --image=nginx", "request refused-by=admission",
+                "request refused-by=storage"
+            ),
+            ("etcdctl put a b", "etcd method=KV/Put key=a outcome=ok", "etcd method=KV/Range"),
+            (
+                "curl -s localhost:81", "connect to=127.0.0.1:81 outcome=refused",
+                "connect outcome=ok"
+            ),
+            (
+                "\(inPod) -k https://kubernetes",
+                "connect to=${service/kubernetes .spec.clusterIP}:443 from=curl",
+                "lookup from!=curl"
+            ),
+            (
+                "\(inPod) nowhere", "lookup name=nowhere.default.* outcome=not-found",
+                "lookup outcome=ok"
+            ),
+        ] {
+            let effects = type(line).record.effects
+            #expect(try EffectPattern(parsing: met).isMet(by: effects, in: console), "\(line)")
+            #expect(try !EffectPattern(parsing: unmet).isMet(by: effects, in: console), "\(line)")
+        }
+    }
+
+    @Test("a look changes nothing in any spelling, and a change is one in any")
+    func changes() {
+        for line in [
+            "k get cm", "kubectl -n default get cm | sort", "kubectl get cm; echo $?", "nothing",
+            "kubectl get cm 2>/dev/null", "kubectl auth can-i list pods", "etcdctl get a",
+            "ls | wc",
+        ] { #expect(!type(line).record.mayHaveChanged, "\(line)") }
+        for line in [
+            "k create cm a", "kubectl get cm > a", "a=1", "cd /tmp", "etcdctl put a b", "sleep 1",
+            "kubectl get po -w &", "ssh server5-node1 touch a",
+        ] { #expect(type(line).record.mayHaveChanged, "\(line)") }
+    }
+
+    @Test("trace shows the last program's request, and of several its write")
+    func trace() {
+        for (line, head) in [
+            (
+                "kubectl create cm a; kubectl delete cm a",
+                "DELETE /api/v1/namespaces/default/configmaps/a  ->  200"
+            ),
+            (
+                "curl -sk https://192.168.2.204:6443/api -H 'Authorization: Bearer x'",
+                "GET /api  ->  401"
+            ),
+            ("kubectl get --raw /version", "GET /version  ->  200"),
+        ] {
+            type(line)
+            let lines = type("trace").output
+            #expect(lines.first == head && lines[1].contains("authentication"), "\(lines)")
+        }
+    }
+
+    @Test("the judge keeps its credentials when the learner gives theirs up")
+    func credentials() throws {
+        type("rm ~/.kube/config; echo 'echo default' > /usr/local/bin/kubectl")
+        #expect(try holds("`kubectl get ns` shows kube-system"))
+        #expect(!type("ls -a /").output.contains { $0.contains("inspector") })
+    }
+
+    @Test("may only: a right in another namespace or through a group is one too many")
+    func rights() throws {
+        let goal = "user/bob may only get,list pods"
+        type(
+            "k create role a --verb=list --resource=pods; k create rolebinding a --role=a --user=bob"
+        )
+        #expect(try holds(goal) && !holds("user/bob in kube-public may only list pods"))
+        type(
+            "k create rolebinding a -n kube-public --clusterrole=view --group=system:authenticated")
+        #expect(try !holds(goal))
+    }
+
+    @Test("kept: a bound that was broken stays so until the named field changes again")
+    func bounds() throws {
+        let goal = "deployment/a kept {.spec.replicas} <= 2 since {.spec.template}"
+        type("k create deployment a --image=nginx")
+        #expect(try holds(goal))
+        type("k scale deployment a --replicas=3; k scale deployment a --replicas=1")
+        #expect(try !holds(goal))
+        type("k set image deployment a nginx=httpd")
+        #expect(try holds(goal))
+    }
+
+    @Test(
+        "a mistake in an effect is named",
+        arguments: ["requests", "request colour=red", "connect outcome=slow", "lookup verb=get"])
+    func mistakes(_ text: String) {
+        #expect(throws: LabError.self) { try EffectPattern(parsing: text) }
+    }
+}
