@@ -35,7 +35,8 @@ final class RouteLearner {
                     problems.append("\(text) was not said; \(place)")
                 }
             } else if line == "solve" || line.hasPrefix("solve ") {
-                let end = String(line.dropFirst(6))
+                // A route may begin in another lab.
+                let (end, lab) = (String(line.dropFirst(6)), labSession.progress.lab ?? lab)
                 if !end.isEmpty, !lab.steps.contains(where: { $0.name == end }) {
                     problems.append("\(line): the lab has no such step")
                 }
