@@ -97,6 +97,8 @@ def lay_out(page: Page, base: Path) -> Path:
 def run(example: Example, home: Path) -> tuple[int, list[str]]:
     """Returns the exit code and the printed lines. Of the caller's variables, only PATH reaches the command."""
     variables = {"PATH": f"{home.parent / 'bin'}:{os.environ['PATH']}", "HOME": str(home), "LANG": "C.UTF-8"}
+    # `kubarium restore` also lists the trash in the folder for temporary files.
+    variables["TMPDIR"] = str(home.parent)
     with subprocess.Popen(
         ["bash", "-c", example.command],
         cwd=home,
