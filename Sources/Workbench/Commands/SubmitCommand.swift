@@ -54,6 +54,7 @@ struct SubmitCommand: ParsableCommand {
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
         if chosen != found.seed { notes.append(texts.gradedWithSeed(chosen)) }
         if seeds.count > 1 { notes.append(texts.otherSeeds(seeds.filter { $0 != chosen })) }
+        if file == nil { notes.append(texts.nameTheProof(found)) }
         print(texts.handIn(output.path))
         // What goes to a device is read by a program, which expects nothing more than it ever got.
         for note in notes { output.isStream ? StandardError.write(note + "\n") : print(note) }

@@ -29,6 +29,14 @@ extension Texts {
             "\(file) keeps the proof of lab \(lab); for another lab, use kubarium submit",
             "\(file) 保留实验 \(lab) 的证明；其他实验请使用 kubarium submit")
     }
+    /// For a proof under its default name, from which `grade` cannot tell the learner.
+    package func nameTheProof(_ lab: Lab) -> String {
+        let example = "\(lab.name.prefix { $0.isNumber })-ann.proof"
+        return pick(
+            "the file's name does not say whose it is; add your name, as in \(example)",
+            "文件名里没有你的名字；请加上，例如 \(example)")
+    }
+
     package func teacherSees(_ handIn: HandIn) -> String {
         let points = points(handIn.points, of: handIn.lab.points)
         return pick("your teacher will see: \(points)", "老师将看到：\(points)")
