@@ -1,5 +1,5 @@
 #!/bin/bash
-# Plays the routes of Tests/LabsTests/routes with a person's pauses, and verifies the screen and the
+# Plays the routes of Tests/LabsTests/routes with a person's pauses and spellings, and verifies the screen and the
 # proof of each. Prints the verdicts of those that fail; all of them are correct homework.
 #
 #   Scripts/homework.sh KUBARIUM [FOLDER]     FOLDER keeps the files
@@ -17,7 +17,8 @@ routes=()
 for lab in $(tr , ' ' <<<"${LABS:-$(ls Tests/LabsTests/routes)}"); do
     routes+=(Tests/LabsTests/routes/"$lab"*)
 done
-"$kubarium" check --homework "$folder" --pause "${PAUSE:-20}" --seed "${SEED:-1}" "${routes[@]}"
+"$kubarium" check --rewrite --seed "${SEED:-1}" "${routes[@]}"
+"$kubarium" check --rewrite --homework "$folder" --pause "${PAUSE:-20}" --seed "${SEED:-1}" "${routes[@]}"
 
 verify() {
     local name=${1##*/} verdict

@@ -12,7 +12,9 @@ struct TidyTests {
         var path: String
         var lines: [String]
 
-        var isWorkbench: Bool { path.hasPrefix("Sources/Workbench/") }
+        var isWorkbench: Bool {
+            ["Sources/Workbench/", "Sources/Teaching/"].contains(where: path.hasPrefix)
+        }
         var isSimulation: Bool { path.hasPrefix("Sources/Machinery/Simulation/") }
     }
 
@@ -75,9 +77,11 @@ struct TidyTests {
 
     @Test("the modules that go on after a fork use Locked, not Mutex")
     func locksAfterFork() throws {
-        let modules = ["Cluster", "Commands", "Labs", "REPL", "Session", "UserFiles"]
+        let modules = ["Cluster", "Commands", "REPL", "Session", "UserFiles"]
         for source in try Self.sources()
-        where modules.contains(where: { source.path.hasPrefix("Sources/Workbench/\($0)/") }) {
+        where source.path.hasPrefix("Sources/Teaching/")
+            || modules.contains(where: { source.path.hasPrefix("Sources/Workbench/\($0)/") })
+        {
             #expect(!source.lines.contains { Self.code($0).contains("Mutex") }, "\(source.path)")
         }
     }
