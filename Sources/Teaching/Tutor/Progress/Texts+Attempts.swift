@@ -1,4 +1,4 @@
-import Labs
+package import Labs
 import Session
 
 /// The messages about saved work: attempts, handing in, and the lab's files in a workspace.
