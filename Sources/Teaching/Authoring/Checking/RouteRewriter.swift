@@ -45,7 +45,8 @@ struct RouteRewriter {
         }
         if once(in: 2) { line = "k" + line.dropFirst("kubectl".count) }
         switch Int.random(in: 0..<4, using: &random) {
-        case 0: return line + "; echo $?"
+        // An output may end without a newline.
+        case 0: return line + "; echo \" $?\""
         case 1: return line + " | cat"
         case 2 where isLook: return "OUT=$(\(line)); echo \"$OUT\""
         default: return line
