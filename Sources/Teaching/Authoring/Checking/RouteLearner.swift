@@ -207,10 +207,6 @@ final class RouteLearner {
         session.advance(
             until: { terminal.isWaiting || terminal.hasEnded }, limit: Session.Defaults.commandLimit
         )
-        if !terminal.isWaiting, !terminal.hasEnded {
-            labSession.type(.interrupt, at: name)
-            session.advance(until: { terminal.isWaiting }, limit: Session.Defaults.interruptLimit)
-        }
         labSession.finished(at: name)
     }
 
