@@ -23,9 +23,13 @@ enum SystemPrograms {
     static let tools = NodePrograms.portable + [("helm", HelmProgram())]
 
     /// What both hosts and containers can run.
-    static let common = (tools + DatabasePrograms.all).reduce(into: StandardPrograms.catalog) {
-        $0[$1.0] = $1.1
-    }
+    static let common = {
+        var catalog = StandardPrograms.catalog
+        for (name, program) in tools + DatabasePrograms.all { catalog[name] = program }
+        catalog.declare(.looks, ["kubectl"])
+        catalog.declare(.text, ["jq"])
+        return catalog
+    }()
 
     /// What containers can run: the standard programs and the components of `cluster`.
     static func catalog(of cluster: Cluster) -> ProgramCatalog {
@@ -42,8 +46,6 @@ enum SystemPrograms {
             }
         }
         catalog["kubectl"] = KubectlProgram(cluster: cluster)
-        catalog.declare(.looks, ["kubectl"])
-        catalog.declare(.text, ["jq"])
         return catalog
     }
 
