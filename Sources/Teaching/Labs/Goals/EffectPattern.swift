@@ -29,7 +29,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .etcd: [.method, .key, .endpoint, .outcome]
                 case .connect: [.to, .outcome]
                 case .lookup: [.name, .outcome]
-                case .run: []
+                case .run: [.arguments]
                 }
             return own + [.from, .program]
         }
@@ -37,7 +37,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
 
     private enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
-        case verified, key, endpoint, outcome, to
+        case verified, key, endpoint, outcome, to, arguments
         case refusedBy = "refused-by"
 
         /// All that the field can be; nil if it is free.
@@ -130,7 +130,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 (.connect, [.to: to, .outcome: outcome.rawValue])
             case .lookup(let name, let outcome):
                 (.lookup, [.name: name, .outcome: outcome.rawValue])
-            case .run: (.run, [:])
+            case .run(let run):
+                (.run, [.arguments: run.arguments.dropFirst().joined(separator: " ")])
             case .change: (nil, [:])
             }
         return (
