@@ -77,7 +77,7 @@ struct EffectTests {
         for line in [
             "k get cm", "kubectl -n default get cm | sort", "kubectl get cm; echo $?", "nothing",
             "kubectl get cm 2>/dev/null", "kubectl auth can-i list pods", "etcdctl get a",
-            "ls | wc",
+            "ls | wc", "jq -n 1",
         ] { #expect(!type(line).record.mayHaveChanged, "\(line)") }
         for line in [
             "k create cm a", "kubectl get cm > a", "a=1", "cd /tmp", "etcdctl put a b", "sleep 1",
@@ -102,6 +102,20 @@ struct EffectTests {
             let lines = type("trace").output
             #expect(lines.first == head && lines[1].contains("authentication"), "\(lines)")
         }
+    }
+
+    @Test("trace, why and clock work in a container's shell, as a line of their own")
+    func containerWords() throws {
+        type("kubectl create -f curl.yaml; sleep 20")
+        type("kubectl exec -it curl -- sh")
+        type("curl -sk https://kubernetes/api")
+        #expect(type("trace").output.first?.hasPrefix("GET /api  ->  403") == true)
+        #expect(type("why pod/curl").output.contains { $0.contains("kubelet") })
+        let before = console.session.simulation.now
+        type("clock advance 5m")
+        #expect(console.session.simulation.now >= before.advanced(by: .seconds(300)))
+        #expect(type("trace; hostname").output == ["sh: trace: not found", "curl"])
+        #expect(type("hostname").output == ["curl"])
     }
 
     @Test("the judge keeps its credentials when the learner gives theirs up")

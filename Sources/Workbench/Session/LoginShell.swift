@@ -12,7 +12,11 @@ struct LoginShell: Program {
     func run(_ process: Process) async -> Int32 {
         let session = ShellSession(process: process, dialect: .bash)
         let leave = session.sit(at: terminal)
-        defer { leave() }
+        terminal.containerWords = ContainerWords(login: process, control: control)
+        defer {
+            leave()
+            terminal.containerWords = nil
+        }
         await session.source("/etc/profile")
         await session.source(process.machine.user.home + "/.bashrc")
         while session.exitStatus == nil, !Task.isCancelled {

@@ -18,6 +18,7 @@ package final class SessionControl: Sendable {
         var skipsUntil: SimulatedInstant?
         var isStepping = false
         var holdsReconciles = false
+        var hasContainerWords = true
     }
 
     private let simulation: Simulation
@@ -43,6 +44,12 @@ package final class SessionControl: Sendable {
             state.value.holdsReconciles = newValue
             updateGate()
         }
+    }
+
+    /// Whether `ContainerWords` work. They do not in sessions of releases 1 and 2.
+    package var hasContainerWords: Bool {
+        get { state.value.hasContainerWords }
+        set { state.value.hasContainerWords = newValue }
     }
 
     /// Whether `step` is running.

@@ -52,6 +52,7 @@ package final class SessionTerminal: ShellSeat, Sendable {
         var hasEnded = false
         var editorText: [String]?
         var shell: ShellSession?
+        var containerWords: ContainerWords?
         var onShown: (@Sendable (Shown) -> Void)?
     }
     /// Empty for the first terminal.
@@ -88,6 +89,15 @@ package final class SessionTerminal: ShellSeat, Sendable {
     }
 
     package func readLine(prompt: String) async throws(TerminalReadError) -> String? {
+        while let line = try await nextLine(prompt: prompt) {
+            guard reader == .shellElsewhere, let shell,
+                await containerWords?.run(line, typedIn: shell, at: self) == true
+            else { return line }
+        }
+        return nil
+    }
+
+    private func nextLine(prompt: String) async throws(TerminalReadError) -> String? {
         if simulation.isShutDown { throw .cancelled }
         // The prompt of a continuation line stays as it is: that is how transcripts know it.
         let isPlain = name.isEmpty || prompt.isEmpty || prompt == "> "
@@ -137,6 +147,12 @@ package final class SessionTerminal: ShellSeat, Sendable {
             state.value.shell = newValue
             state.value.masterFiles = state.value.masterFiles ?? newValue?.process.files
         }
+    }
+
+    /// Set while the login shell lives.
+    var containerWords: ContainerWords? {
+        get { state.value.containerWords }
+        set { state.value.containerWords = newValue }
     }
 
     /// Who reads the next line, whatever the prompt looks like.

@@ -12,6 +12,8 @@ struct ErrorReader {
 
     /// Later errors are not read: few are shown, and each may parse the whole manifest.
     private static let mostReasons = 12
+    /// How much of the server's text is repeated. **Unit**: characters.
+    private static let longestCause = 320
 
     init(_ attempt: Attempt) { self.attempt = attempt }
 
@@ -103,6 +105,7 @@ struct ErrorReader {
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
             if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
+            if isInside, ContainerWords.names.contains(word) { return .wordNotAlone(word) }
             if isInside, word == "bash" { return .notInImage(word) }
             return .unknownCommand(word, near: nearest(word, Self.programs))
         }
@@ -181,6 +184,16 @@ struct ErrorReader {
             let name = between(line, "Pod \"", "\" is invalid")
         {
             return .immutablePod(name, namespace: attempt.namespace)
+        }
+        if line.hasSuffix(": field is immutable"),
+            let (head, rest) = line.splitOnce("\" is invalid: "),
+            let (kind, name) = head.splitOnce(" \""), let (path, _) = rest.splitOnce(": ")
+        {
+            // `The Job "a"` from kubectl, `Job.batch "a"` from the server.
+            let kind = kind.split(separator: " ").last?.prefix { $0 != "." } ?? ""
+            return .immutableField(
+                String(path.trimmingPrefix("[")), kind: String(kind), name: name,
+                namespace: attempt.namespace)
         }
         if let rest = between(line, "Error from server (NotFound): ", "")
             ?? between(line, "error: error from server (NotFound): ", "")
@@ -262,8 +275,10 @@ struct ErrorReader {
         }
         guard let (_, rest) = line.splitOnce(" is invalid: ") else { return [] }
         guard let (path, why) = rest.splitOnce(": "), !path.contains(" ") else { return [] }
+        // The server quotes the whole value, which stands on the screen already.
+        let short = why.count > Self.longestCause ? "... " + why.suffix(Self.longestCause) : why
         return [
-            .manifestInvalid(file: file, line: lines.entry(path)?.line, path: path, why: why)
+            .manifestInvalid(file: file, line: lines.entry(path)?.line, path: path, why: short)
         ]
     }
 

@@ -8,6 +8,8 @@ package enum Reason: Hashable, Sendable {
     case unknownCommand(String, near: [String])
     /// One of Kubarium's own words, typed inside a container.
     case wordOfHost(String)
+    /// One of `ContainerWords` in a line that a container's shell has run.
+    case wordNotAlone(String)
     /// `?`, typed in the hope of help.
     case questionMark
     /// `kubarium`, typed at Kubarium's own prompt; `lab` is the lab that it was to open.
@@ -28,6 +30,8 @@ package enum Reason: Hashable, Sendable {
     case fileWithoutFlag(verb: String, file: String)
     /// A change to a part of a pod that cannot be changed.
     case immutablePod(String, namespace: String?)
+    /// A change to a field that is fixed when its object is created.
+    case immutableField(String, kind: String, name: String, namespace: String?)
     /// No command of kubectl has this name.
     case unknownVerb(String, near: [String])
     case unknownResource(String, near: [String])

@@ -16,6 +16,8 @@ extension Texts {
         case .unknownCommand(let word, let near): "there is no command \(word)" + meant(near)
         case .wordOfHost(let word):
             "\(word) works only at the master's prompt: Ctrl-D leaves the container"
+        case .wordNotAlone(let word):
+            "in a container, \(word) works only as a line of its own, without ; | > or $"
         case .questionMark:
             "at the master's prompt, help lists what you can type; in a lab, try task and hint"
         case .insideKubarium(let lab?):
@@ -39,6 +41,9 @@ extension Texts {
         case .immutablePod(let name, let namespace):
             "this part of a pod cannot be changed; delete the pod first, then create it again: "
                 + deletion("pod", name, namespace)
+        case .immutableField(let path, let kind, let name, let namespace):
+            "\(path) of a \(kind) cannot change; delete it first, then create it again: "
+                + deletion(kind.lowercased(), name, namespace)
         case .unknownVerb(let word, let near): "kubectl has no command \(word)" + meant(near)
         case .unknownResource(let word, let near):
             "the cluster has no kind of object called \(word)" + meant(near)
@@ -148,6 +153,7 @@ extension Texts {
         switch reason {
         case .unknownCommand(let word, let near): "没有 \(word) 这个命令" + meant(near)
         case .wordOfHost(let word): "\(word) 只能在主节点的提示符下使用：按 Ctrl-D 离开容器"
+        case .wordNotAlone(let word): "在容器里，\(word) 必须单独成行，不能带 ; | > 或 $"
         case .questionMark: "在主节点的提示符下，help 列出可用的命令；在实验里可以输入 task 和 hint"
         case .insideKubarium(let lab?): "你已经在 Kubarium 里了；要打开这个实验，请输入：lab \(lab)"
         case .insideKubarium(nil): "你已经在 Kubarium 里了：help 列出可用的命令，exit 回到你自己的 shell"
@@ -162,6 +168,8 @@ extension Texts {
         case .fileWithoutFlag(let verb, let file): "文件名前面要写 -f：kubectl \(verb) -f \(file)"
         case .immutablePod(let name, let namespace):
             "Pod 的这一部分不能修改；请先删除 Pod，再重新创建：" + deletion("pod", name, namespace)
+        case .immutableField(let path, let kind, let name, let namespace):
+            "\(kind) 的 \(path) 不能修改；请先删除，再重新创建：" + deletion(kind.lowercased(), name, namespace)
         case .unknownVerb(let word, let near): "kubectl 没有 \(word) 这个子命令" + meant(near)
         case .unknownResource(let word, let near): "集群里没有名为 \(word) 的资源类型" + meant(near)
         case .unknownFlag(let flag): "该命令没有选项 \(flag)；用 --help 查看可用选项"

@@ -1,0 +1,32 @@
+import Machine
+import Userland
+
+/// Lets a learner use the session's own programs from a shell in a container, whose image lacks them.
+///
+/// Only a line of plain words is taken, since the rest of a longer line would run on the master, too.
+package struct ContainerWords: Sendable {
+    package static let names: Set<String> = ["clock", "step", "terminal", "trace", "why"]
+
+    /// The master's login shell.
+    let login: Process
+    let control: SessionControl
+
+    /// Runs `line` on the master if it is meant for one of the programs. Returns false if it is left
+    /// to `shell`.
+    func run(_ line: String, typedIn shell: ShellSession, at terminal: SessionTerminal) async
+        -> Bool
+    {
+        guard control.hasContainerWords, !shell.wantsMore,
+            let name = line.split(separator: " ").first.map(String.init), Self.names.contains(name),
+            line.allSatisfy({ $0.isLetter || $0.isNumber || " -_./=:".contains($0) }),
+            !(shell.value("PATH") ?? "").split(separator: ":").contains(where: {
+                shell.process.files.exists("\($0)/\(name)")
+            })
+        else { return false }
+        _ = await control.run {
+            await ShellSession(process: login, dialect: .bash)
+                .runInterruptibly(line: line, terminal: terminal)
+        }
+        return true
+    }
+}
