@@ -191,8 +191,7 @@ struct LabSessionTests {
         #expect(bench.type("ls b").contains("No such file"))
         bench.type("exit")
         #expect(bench.type("undo").contains("taken back (4): kubectl exec -it web -- sh"))
-        #expect(bench.type("undo").contains("taken back (1): kubectl wait"))
-        #expect(bench.type("undo").contains("taken back (1): kubectl run"))
+        #expect(bench.type("undo").contains("taken back (2): kubectl run"))
         #expect(bench.type("kubectl get pod").contains("No resources found"))
     }
 
@@ -234,7 +233,7 @@ struct LabSessionTests {
         // The conditions of hints are evaluated again.
         #expect(bench.type("hint", "hint").contains("Nearly everything."))
         let done = bench.type("kubectl create configmap prices --from-literal=price=12")
-        #expect(done.contains("step price done (1 of 3)\n## Between."))
+        #expect(done.contains(/step price done \(1 of 3\)\n## stamp .*\n## Between\./))
         #expect(bench.work("kept") == nil)
         bench.type("echo x > kept")
         #expect(bench.work("kept") == "x\n")
@@ -299,7 +298,7 @@ struct LabSessionTests {
         #expect(solution.contains("not get its 4 points"))
         #expect(solution.contains("##   > 12\n"))
         // Taking back does not make it unseen.
-        #expect(bench.type("true", "undo", "progress").contains("open, solution seen 0/4"))
+        #expect(bench.type("a=1", "undo", "progress").contains("open, solution seen 0/4"))
         let skipped = bench.type("skip")
         #expect(skipped.contains("]$ cat > prices.txt <<EOF\n> 12\n> EOF\n"))
         #expect(skipped.contains("step price done"))

@@ -170,7 +170,7 @@ struct LintTests {
         #expect(found.count == 1)
         #expect(
             found.first == "labs/90-prices/lab.md:21: at seed 3: not met yet: "
-                + "configmap/prices has {.data.tea} = 13", "\(found)")
+                + "configmap/prices still has {.data.tea} = 13", "\(found)")
         let broken = try ExampleLab(changing: "shop.yaml", "kind: ConfigMap", to: "kind: ConfigMop")
         let messages = try broken.findings().map(\.description)
         #expect(

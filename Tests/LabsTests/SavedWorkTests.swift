@@ -12,6 +12,27 @@ import UserFiles
 
 @Suite("Attempts, proofs and the workspace")
 struct SavedWorkTests {
+    @Test("what the cluster wrote into a file still counts as a fact after the learner's edit")
+    func editedFile() throws {
+        let desk = try Desk()
+        let lab = try RealLab.lab("21-optimistic-locking")
+        let labSession = try LabSession(
+            desk.workbench, recording: SessionRecording(seed: lab.seed),
+            workspace: Workspace(path: desk.work, trash: desk.trash), known: lab)
+        let window = Desk.Window(labSession)
+        _ = labSession.open(lab)
+        window.type("kubectl create cm shop --from-literal=price=9 -o yaml > shop.yaml")
+        let saved = try #require(desk.files["shop.yaml"])
+        for price in ["\"123\"", "\"10\""] {
+            try desk.put(saved.replacing("\"9\"", with: price), "shop.yaml")
+            window.type("true")
+        }
+        let shown = window.type("kubectl replace -f shop.yaml", "kubectl get cm shop -o yaml")
+        #expect(shown.contains("step version done"))
+        let points = verdict(ofProof: labSession.proof.rendered, in: lab, desk.workbench).points
+        #expect(points == labSession.progress.book.points(of: lab))
+    }
+
     private let desk: Desk
     private let lab: Lab
 

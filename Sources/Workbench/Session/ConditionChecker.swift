@@ -78,7 +78,9 @@ struct ConditionChecker: Sendable {
             return broken.map { .differs("\(name) had \(path) = \($0)") } ?? .holds
         case .has(let path, let value):
             let found = Self.text(at: path, in: object)
-            return found == value ? .holds : .differs("\(name) has \(path) = \(found)")
+            if found == value { return .holds }
+            return .differs(
+                found.isEmpty ? "\(name) has no \(path)" : "\(name) still has \(path) = \(found)")
         case .isInState("Running"):
             let phase = object["status"]["phase"].string ?? "unknown"
             guard phase == "Running" else { return .differs("\(name) is \(phase)") }

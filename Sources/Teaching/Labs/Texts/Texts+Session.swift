@@ -66,6 +66,11 @@ extension Texts {
         pick("open that address, then press Enter", "请打开上面的地址，然后按回车")
     }
 
+    package func noStamp(_ lab: Lab) -> String {
+        pick(
+            "this step was too long for a stamp; in place of this screen, hand in the file that `kubarium submit \(lab.number)` writes",
+            "这一步太长，无法生成 stamp；请提交 `kubarium submit \(lab.number)` 生成的文件，不要提交屏幕内容")
+    }
     package var kubectlInContainer: String {
         pick(
             "this shell runs in a container, which has no kubectl; exit leads back",

@@ -153,6 +153,7 @@ package final class LabSession {
     /// Gives `entries` to the session without showing anything.
     package func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
         session.control.holdsReconciles = state.plan.release > 1
+        session.control.hasContainerWords = state.plan.release > 2
         isReplaying = true
         hidden = HiddenOutput()
         session.replay(entries, until: end) { entry in track(entry.input, at: entry.terminal) }
@@ -349,20 +350,25 @@ package final class LabSession {
     private func takeWritten() -> [String] {
         let entries = session.inputLog[min(state.toldEntries, session.inputLog.count)...]
         state.toldEntries = session.inputLog.count
-        let edited = entries.compactMap { entry -> [UInt8]? in
+        var edits: [FileEdit] = []
+        var opened = session.editor.openedFiles[...]
+        for entry in entries.reversed() {
             switch entry.input {
-            case .editor(let bytes), .file(_, let bytes): bytes
-            default: nil
+            case .editor(let saved):
+                edits.append(FileEdit(from: opened.popLast()?.contents ?? [], to: saved ?? []))
+            case .file(_, let bytes): edits.append(FileEdit(from: [], to: bytes ?? []))
+            default: break
             }
         }
-        return (edited + session.home.takeNewlyRead()).map { String(decoding: $0, as: UTF8.self) }
+        return (edits + session.home.takeNewlyRead()).map(\.writtenText)
     }
 
     /// Says `news`. If a step has ended, the stamp follows the line that says so.
     func sayWithStamp(_ news: String) {
         let done = progress.stepIndex
         guard let lab = progress.lab, done > state.stamper.steps else { return say(news) }
-        let stamp = state.stamper.next(lab, in: session, plan: state.plan, progress: progress)
+        let stamp = state.stamper.next(
+            lab, in: session, plan: state.plan, progress: progress, texts)
         // A seat hands in by itself, and a kept cluster cannot be replayed.
         guard let stamp, seat == nil, !state.storage.isKept else { return say(news) }
         let line = texts.stepDone(lab.steps[done - 1].name, done, of: lab.steps.count) + "\n"

@@ -16,11 +16,14 @@ struct Stamper {
     /// Comparing longer files takes too long. **Unit**: lines.
     private static let longestFile = 3000
 
-    /// The line of the stamp for all that has come in since the last one; nil if it is too long.
+    /// The line of the stamp for all that has come in since the last one. For the first stamp that
+    /// is too long it is a line that says so, and nil from then on.
     mutating func next(
-        _ lab: Lab, in session: LearnerSession, plan: SessionRecording, progress: LabProgress
+        _ lab: Lab, in session: LearnerSession, plan: SessionRecording, progress: LabProgress,
+        _ texts: Texts
     ) -> String? {
         steps = progress.stepIndex
+        if isBroken { return nil }
         let spent = lab.steps.indices.filter {
             progress.spent.contains("\(lab.name)/\(lab.steps[$0].name)")
         }
@@ -35,7 +38,7 @@ struct Stamper {
         let text = stamp.text(after: &link)
         self.link = link
         isBroken = isBroken || text.utf8.count > Self.longest
-        return isBroken ? nil : text
+        return isBroken ? "## \(texts.noStamp(lab))\n" : text
     }
 
     private mutating func input(_ input: SessionInput, _ editor: SessionEditor) -> Stamp.Input? {

@@ -11,7 +11,9 @@ package final class HomeRecord {
     private var fresh: Set<FileOperation> = []
     private var entryCount = 0
     /// The outside files that no program has read yet, by inode number.
-    private var unread: [UInt64: [UInt8]] = [:]
+    private var unread: [UInt64: FileEdit] = [:]
+    /// For each path, its newest outside file, and the last content there that a program knew.
+    private var newest: [String: (inode: UInt64, known: [UInt8])] = [:]
     /// The paths that were given as `OutsideFile.unread`.
     private var placeholders: Set<String> = []
 
@@ -63,13 +65,23 @@ package final class HomeRecord {
     /// Puts a file of the workspace into the home. One that does not fit there is left out.
     func take(_ file: OutsideFile, at path: String, _ instant: SimulatedInstant) {
         let inode = Self.inode(path, instant)
-        if case .file(let contents, _) = file { unread[inode] = contents }
+        var known = contents(of: String(path.dropFirst(Workspace.home.count + 1))) ?? []
+        // A proof lacks the content of a file that nobody has read, so that must not count.
+        if let last = newest[path],
+            unread[last.inode]?.new == known || journal.unrecorded({ files.isUnread(path) })
+        {
+            known = last.known
+        }
+        newest[path] = (inode, known)
+        if case .file(let contents, _) = file {
+            unread[inode] = FileEdit(from: known, to: contents)
+        }
         if case .unread = file { placeholders.insert(path) }
         try? files.take(file, at: path, inode: inode)
     }
 
-    /// The contents of the outside files that programs have begun to read since the last call.
-    package func takeNewlyRead() -> [[UInt8]] {
+    /// The outside files that programs have begun to read since the last call.
+    package func takeNewlyRead() -> [FileEdit] {
         journal.takeNewlyRead().compactMap { unread.removeValue(forKey: $0) }
     }
 
