@@ -1,3 +1,5 @@
+import ScreenImport
+
 @testable import Grading
 import API
 import Encoding
@@ -14,13 +16,12 @@ struct GradingTests {
         let judge = SubmissionJudge(try SampleLab.lab(), texts: Texts(.english))
         switch judge.strict(text, on: ScriptedConsole(truth)) {
         case .decided(let verdict): return verdict
-        case .failed(let finding, let step):
+        case .failed(let fault):
             // As between two processes.
-            let answer = StrictAnswer(StrictAnswer.failed(finding, step: step).bytes)
-            guard case .failed(let read, let place)? = answer else { throw Unreadable() }
-            #expect(read == finding)
-            let verdict = judge.partial(
-                text, first: read, step: place, on: ScriptedConsole(truth))
+            let answer = StrictAnswer(StrictAnswer.failed(fault).bytes)
+            guard case .failed(let read)? = answer else { throw Unreadable() }
+            #expect(read.finding == fault.finding)
+            let verdict = judge.partial(text, after: read, on: ScriptedConsole(truth))
             #expect(Verdict(verdict.json) == verdict)
             return verdict
         }

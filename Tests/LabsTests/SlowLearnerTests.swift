@@ -62,13 +62,18 @@ struct SlowLearnerTests {
         return judge.judge(text)
     }
 
-    @Test("the lab's solution passes, as a copied screen and as a proof", arguments: RealLab.chosen)
+    @Test(
+        "the lab's solution passes, as a proof and as a screen, with and without the use of its stamps",
+        arguments: RealLab.chosen)
     func solution(_ name: String) throws {
         let lab = try RealLab.lab(name)
         let (screen, proof) = try session(of: lab)
         #expect(try judge(screen, lab) == nil)
         let workbench = LabWorkbench(library: nil, texts: Self.texts)
-        #expect(try ProofJudge(lab, workbench).judge(proof).finding == nil)
+        for text in [proof, screen] {
+            let judgement = try #require(try ProofJudge(lab, workbench).judgeIfExact(text))
+            #expect(judgement.finding == nil)
+        }
     }
 
     @Test("a changed line costs its own step, and none of those that need time")
@@ -76,10 +81,10 @@ struct SlowLearnerTests {
         let lab = try RealLab.lab("25-static-pods")
         let text = try session(of: lab).screen.replacing("is a directory", with: "is a file")
         let judge = SubmissionJudge(lab, texts: Self.texts)
-        guard case .failed(let finding, let step) = judge.strict(text, on: try RealLab.console(lab))
+        guard case .failed(let fault) = judge.strict(text, on: try RealLab.console(lab))
         else { return #expect(Bool(false), "the changed text passes") }
-        #expect(finding.message.contains("kubarium submit 25"))
-        let verdict = judge.partial(text, first: finding, step: step, on: try RealLab.console(lab))
+        #expect(fault.finding.message.contains("kubarium submit 25"))
+        let verdict = judge.partial(text, after: fault, on: try RealLab.console(lab))
         #expect(verdict.steps.filter { $0.reason != nil }.map(\.name) == ["refused"])
     }
 

@@ -36,11 +36,12 @@ package struct FileJudge {
     /// **Throws** if no cluster can be made.
     package func judge(_ text: String) throws(ClusterError) -> Outcome {
         if text.utf8.count > SubmissionReader.mostBytes {
-            return failure(texts.refused(.large(bytes: text.utf8.count)))
+            let reason = texts.refused(.large(bytes: text.utf8.count))
+            return Outcome(finding: Finding(line: 1, message: reason, next: nil))
         }
         switch inCopy({ work(text) }) {
         case .decided(let verdict): return Outcome(points: verdict.points, note: verdict.reason)
-        case .failed(let finding, _): return Outcome(finding: finding)
+        case .failed(let fault): return Outcome(finding: fault.finding)
         }
     }
 
@@ -55,7 +56,7 @@ package struct FileJudge {
             )
         {
         case .decided(let verdict): verdict
-        case .failed(let finding, _): judge.broken(finding.message)
+        case .failed(let fault): judge.broken(fault.finding.message)
         }
     }
 
@@ -65,16 +66,14 @@ package struct FileJudge {
         ForkPool(limits: limits, width: 1).run(
             1, work: { _ in work().bytes }, finished: { answer = $1 })
         return switch answer {
-        case .late: .failed(finding(texts.tooMuch), step: 0)
-        case .crashed(let signal): .failed(finding(texts.crashed(signal)), step: 0)
-        case .bytes(let bytes): StrictAnswer(bytes) ?? .failed(finding(texts.crashed(0)), step: 0)
+        case .late: failed(texts.tooMuch)
+        case .crashed(let signal): failed(texts.crashed(signal))
+        case .bytes(let bytes): StrictAnswer(bytes) ?? failed(texts.crashed(0))
         }
     }
 
-    private func failure(_ message: String) -> Outcome { Outcome(finding: finding(message)) }
-
-    private func finding(_ message: String) -> Finding {
-        Finding(line: 1, message: message, next: nil)
+    private func failed(_ message: String, line: Int = 1) -> StrictAnswer {
+        .failed(.init(Finding(line: line, message: message, next: nil)))
     }
 
     /// In the copy.
@@ -82,15 +81,17 @@ package struct FileJudge {
         let judge = SubmissionJudge(lab, texts: texts)
         do {
             if let judgement = try ProofJudge(lab, workbench).judgeIfExact(text) {
-                return judgement.finding.map { .failed($0, step: 0) }
+                return judgement.finding.map { .failed(.init($0)) }
                     ?? .decided(judge.verdict(judgement))
             }
             let console = try UnstampedText.console(for: lab, workbench)
-            let answer = judge.strict(text, on: console)
-            guard case .decided(let verdict) = answer, let reason = verdict.reason else {
-                return StrictAnswer(answer)
+            let answer = judge.strict(text, on: console) {
+                try? UnstampedText.console(for: lab, workbench)
             }
-            return .failed(Finding(line: verdict.line ?? 1, message: reason, next: nil), step: 0)
-        } catch { return .failed(finding(error.description), step: 0) }
+            guard case .decided(let verdict) = answer, let reason = verdict.reason else {
+                return answer
+            }
+            return failed(reason, line: verdict.line ?? 1)
+        } catch { return failed(error.description) }
     }
 }

@@ -123,7 +123,7 @@ package struct Grader {
         var submission: Submission
         var path: String
         var position: Int
-        var failed: (Finding, step: Int)?
+        var fault: UnstampedText.Fault?
 
         init(_ submission: Submission, path: String, position: Int) {
             (self.submission, self.path, self.position) = (submission, path, position)
@@ -140,9 +140,9 @@ package struct Grader {
         carryOut(jobs, of: lab, judge, from: fresh) { job, answer in
             switch answer {
             case .decided(let verdict): note(job.position, verdict)
-            case .failed(let finding, let step):
+            case .failed(let fault):
                 var again = job
-                again.failed = (finding, step)
+                again.fault = fault
                 failed.append(again)
             }
         }
@@ -210,10 +210,12 @@ package struct Grader {
         do {
             console = try UnstampedText.console(for: own, workbench, in: fresh?.session)
         } catch { return .decided(judge.broken("\(error)")) }
-        guard let (finding, step) = job.failed else {
-            return StrictAnswer(judge.strict(text, on: console))
+        guard let fault = job.fault else {
+            return judge.strict(text, on: console) {
+                try? UnstampedText.console(for: own, workbench)
+            }
         }
-        return .decided(judge.partial(text, first: finding, step: step, on: console))
+        return .decided(judge.partial(text, after: fault, on: console))
     }
 
     private func seed(of learner: String, _ lab: Lab) -> UInt64 {

@@ -1,27 +1,25 @@
-import Labs
+package import Labs
+package import ScreenImport
 import API
 import Transcript
 
-/// The result from a forked process: a verdict, or the strict judge's finding.
-enum StrictAnswer {
+/// What the strict judge has found, as a forked process hands it back.
+package enum StrictAnswer: Sendable {
     case decided(Verdict)
-    case failed(Finding, step: Int)
-
-    init(_ strict: SubmissionJudge.Strict) {
-        switch strict {
-        case .decided(let verdict): self = .decided(verdict)
-        case .failed(let finding, let step): self = .failed(finding, step: step)
-        }
-    }
+    /// Something is wrong: judge step by step on a fresh console.
+    case failed(UnstampedText.Fault)
 
     var bytes: [UInt8] {
         switch self {
-        case .decided(let verdict): JSONWriter.compact(verdict.json)
-        case .failed(let finding, let step):
-            JSONWriter.compact(
+        case .decided(let verdict): return JSONWriter.compact(verdict.json)
+        case .failed(let fault):
+            let finding = fault.finding
+            return JSONWriter.compact(
                 .object(
                     Object([
-                        ("failed", .int(Int64(step))), ("line", .int(Int64(finding.line))),
+                        ("failed", .int(Int64(fault.step))),
+                        ("reread", .array(fault.reread.sorted().map { .int(Int64($0)) })),
+                        ("line", .int(Int64(finding.line))),
                         ("message", .string(finding.message)),
                         ("next", .optional(finding.next)),
                         ("place", .optional(finding.difference?.line)),
@@ -46,6 +44,7 @@ enum StrictAnswer {
             finding.difference = OutputPattern.Difference(
                 expected: json["expected"].string, found: json["found"].string, line: place)
         }
-        self = .failed(finding, step: step)
+        let reread = Set(json["reread"].array?.compactMap(\.int) ?? [])
+        self = .failed(UnstampedText.Fault(finding, step: step, reread: reread))
     }
 }

@@ -1,6 +1,6 @@
 package import Labs
 package import Tutor
-import ScreenImport
+package import ScreenImport
 import Cluster
 package import Session
 import Transcript
@@ -33,21 +33,16 @@ package struct SubmissionJudge {
         return Verdict(outcome, steps: steps, reason: reason, line: line)
     }
 
-    /// What the strict judge has found.
-    package enum Strict: Sendable {
-        case decided(Verdict)
-        /// Something is wrong in the step with this position: judge step by step on a fresh console.
-        case failed(Finding, step: Int)
-    }
-
-    /// Whether the text passes as a whole. **Order**: `console` is fresh.
-    package func strict(_ text: String, on console: any Console) -> Strict {
+    /// Whether the text passes as a whole. **Order**: `console` is fresh, and so is each `spare`.
+    package func strict(
+        _ text: String, on console: any Console, spare: () -> (any Console)? = { nil }
+    ) -> StrictAnswer {
         let unstamped: UnstampedText
         do { unstamped = try UnstampedText(text, of: lab, texts) } catch {
             return .decided(lostAll(.failed, error.message, line: error.line))
         }
-        let (finding, step, marks) = unstamped.judge(on: console)
-        return finding.map { .failed($0, step: step) } ?? .decided(passed(marks: marks))
+        let (fault, marks) = unstamped.judge(on: console, spare: spare)
+        return fault.map { .failed($0) } ?? .decided(passed(marks: marks))
     }
 
     /// Everything is done.
@@ -92,12 +87,15 @@ package struct SubmissionJudge {
 
     /// What each step is worth in a text that has not passed. **Order**: `console` is fresh.
     package func partial(
-        _ text: String, first: Finding, step: Int, on console: any Console
+        _ text: String, after fault: UnstampedText.Fault, on console: any Console
     ) -> Verdict {
-        guard let unstamped = try? UnstampedText(text, of: lab, texts), !lab.steps.isEmpty else {
+        let first = fault.finding
+        guard let unstamped = try? UnstampedText(text, of: lab, texts, reread: fault.reread),
+            !lab.steps.isEmpty
+        else {
             return lostAll(.failed, first.oneLine(texts), line: first.line)
         }
-        let (steps, marks) = unstamped.judgeSteps(first: first, lost: step, on: console)
+        let (steps, marks) = unstamped.judgeSteps(after: fault, on: console)
         return Verdict(
             .failed, steps: steps, reason: first.oneLine(texts),
             line: first.line > 1 ? first.line : nil,

@@ -62,6 +62,13 @@ struct OutputJudge {
             _ = run(line)
             return .own
         }
+        // In releases 1 and 2, a container's shell did not know these words.
+        if !command.prompt.isHost, let word = command.input.first.flatMap(PromptCommands.word),
+            ContainerWords.names.contains(word),
+            command.output.first?.hasSuffix("not found") == true
+        {
+            return .own
+        }
         ConsoleAligner(console).align(to: command.prompt)
         let standing = console.prompt(of: command.prompt.terminal)
         guard standing.trimmed == command.prompt.description.trimmed else {

@@ -10,6 +10,8 @@ package import Tutor
 package struct UnstampedText {
     private let lab: Lab
     private let texts: Texts
+    private let copied: String
+    private let reread: Set<Int>
     private let screen: CopiedScreen
     private let transcript: Transcript
 
@@ -19,10 +21,28 @@ package struct UnstampedText {
         package let message: String
     }
 
+    /// The first thing that is wrong in a text.
+    package struct Fault: Sendable {
+        package let finding: Finding
+        /// The place of the step that was open.
+        package let step: Int
+        /// The places of the broken rows whose second reading was the right one.
+        package let reread: Set<Int>
+
+        package init(_ finding: Finding, step: Int = 0, reread: Set<Int> = []) {
+            (self.finding, self.step, self.reread) = (finding, step, reread)
+        }
+    }
+
+    /// How many second readings are tried for one text; each costs a replay.
+    private static let mostReadings = 12
+
     /// **Throws** if the text has no prompt of the master, cannot be parsed or has no commands.
-    package init(_ copied: String, of lab: Lab, _ texts: Texts) throws(Unreadable) {
-        (self.lab, self.texts) = (lab, texts)
-        (screen, transcript) = try CopiedScreen.read(copied, of: lab, texts)
+    package init(_ copied: String, of lab: Lab, _ texts: Texts, reread: Set<Int> = [])
+        throws(Unreadable)
+    {
+        (self.lab, self.texts, self.copied, self.reread) = (lab, texts, copied, reread)
+        (screen, transcript) = try CopiedScreen.read(copied, of: lab, texts, reread: reread)
     }
 
     /// The console on which such a text is judged, in an `unused` session or in a new one.
@@ -42,24 +62,46 @@ package struct UnstampedText {
             })
     }
 
-    /// The first thing that is wrong, if any, and the step that was open then.
-    /// **Order**: `console` is fresh.
-    package func judge(on console: any Console) -> (finding: Finding?, step: Int, marks: [CopyMark])
-    {
-        var judge = Judge(lab, on: console, texts: texts)
-        let finding = judge.judge(transcript, window: screen.window)
-        return (finding, judge.stepIndex, judge.marks + [CopyMark(.text, screen.text)])
+    /// Judges the text on `console`. If a command with a doubtful row differs, the row's other reading
+    /// is tried on a `spare` console. **Order**: all consoles are fresh.
+    package func judge(on console: any Console, spare: () -> (any Console)?) -> (
+        fault: Fault?, marks: [CopyMark]
+    ) {
+        var (text, result) = (self, judgeOnce(on: console))
+        var tried: Set<Int> = []
+        while let fault = result.fault, tried.count < Self.mostReadings {
+            let rows = text.screen.rows(ofCommandAt: fault.finding.line)
+            guard let row = rows.doubtful.last(where: { !tried.contains($0) }) else { break }
+            tried.insert(row)
+            guard let other = try? Self(copied, of: lab, texts, reread: text.reread.union([row])),
+                let console = spare()
+            else { continue }
+            let second = other.judgeOnce(on: console)
+            if second.fault?.finding.line ?? .max > rows.all.upperBound {
+                (text, result) = (other, second)
+            }
+        }
+        return result
     }
 
-    /// What each step is worth after `judge` has found `first` in the step `lost`.
+    private func judgeOnce(on console: any Console) -> (fault: Fault?, marks: [CopyMark]) {
+        var judge = Judge(lab, on: console, texts: texts)
+        let finding = judge.judge(transcript, window: screen.window)
+        return (
+            finding.map { Fault($0, step: judge.stepIndex, reread: reread) },
+            judge.marks + [CopyMark(.text, screen.text)]
+        )
+    }
+
+    /// What each step is worth after `judge` has found `fault`.
     /// **Order**: `console` is fresh.
-    package func judgeSteps(first: Finding, lost: Int, on console: any Console) -> (
+    package func judgeSteps(after fault: Fault, on console: any Console) -> (
         steps: [StepVerdict], marks: [CopyMark]
     ) {
         var judge = PartialJudge(
             lab, commands: TakenBack.removed(from: transcript.commands), on: console, texts: texts,
             window: screen.window)
-        let steps = judge.judge(first: first, lost: lost)
+        let steps = judge.judge(first: fault.finding, lost: fault.step)
         return (steps, judge.marks + [CopyMark(.text, screen.text)])
     }
 }

@@ -10,7 +10,8 @@ import Transcript
 ///
 /// A row that fills the window goes on in the next, unless it ends a command of the lab. A row that
 /// is one column short may have lost a blank when it was copied, or may be complete: it is joined
-/// only if its words say so, or if the lab has such a command.
+/// only if its words say so, or if the lab has such a command. Either guess can be wrong for a command,
+/// so the judge may ask for the other reading of such a row.
 /// ```
 /// [root@server4-master ~]$ kubectl create configmap shop     joined: an option follows
 /// --from-literal=price=10
@@ -22,13 +23,16 @@ struct BrokenLines {
     let width: Int
     /// The command lines of the lab.
     let known: [String]
+    /// The places of the rows for which the guess is known to be wrong.
+    let reread: Set<Int>
 
     private enum Kind { case own, command, file, output }
 
     /// For each row that was joined, an empty line of Kubarium's own follows the typed text. So the
-    /// other lines keep their numbers.
-    func joined(_ rows: [String]) -> [String] {
+    /// other lines keep their numbers. `doubtful` are the places of the rows that have two readings.
+    func joined(_ rows: [String]) -> (lines: [String], doubtful: [Int]) {
         var lines: [String] = []
+        var doubtful: [Int] = []
         var rest = rows[...]
         var documentEnd: String?
         var (isInEditor, isInCommand) = (false, false)
@@ -46,8 +50,10 @@ struct BrokenLines {
                 first.hasPrefix("##") ? .own : isInFile ? .file : isInCommand ? .command : .output
             var (line, row) = (first, first)
             while let next = rest.first, !Self.isEnd(next, documentEnd),
-                let gap = gap(behind: row, of: line, before: next, kind)
+                let (gap, isLikely) = gap(behind: row, of: line, before: next, kind)
             {
+                if kind == .command { doubtful.append(rest.startIndex - 1) }
+                guard isLikely != reread.contains(rest.startIndex - 1) else { break }
                 line += gap + next
                 row = rest.removeFirst()
             }
@@ -59,23 +65,27 @@ struct BrokenLines {
                 documentEnd = nil
             }
         }
-        return lines + repeatElement(CopiedScreen.nothing, count: rows.count - lines.count)
+        lines += repeatElement(CopiedScreen.nothing, count: rows.count - lines.count)
+        return (lines, doubtful)
     }
 
-    /// What stood between `row`, the end of `line` so far, and `next`; nil if `next` is a new line.
+    /// What stood between `row`, the end of `line` so far, and `next`, if they are one line, and
+    /// whether that is the better guess. Nil if `next` is a new line.
     private func gap(
         behind row: String, of line: String, before next: String, _ kind: Kind
-    ) -> String? {
+    ) -> (text: String, isLikely: Bool)? {
         guard kind != .output, Prompt.split(next) == nil, !next.hasPrefix("##") else { return nil }
         if kind == .file, Self.beginsLineOfFile(next) { return nil }
         let missing = width - TextWidth.columns(row)
-        if missing == 0 { return kind == .command && isComplete(line, before: next) ? nil : "" }
+        if missing == 0 { return ("", kind != .command || !isComplete(line, before: next)) }
         // The whole line is read for each row, so its length has a limit.
-        guard missing == 1, kind != .own, !row.hasSuffix(" "), line.utf8.count < 50 * width,
-            kind == .file ? Self.isYAML(line) : continues(line, with: next)
+        guard missing == 1, kind != .own, !row.hasSuffix(" "), line.utf8.count < 50 * width
         else { return nil }
         // A wide character does not fit into the last column.
-        return next.first?.columns == 2 ? "" : " "
+        return (
+            next.first?.columns == 2 ? "" : " ",
+            kind == .file ? Self.isYAML(line) : continues(line, with: next)
+        )
     }
 
     // MARK: - Files

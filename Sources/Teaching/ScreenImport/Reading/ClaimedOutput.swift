@@ -1,3 +1,4 @@
+import Session
 import Labs
 import Encoding
 import Transcript
@@ -31,7 +32,8 @@ struct ClaimedOutput {
     /// A replay's output as a copy of the screen has it: up to the Ctrl-C, and without blanks at
     /// the ends of lines, which windows cut or add.
     func comparable(_ output: [String]) -> [String] {
-        output.prefix(linesBeforeInterrupt ?? .max).map(\.withoutBlankEnd).droppingEmptyEnd
+        output.prefix(linesBeforeInterrupt ?? .max).map { Self.atReplaysPace($0.withoutBlankEnd) }
+            .droppingEmptyEnd
     }
 
     /// The program's lines and their places: without what Kubarium has put between them, and joined
@@ -39,12 +41,18 @@ struct ClaimedOutput {
     func lines(beside replayed: [String]) -> [(line: Int, text: String)] {
         var lines: [(line: Int, text: String)] = []
         for (index, line) in shown.enumerated() {
-            let text = line.withoutBlankEnd
+            let text = Self.atReplaysPace(line.withoutBlankEnd)
             // A program may print such a line, too.
             let isPrinted = lines.count < replayed.count && replayed[lines.count] == text
             if isPrinted || !Self.isOwn(text) && text != "^C" { lines.append((index, text)) }
         }
         return window.map { CopiedScreen.joined(lines, beside: replayed, window: $0) } ?? lines
+    }
+
+    /// `clock` names the pace, which is `real` at a terminal and `instant` in a replay.
+    private static func atReplaysPace(_ line: String) -> String {
+        let (real, instant) = (" pace \(Pace.real.rawValue)", " pace \(Pace.instant.rawValue)")
+        return line.hasSuffix(real) ? line.dropLast(real.count) + instant : line
     }
 
     /// Whether a line is Kubarium's own. Copying takes the blank away from an empty one.

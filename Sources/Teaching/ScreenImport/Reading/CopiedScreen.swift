@@ -25,14 +25,22 @@ struct CopiedScreen {
     private var lines: [String]
     /// The width at which a window has broken lines; nil if it has broken none.
     let window: Int?
+    /// The places of the rows of commands that may or may not go on in the next row.
+    private var doubtful: [Int] = []
 
     /// Nil if the text has no prompt of the master. `commands` are those that the lab expects;
-    /// `lab` chooses among the labs on the screen.
-    init?(_ copied: String, commands: [Transcript.Command] = [], lab: Lab? = nil) {
+    /// `lab` chooses among the labs on the screen. The doubtful rows in `reread` get their other
+    /// reading.
+    init?(
+        _ copied: String, commands: [Transcript.Command] = [], lab: Lab? = nil,
+        reread: Set<Int> = []
+    ) {
         lines = CopiedText.lines(of: copied)
         window = Self.brokenWidth(lines)
         if let window {
-            lines = BrokenLines(width: window, known: commands.flatMap(\.input)).joined(lines)
+            let known = commands.flatMap(\.input)
+            (lines, doubtful) = BrokenLines(width: window, known: known, reread: reread).joined(
+                lines)
         }
         guard dropAround(lab) else { return nil }
         markPastedLines()
@@ -42,10 +50,14 @@ struct CopiedScreen {
     /// Cleans up and parses what a learner has copied from `lab`.
     ///
     /// **Throws** if the text has no prompt of the master, cannot be parsed or has no commands.
-    static func read(_ copied: String, of lab: Lab, _ texts: Texts) throws(Unreadable)
+    static func read(_ copied: String, of lab: Lab, _ texts: Texts, reread: Set<Int> = [])
+        throws(Unreadable)
         -> (screen: CopiedScreen, transcript: Transcript)
     {
-        guard let screen = CopiedScreen(copied, commands: lab.transcript.commands, lab: lab) else {
+        guard
+            let screen = CopiedScreen(
+                copied, commands: lab.transcript.commands, lab: lab, reread: reread)
+        else {
             throw Unreadable(line: 1, message: texts.noPrompt)
         }
         let transcript: Transcript
@@ -62,6 +74,14 @@ struct CopiedScreen {
     var text: String { lines.map { $0 + "\n" }.joined() }
 
     // MARK: - Broken lines
+
+    /// The places of the rows of the command at `line` and of its output, and the doubtful ones
+    /// among them. `line` is counted from 1.
+    func rows(ofCommandAt line: Int) -> (all: Range<Int>, doubtful: [Int]) {
+        let start = lines.prefix(line).lastIndex { Prompt.split($0) != nil } ?? 0
+        let end = lines.dropFirst(start + 1).firstIndex { Prompt.split($0) != nil } ?? lines.count
+        return (start..<end, doubtful.filter((start..<end).contains))
+    }
 
     /// The width of the widest lines, if there are several of that width.
     private static func brokenWidth(_ lines: [String]) -> Int? {
@@ -103,6 +123,12 @@ struct CopiedScreen {
         var kept = Array(repeating: Self.nothing, count: lines.count)
         for range in LabVisits(lines).lines(of: lab) { kept[range] = lines[range] }
         lines = kept
+        // Ctrl-D ends a session without a line of its own.
+        if let last = lines.lastIndex(where: { !$0.isEmpty && $0 != Self.nothing }), last > 0,
+            lines[last] == "logout", Prompt.split(lines[last - 1]) == nil
+        {
+            lines[last] = Self.nothing
+        }
         guard let first = lines.firstIndex(where: { Prompt.split($0)?.prompt.isHost == true })
         else { return false }
         for index in 0..<first where !lines[index].hasPrefix("#") { lines[index] = Self.nothing }
