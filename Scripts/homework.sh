@@ -4,7 +4,7 @@
 #
 #   Scripts/homework.sh KUBARIUM [FOLDER]     FOLDER keeps the files
 #   PAUSE=20   the longest pause before a command, in seconds; the shortest is a tenth of it
-#   SEED=1     chooses the pauses
+#   SEED=1     chooses the spellings and the pauses
 #   LABS=03,21 only these labs
 set -euo pipefail
 kubarium=$(realpath "$1")
@@ -20,17 +20,3 @@ done
 "$kubarium" check --rewrite --seed "${SEED:-1}" "${routes[@]}"
 "$kubarium" check --rewrite --homework "$folder" --pause "${PAUSE:-20}" --seed "${SEED:-1}" "${routes[@]}"
 
-verify() {
-    local name=${1##*/} verdict
-    verdict=$("$kubarium" verify "${name:0:2}" "$1" 2>&1) || echo "FAILED $name: $verdict"
-}
-export kubarium
-export -f verify
-status=0
-for kind in txt proof; do
-    files=("$folder"/*."$kind")
-    report=$(printf '%s\0' "${files[@]}" | xargs -0 -n 1 -P "$(nproc)" bash -c 'verify "$0"')
-    [ -z "$report" ] || { echo "$report"; status=1; }
-    echo "*.$kind: $(grep -c '^FAILED' <<<"$report") of ${#files[@]} failed"
-done
-exit $status

@@ -118,8 +118,9 @@ struct CheckCommand: ParsableCommand {
         guard text.hasPrefix("$ ") || text.contains("\n$ ") || text.contains("\r$ ") else {
             throw Failure("\(path) has nothing to play; \(advice)")
         }
-        if lab != nil || homework != nil || rewrite {
-            throw Failure("\(path) holds exercises; --lab, --homework and --rewrite are for routes")
+        if lab != nil || homework != nil || rewrite || language.lang != nil {
+            throw Failure(
+                "\(path) holds exercises; --lab, --lang, --homework and --rewrite are for routes")
         }
         let beside = URL(fileURLWithPath: path).deletingLastPathComponent().path + "/helpers.sh"
         let helpers =
