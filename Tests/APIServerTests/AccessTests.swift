@@ -479,9 +479,12 @@ struct RightsTests {
     @Test("a trace tells who asked, what allowed it, what changed and where it is stored")
     func trace() throws {
         try TestServer().run { server in
-            _ = await server.curl(
-                "POST", "/api/v1/namespaces/default/pods",
-                #"{"metadata":{"name":"p"},"spec":{"containers":[{"name":"c","image":"nginx"}]}}"#)
+            _ = await server.server.simulation.command("curl") {
+                await server.curl(
+                    "POST", "/api/v1/namespaces/default/pods",
+                    #"{"metadata":{"name":"p"},"spec":{"containers":[{"name":"c","image":"nginx"}]}}"#
+                )
+            }
             let trace = try #require(server.server.traces.last)
             let stages = trace.steps.map(\.stage)
             #expect(stages.first == "authentication")

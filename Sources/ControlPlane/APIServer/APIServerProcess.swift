@@ -240,7 +240,9 @@ package final class APIServerProcess: APITransport {
         var response: APIResponse
         do throws(Status) {
             response = try await answer(&context)
+            if response.status < 400 { recordEnd(of: context, failure: nil) }
         } catch {
+            recordEnd(of: context, failure: error)
             if error.code == 401 {
                 context.record("authentication", "nobody knows these credentials")
             }
@@ -263,6 +265,13 @@ package final class APIServerProcess: APITransport {
         }
         flows.count(context, &response.headers)
         return response
+    }
+
+    private func recordEnd(of context: RequestContext, failure: Status?) {
+        guard context.trace != nil, context.info.isResourceRequest,
+            let resource = registry.resource(context.info.groupVersionResource)
+        else { return }
+        context.recordEnd(at: resource, failure: failure)
     }
 
     private func answer(_ context: inout RequestContext) async throws(Status) -> APIResponse {

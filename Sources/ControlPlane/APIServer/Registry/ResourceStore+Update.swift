@@ -69,7 +69,7 @@ extension ResourceStore {
             now: simulation.now)
         if subresource == "scale" { request.bodyKind = ScaleHandler.kind }
         try await admission.mutate(&request)
-        try checkVersion(wanted, current: current, name: name)
+        try checkVersion(wanted, current: current, name: name, trace: options.trace)
         object = request.object ?? object
         DuplicateOwners.remove(
             from: &object, when: DuplicateOwners.afterAdmission, warning: options.warnings)
@@ -178,7 +178,7 @@ extension ResourceStore {
 
     /// The optimistic lock: an object that names a version may only replace that version.
     private func checkVersion(
-        _ object: Value, current: Current, name: String
+        _ object: Value, current: Current, name: String, trace: RequestTrace?
     ) throws(Status) {
         let given = object["metadata"]["resourceVersion"].string ?? ""
         let uid = object["metadata"]["uid"].string ?? ""
@@ -196,7 +196,10 @@ extension ResourceStore {
                 throw .plainInternal(
                     "strconv.ParseUint: parsing \(GoText.quoted(given)): invalid syntax")
             }
-            guard version == UInt64(current.revision) else { throw modified(name) }
+            guard version == UInt64(current.revision) else {
+                trace?.record("storage", "has version \(current.revision), not \(version)")
+                throw modified(name)
+            }
         }
         let stored = current.object["metadata"]["uid"].string ?? ""
         if !uid.isEmpty, uid != stored, given.isEmpty {

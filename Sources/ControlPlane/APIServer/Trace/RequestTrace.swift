@@ -179,6 +179,35 @@ extension RequestContext {
             .joined(separator: "/")
         (effect.status, effect.refusedBy) = (status, trace?.refusedBy)
         (effect.proxy, effect.isVerified) = (work.proxy, work.isVerified)
+        effect.isDryRun = isDryRun
         return effect
+    }
+
+    /// A deletion has its options in the body.
+    private var isDryRun: Bool {
+        guard request.parameters("dryRun").isEmpty else { return true }
+        guard request.method == "DELETE" else { return false }
+        return switch request.body {
+        case .none: false
+        case .bytes(let bytes): (try? JSONParser.parse(bytes))["dryRun"].array?.isEmpty == false
+        case .value(let options): options["dryRun"].array?.isEmpty == false
+        }
+    }
+
+    /// Adds to the trace who has answered a read of `resource`, or why the store has refused.
+    /// A write that succeeds notes that itself.
+    func recordEnd(at resource: ServedResource, failure: Status?) {
+        guard trace != nil, resource.verbs.contains("get") else { return }
+        let key = resource.key(namespace: info.namespace, name: info.name)
+        switch failure?.reason {
+        case nil where ["log", "exec", "attach", "portforward"].contains(info.subresource):
+            record("kubelet", "the kubelet of the pod's node answers")
+        case nil where request.method == "GET" && info.subresource != "proxy":
+            record("storage", info.name.isEmpty ? "read from the store" : "read \(key)")
+        case .notFound? where !info.name.isEmpty && trace?.refusedBy == nil:
+            record("storage", "no such key: \(key)")
+        case .alreadyExists?: record("storage", "the key exists")
+        default: break
+        }
     }
 }

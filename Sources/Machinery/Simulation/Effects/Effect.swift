@@ -51,6 +51,7 @@ package struct Effect: Hashable, Sendable {
         package var proxy: String?
         /// Whether the program checked the server's certificate.
         package var isVerified = false
+        package var isDryRun = false
 
         package init() {}
     }
