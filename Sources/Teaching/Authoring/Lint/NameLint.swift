@@ -26,7 +26,8 @@ struct NameLint {
         for (index, step) in lab.steps.enumerated() {
             told.formUnion(Self.names(in: lab.prose(before: index) + " " + step.task))
             let commands = lab.section(of: step).commands.filter { !$0.isEditor }
-            let chosen = commands.flatMap { $0.input.flatMap(Self.chosen) } + checked(step)
+            let chosen =
+                commands.flatMap { $0.input.flatMap(Self.chosen) }.filter(matters) + checked(step)
             for name in chosen where !Self.names(in: name).isSubset(of: told) {
                 findings.append(
                     LintFinding(.names, lab.file, step.line, texts.untoldName(step.name, name)))
@@ -37,6 +38,15 @@ struct NameLint {
             }
         }
         return findings
+    }
+
+    /// From format 3 on, a learner is free to choose a name that no goal mentions.
+    private func matters(_ name: String) -> Bool {
+        guard lab.format > 2 else { return true }
+        let goals = lab.steps.flatMap {
+            $0.states.map(\.description) + lab.facts(of: $0).map(\.text)
+        }
+        return !Self.names(in: name).isDisjoint(with: Self.names(in: goals.joined(separator: " ")))
     }
 
     /// The objects whose state decides whether the step is done.

@@ -21,17 +21,22 @@ enum ChangedFields {
     /// `typed` is all that the author has typed so far, in commands and in files.
     static func states(of write: History.Write, typed: [String]) -> [StateCondition] {
         let subject = write.subject
-        guard let new = write.new as? Value, new["metadata"]["deletionTimestamp"] == nil,
-            ResourceCatalog.shared.resources.contains(where: { $0.kind == subject.kind })
+        guard ResourceCatalog.shared.resources.contains(where: { $0.kind == subject.kind })
         else { return [] }
         func state(_ test: StateCondition.Test) -> StateCondition {
             StateCondition(
                 kind: subject.kind.lowercased(), name: subject.name,
                 namespace: subject.namespace.isEmpty ? "default" : subject.namespace, test: test)
         }
+        guard let new = write.new as? Value, new["metadata"]["deletionTimestamp"] == nil else {
+            return [state(.isGone)]
+        }
         let old = (write.old as? Value).map { Set(fields(of: $0)) }
         let changed = fields(of: new).filter { field in
             guard old == nil else { return old?.contains(field) == false }
+            // A Service with another selector reaches no pod; a container's name changes nothing.
+            if subject.kind == "Service", field.path.hasPrefix(".spec.selector.") { return true }
+            if field.path.contains(/containers\[\d+\]\.name$/) { return false }
             let plain = subject.kind == "Secret" ? Base64.decode(field.value) : nil
             let value = plain.map { String(decoding: $0, as: UTF8.self) } ?? field.value
             return value != subject.name && typed.contains { Fact.shows($0, [value]) }

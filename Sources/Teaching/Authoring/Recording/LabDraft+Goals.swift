@@ -53,8 +53,7 @@ extension LabDraft {
         of step: inout Step, _ deeds: [Deed], _ typed: inout TypedText, shownEarly: [String],
         _ texts: Texts
     ) -> [String] {
-        for state in deeds.prefix(step.commands.count).flatMap(\.states)
-        where !step.checks.contains(state) { step.checks.append(state) }
+        step.take(deeds.prefix(step.commands.count).flatMap(\.states))
         let (prose, task) = step.wording(texts)
         let known = prose + [task] + shownEarly
         var shown: [String] = []
@@ -65,8 +64,11 @@ extension LabDraft {
             if command.isEditor { continue }
             // What a program says about its own write is only one program's wording.
             let created = outcomes(of: command.output.filter { $0.hasSuffix(" created") })
+            let hasWaited = step.hasGoal && record.hasWaitedForObjects
+            if hasWaited { step.waitForReplicas() }
             let isTold =
-                !deed.states.isEmpty || !created.isEmpty && created.allSatisfy(step.waits.contains)
+                !deed.states.isEmpty || hasWaited
+                || !created.isEmpty && created.allSatisfy(step.waits.contains)
             let fact = candidates(of: command).first { words in
                 !typed.explains(words, input, record)
                     && !(known + shown + record.inventedLines).contains { Fact.shows($0, words) }
@@ -97,7 +99,35 @@ extension LabDraft {
     }
 }
 
+extension CommandRecord {
+    fileprivate var hasWaitedForObjects: Bool {
+        runs.contains { run in
+            run.arguments.first == "kubectl"
+                && (run.arguments.contains("wait")
+                    || run.arguments.contains(["rollout", "status"]))
+        }
+    }
+}
+
 extension LabDraft.Step {
+    /// That an object is gone is true at the lab's start, so only a wait may ask for it.
+    fileprivate mutating func take(_ states: [StateCondition]) {
+        for state in states where !(waits + checks).contains(state) {
+            if state.test == .isGone { waits.append(state) } else { checks.append(state) }
+        }
+    }
+
+    /// The replicas that the step has asked for must also be ready.
+    fileprivate mutating func waitForReplicas() {
+        for var state in checks {
+            guard case .has("{.spec.replicas}", let count) = state.test, count != "0" else {
+                continue
+            }
+            state.test = .has(path: "{.status.readyReplicas}", value: count)
+            if !waits.contains(state) { waits.append(state) }
+        }
+    }
+
     /// One step with the commands of both.
     fileprivate func followed(by next: Self) -> Self {
         Self(

@@ -244,8 +244,14 @@ package struct LabRecorder {
                 deeds.append(LabDraft.Deed(record: record, states: states))
             }
             for wait in step.waits { _ = console.wait(until: wait, within: .seconds(120)) }
+            // What a step both creates and deletes is gone before it, too.
+            let created = deeds[first...].flatMap(\.states).filter { $0.test == .exists }
             for index in first..<deeds.count {
-                deeds[index].states.removeAll { console.holds($0) != .holds }
+                deeds[index].states.removeAll { state in
+                    console.holds(state) != .holds
+                        || state.test == .isGone
+                            && created.contains { ($0.kind, $0.name) == (state.kind, state.name) }
+                }
             }
         }
         return (shown, deeds)

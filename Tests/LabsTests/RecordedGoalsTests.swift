@@ -1,0 +1,45 @@
+import Authoring
+import Labs
+import Session
+import Simulation
+import Testing
+import Transcript
+import Tutor
+
+@Suite("The goals that record takes from a session")
+struct RecordedGoalsTests {
+    @Test("they name what each step changed, and no program's wording")
+    func goals() throws {
+        let lines = [
+            "# Create web.", "kubectl create deployment web --image=nginx:1.25", "# Scale it.",
+            "kubectl scale deployment web --replicas=3; kubectl rollout status deployment web",
+            "# Expose it.", "kubectl expose deployment web --port=80", "# Delete the Service.",
+            "kubectl delete service web",
+        ]
+        let inputs = lines.map {
+            TypedInput(
+                instant: SimulatedInstant(secondsSinceEpoch: 0), terminal: "", key: .line($0))
+        }
+        let recording = try LabRecorder(LabWorkbench(library: nil, texts: Texts(.english)), seed: 3)
+            .record(inputs, name: "web")
+        for goal in [
+            "image} = nginx:1.25", "{.spec.replicas} = 3", "{.spec.selector.app} = web",
+            "service/web is gone",
+        ] { #expect(recording.markdown.contains(goal), "\(goal)") }
+        #expect(
+            !recording.markdown.contains("goal: seen") && !recording.markdown.contains(".name}"))
+    }
+
+    @Test(
+        "a restriction under a name that does not exist is refused",
+        arguments: [
+            "deployment/a kept {.status.replicaz} <= 5 since {.spec.template}",
+            "user/bob may only get,lst pods", "user/bob may only get pod",
+        ])
+    func typingErrors(_ goal: String) {
+        let text = "title: T\nformat: 3\nseed: 3\npoints: 1\n\n```step a\ngoal: \(goal)\n```\n"
+        #expect(throws: LabError.self) {
+            try LabParser.parse(text, file: "lab.md", name: "09-a", transcript: Transcript())
+        }
+    }
+}
