@@ -96,6 +96,24 @@ struct StampTests {
         }
     }
 
+    @Test("a screen without its line `solution` still pays for it; without a command it ends there")
+    func cutLine() throws {
+        type(.line("kubectl create cm shop --from-literal=price=10"), .line("solution"))
+        type(.line("kubectl get nodes"))
+        let text = solved()
+        let cheated = try judgement(text.replacing(/.*\$ solution\n/, with: ""))
+        #expect(cheated.book.points(of: lab) == lab.points - lab.pointsOfSteps[1])
+        let cut = try judgement(text.replacing(/.*\$ kubectl get nodes\n/, with: ""))
+        #expect(cut.finding?.message.hasPrefix("a typed line") == true)
+        #expect(cut.book.doneSteps(of: lab) == 1)
+    }
+
+    @Test("the proof and the screen of one session are copies of each other")
+    func copies() throws {
+        let marks = try [solved(), labSession.proof.rendered].map { Set(try judgement($0).marks) }
+        #expect(CopyFinder(marks).pairs.count == 1)
+    }
+
     @Test("a step that is too long for a stamp says so once")
     func tooLong() {
         for _ in 0..<150 { type(.line("true")) }

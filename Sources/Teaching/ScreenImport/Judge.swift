@@ -90,6 +90,7 @@ package struct Judge {
             shown.needsStates(of: scorecard.stepIndex, command)
         {
             console.awaitStatesUnderWay(of: step)
+            _ = settleIfTyped()
         }
         lastLine = command.line + command.output.count
         shown.take(command)

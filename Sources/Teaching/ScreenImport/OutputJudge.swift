@@ -62,12 +62,13 @@ struct OutputJudge {
             _ = run(line)
             return .own
         }
-        // In releases 1 and 2, a container's shell did not know these words.
+        // In releases 1 and 2, a container's shell did not know these words. It still does not
+        // behind another command.
         if !command.prompt.isHost, let word = command.input.first.flatMap(PromptCommands.word),
             ContainerWords.names.contains(word),
             command.output.first?.hasSuffix("not found") == true
         {
-            return .own
+            line.input[0] = "true; " + line.input[0]
         }
         ConsoleAligner(console).align(to: command.prompt)
         let standing = console.prompt(of: command.prompt.terminal)
@@ -88,6 +89,13 @@ struct OutputJudge {
                     Finding(line: command.line, message: texts.editNotCopied(lab), next: nil))
             }
             (result.output, result.exitCode) = (output, 0)
+        }
+        if isFromPrompt, result.record.runs.contains(where: { $0.arguments.first == "trace" }) {
+            // Release 2's `trace` lacked these stations for a read, and for a write that failed.
+            for station in ["  storage  ", "  kubelet  "]
+            where !claim.shown.contains(where: { $0.hasPrefix(station) }) {
+                result.output.removeAll { $0.hasPrefix(station) }
+            }
         }
         if claim.input.trimmed.hasSuffix("&"), !claim.input.contains(">") { hasJobs = true }
         let finding = settle(&result, of: line, with: claim)

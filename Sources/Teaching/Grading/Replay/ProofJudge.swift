@@ -52,7 +52,7 @@ package struct ProofJudge {
     {
         let text = RecordingText.withOwnLineEnds(text)
         var judgement = try judge(proof: text, in: fresh)
-        judgement.marks = [CopyMark(.proof, text)]
+        judgement.marks.append(CopyMark(.proof, text))
         return judgement
     }
 
@@ -92,7 +92,18 @@ package struct ProofJudge {
         var judgement = judgement(
             of: labSession, refusing: refused, at: text.utf8.count { $0 == 10 })
         judgement.note = isAsThen ? nil : texts.earlierRelease(recording.release)
+        judgement.marks = Self.marks(of: recording)
         return judgement
+    }
+
+    /// What a proof and the screen of one session share: nobody else types a line at the same instant.
+    /// A pipe does, so its lines are no marks.
+    private static func marks(of recording: SessionRecording) -> [CopyMark] {
+        guard recording.pace == .real else { return [] }
+        return recording.entries.compactMap { entry in
+            guard case .line(let line) = entry.input else { return nil }
+            return CopyMark(.timing, "\(entry.instant.nanosecondsSinceEpoch) \(line)")
+        }
     }
 
     private func judge(_ screen: StampedScreen, in fresh: LabWorkbench.FreshSession?)
@@ -108,6 +119,10 @@ package struct ProofJudge {
         let mismatch = ScreenComparison(screen.rows, above: screen.end)
             .firstMismatch(in: replay.exchanges)
         var judgement = judgement(of: replay.labSession, refusing: [], at: screen.end + 1)
+        if let row = screen.unfitting {
+            judgement.finding = Finding(
+                line: row + 1, message: texts.stampLacksLine + texts.proofIsExact(lab), next: nil)
+        }
         if let mismatch {
             let finding = Finding(
                 line: mismatch.row + 1, message: texts.replayDiffers + texts.proofIsExact(lab),
@@ -117,9 +132,7 @@ package struct ProofJudge {
                 of: replay.labSession, refusing: [(lost, finding.oneLine(texts))], at: finding.line)
             judgement.finding = finding
         }
-        // Nobody else types with the same pauses.
-        judgement.marks =
-            screen.stamps.map { CopyMark(.timing, $0) } + [CopyMark(.proof, screen.stamps.joined())]
+        judgement.marks = [CopyMark(.proof, screen.stamps.joined())] + Self.marks(of: recording)
         return judgement
     }
 

@@ -6,7 +6,7 @@ import Simulation
 
 /// The session that a copied screen and its stamps describe.
 struct StampedScreen {
-    let rows: ScreenRows
+    private(set) var rows: ScreenRows
     /// Without the editors' entries, and without a seed.
     private(set) var recording = SessionRecording(seed: 0)
     /// What each editor has saved, given the file that it was started on.
@@ -15,6 +15,8 @@ struct StampedScreen {
     private(set) var stamps: [String] = []
     /// The place of the last stamp in `rows`.
     private(set) var end = 0
+    /// The place of the first stamp that names a line which the screen lacks; the chain ends before it.
+    private(set) var unfitting: Int?
 
     /// A stamp on the screen, and the one that it continues.
     private struct Found {
@@ -28,8 +30,8 @@ struct StampedScreen {
     /// Each stamp is tried behind all earlier ones, so their number has a limit.
     private static let mostStamps = 1000
 
-    /// Takes the attempt at `lab` that got furthest. Nil if the screen has no stamps of `lab`, if
-    /// they stop before the last step that it shows as done, or if a line that they name is missing.
+    /// Takes the attempt at `lab` that got furthest. Nil if the screen has no stamps of `lab`, or if
+    /// they stop before the last step that it shows as done.
     init?(_ copied: String, of lab: Lab) {
         guard copied.contains(Stamp.mark) else { return nil }
         rows = ScreenRows(copied)
@@ -42,13 +44,18 @@ struct StampedScreen {
         else { return nil }
         let chain = sequence(first: last) { found[$0].parent }.reversed().map { found[$0] }
         for link in chain {
-            guard take(link, of: lab) else { return nil }
+            var longer = self
+            guard longer.take(link, of: lab) else {
+                unfitting = link.row
+                break
+            }
+            (longer.stamps, longer.end) = (stamps + [link.letters], link.row)
+            self = longer
         }
         let newest = found[last].stamp
         (recording.pace, recording.etcdMembers) = (newest.pace, lab.etcdMembers)
         recording.spent = lab.steps.enumerated().filter { newest.spent.contains($0.offset) }
             .map { "\(lab.name)/\($0.element.name)" }.sorted()
-        (stamps, end) = (chain.map(\.letters), found[last].row)
     }
 
     private static func stamps(in lines: [String], of lab: Lab) -> [Found] {

@@ -48,8 +48,11 @@ struct Stamper {
         case .endOfFile: return .endOfFile
         case .interrupt: return .interrupt
         case .lab: return .lab
-        case .line(let line): return .line(Stamp.Text(Array(line.utf8)))
-        case .word(let line): return .word(Stamp.Text(Array(line.utf8)))
+        // Kubarium's words are spelled out: `lab 3` may stand on another screen, and `solution` must
+        // count even if it is cut out.
+        case .line(let line):
+            return .line(Stamp.Text(Array(line.utf8), isShown: !PromptCommands.isWord(line)))
+        case .word(let line): return .word(Stamp.Text(Array(line.utf8), isShown: false))
         case .outside, .file, .labFile: return nil
         case .editor(let saved):
             edits += 1
