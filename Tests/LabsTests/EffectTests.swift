@@ -51,6 +51,8 @@ struct EffectTests {
                 "k run a -n no --image=nginx", "request refused-by=admission",
                 "request refused-by=storage"
             ),
+            ("k delete sa default --dry-run=server", "request dry-run=true", "request verb=delete"),
+            ("k create cm d --dry-run=server", "request dry-run=true", "request verb=create"),
             ("etcdctl put a b", "etcd method=KV/Put key=a outcome=ok", "etcd method=KV/Range"),
             (
                 "curl -s localhost:81", "connect to=127.0.0.1:81 outcome=refused",
@@ -104,6 +106,19 @@ struct EffectTests {
         }
     }
 
+    @Test("trace names the store or the kubelet for reads, and for writes that the store refuses")
+    func lastStation() {
+        type("kubectl create -f curl.yaml; kubectl create cm a; sleep 20")
+        for (line, text) in [
+            ("get cm a", "read /registry/configmaps/default/a"), ("get cm b", "no such key"),
+            ("create cm a", "the key exists"), ("label cm a x=1 --resource-version=1", ", not 1"),
+            ("logs curl", "the kubelet of"), ("exec curl -- true", "the kubelet of"),
+        ] {
+            type("kubectl " + line)
+            #expect(type("trace").output.contains { $0.contains(text) }, "\(line)")
+        }
+    }
+
     @Test("trace, why and clock work in a container's shell, as a line of their own")
     func containerWords() throws {
         type("kubectl create -f curl.yaml; sleep 20")
@@ -150,7 +165,10 @@ struct EffectTests {
 
     @Test(
         "a mistake in an effect is named",
-        arguments: ["requests", "request colour=red", "connect outcome=slow", "lookup verb=get"])
+        arguments: [
+            "requests", "request colour=red", "connect outcome=slow", "lookup verb=get",
+            "request verb=aply", "request status!=2oo", "request resource=deploy",
+        ])
     func mistakes(_ text: String) {
         #expect(throws: LabError.self) { try EffectPattern(parsing: text) }
     }

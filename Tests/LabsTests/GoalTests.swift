@@ -169,6 +169,21 @@ struct GoalTests {
         #expect(scorecard.openFacts.map(\.text) == ["8192"])
     }
 
+    @Test("a learner may be two steps ahead, but one command counts for one step")
+    func twoAhead() throws {
+        let more = "```step again\ngoal: seen 8192\ngoal: seen 4096\n```\n"
+        var scorecard = Scorecard(
+            try LabParser.parse(
+                Self.lab + more, file: "lab.md", name: "09-sample", transcript: Transcript()))
+        for output in [["10.244.1.3", "8192"], ["4096"]] {
+            scorecard.take(command("env"), ConsoleResult(output: output), in: Self.view)
+        }
+        scorecard.finishStep(in: Self.view)
+        #expect(scorecard.openFacts.isEmpty)
+        scorecard.finishStep(in: Self.view)
+        #expect(scorecard.openFacts.map(\.text) == ["8192"])
+    }
+
     @Test("an address that the cluster no longer has does not count")
     func present() throws {
         var (scorecard, view) = (try scorecard(), Self.view)

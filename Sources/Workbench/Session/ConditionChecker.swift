@@ -1,5 +1,5 @@
 import Cluster
-import API
+package import API
 import Client
 import Machine
 import Simulation
@@ -147,7 +147,7 @@ struct ConditionChecker: Sendable {
 
 extension ResourceCatalog {
     /// The resource that kubectl would understand by `word`: `po`, `pod` or `pods`.
-    func resource(called word: String) -> APIResource? {
+    package func resource(called word: String) -> APIResource? {
         resources.first { resource in
             resource.name == word || resource.singularName == word
                 || resource.shortNames.contains(word) || resource.kind.lowercased() == word

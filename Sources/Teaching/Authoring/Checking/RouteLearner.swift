@@ -77,7 +77,12 @@ final class RouteLearner {
             solve(lab, until: rest)
             return []
         }
-        return staysOpen(rest) ? [] : ["\(rest) is not open; \(place)"]
+        if lab.steps.dropFirst(labSession.progress.stepIndex + 1).contains(where: {
+            $0.name == rest
+        }) {
+            return ["\(line): the route has not come to that step; \(place)"]
+        }
+        return staysOpen(rest) ? [] : ["\(rest) has been passed; \(place)"]
     }
 
     /// Whether the step called `name` is open now and half a minute later.
@@ -91,7 +96,10 @@ final class RouteLearner {
 
     /// Solves the lab. Before each step, copies of this process try the lazy answers.
     private func tryLazyAnswers(in lab: Lab, except allowed: [String]) -> [String] {
-        var problems: [String] = []
+        let known = lab.steps.flatMap { step in LazyAnswer.allCases.map { "\(step.name)/\($0)" } }
+        var problems = allowed.filter { !$0.isEmpty && !known.contains($0) }.map {
+            "lazy \($0): name a step of the lab, a slash, and echo, again, admin or delete"
+        }
         while let step = labSession.progress.step {
             let index = labSession.progress.stepIndex
             let answers = pauses != nil || rewriter != nil ? [] : LazyAnswer.allCases

@@ -10,6 +10,7 @@ import Transcript
 /// connect to=${service/web .spec.clusterIP}:80 outcome=timed-out|refused
 /// ```
 /// A value may have `*` for any text, `|` between alternatives, and references. `!=` excludes values.
+/// A dry run that succeeds fits only a pattern that names `dry-run`.
 package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     package let description: String
     private let kind: Kind
@@ -24,7 +25,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .request:
                     [
                         .user, .method, .path, .verb, .resource, .namespace, .name, .status,
-                        .refusedBy, .via, .verified,
+                        .refusedBy, .via, .verified, .dryRun,
                     ]
                 case .etcd: [.method, .key, .endpoint, .outcome]
                 case .connect: [.to, .outcome]
@@ -39,13 +40,14 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
         case verified, key, endpoint, outcome, to, arguments
         case refusedBy = "refused-by"
+        case dryRun = "dry-run"
 
         /// All that the field can be; nil if it is free.
         var values: [String]? {
             switch self {
             case .outcome: Effect.Outcome.allCases.map(\.rawValue)
             case .refusedBy: Effect.Station.allCases.map(\.rawValue) + [EffectPattern.none]
-            case .verified: ["true", "false"]
+            case .verified, .dryRun: ["true", "false"]
             default: nil
             }
         }
@@ -81,6 +83,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             if let known = field.values, !value.parts(between: "|").allSatisfy(known.contains) {
                 throw LabError("\(word): \(field.rawValue) is \(known.joined(separator: ", "))")
             }
+            if kind == .request {
+                try RequestWords.check(value.parts(between: "|"), of: field.rawValue)
+            }
             do { _ = try LinePattern(value) } catch { throw LabError("\(word): \(error)") }
             conditions.append(Condition(field: field, isNegated: !parts.2.isEmpty, value: value))
         }
@@ -89,6 +94,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     /// Whether one of `effects` fits. References take the values that `view` has now.
     package func isMet(by effects: [Effect], in view: any ClusterView) -> Bool {
         var fitting = effects.map(Self.fields).filter { $0.kind == kind }.map(\.values)
+        if !conditions.contains(where: { $0.field == .dryRun }) {
+            fitting.removeAll { $0[.dryRun] == "true" && $0[.refusedBy] == Self.none }
+        }
         // The cluster is asked only if an effect fits in all else.
         for condition in conditions.filter({ !$0.hasReference }) + conditions.filter(\.hasReference)
         {
@@ -118,7 +126,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                         .namespace: request.namespace, .name: request.name,
                         .status: String(request.status), .via: request.proxy ?? none,
                         .refusedBy: request.refusedBy?.rawValue ?? none,
-                        .verified: String(request.isVerified),
+                        .verified: String(request.isVerified), .dryRun: String(request.isDryRun),
                     ]
                 )
             case .etcd(let method, let key, let endpoint, let outcome):

@@ -154,7 +154,10 @@ package struct Scorecard {
         stepIndex += 1
         commands?.finishStep()
         openStep()
-        for turn in exchange(&early, with: []) where !openFacts.isEmpty { _ = see(turn, in: view) }
+        var turns = openFacts.isEmpty ? [] : early[...]
+        while !openFacts.isEmpty, let turn = turns.popFirst() { _ = see(turn, in: view) }
+        // What came after this step's last fact was meant for the step after it.
+        early = Array(turns)
         wasTyped = false
     }
 

@@ -98,6 +98,7 @@ struct StepParser {
         case .mayOnly: try requireFormat3("may only", number)
         case .isInState, .exists, .isGone, .has, .shows: break
         }
+        do { try RequestWords.check(state) } catch { throw self.error(number, error.description) }
         state.isIndependent = format > 2
         return state
     }
