@@ -16,7 +16,7 @@ CLASS_PACKAGES = $(XTERM_PACKAGES) python3-websocket
 
 .PHONY: run build server install package package-test test bench soak lint linters format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler
-.PHONY: compare-prometheus bench-real bench-class browser-test homework check-generated
+.PHONY: record-faults compare-prometheus bench-real bench-class browser-test homework check-generated
 .NOTPARALLEL:
 
 run: setup
@@ -84,6 +84,9 @@ compare-nodes: build
 
 compare-scheduler: build
 	@Scripts/compare-scheduler.sh .build/release/kubarium $(ARGS)
+
+record-faults:
+	@Scripts/record-faults.sh $(ARGS)
 
 compare-prometheus: build
 	@Scripts/compare-prometheus.sh .build/release/kubarium

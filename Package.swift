@@ -94,6 +94,8 @@ let machinery: [Target] =
         "JQ", in: "Machinery", imports: ["API", "Encoding", "Simulation"], testdata: ["testdata"])
     + component("GoCommandLine", in: "Machinery", imports: ["Encoding", "Simulation"], tests: nil)
     + component(
+        "Settings", in: "Machinery", imports: ["API", "Encoding", "GoCommandLine", "Simulation"])
+    + component(
         "PKI", in: "Machinery",
         imports: ["Encoding", "Simulation", crypto, cryptoExtras, x509, asn1])
     + component("Client", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
@@ -159,10 +161,12 @@ let node: [Target] =
     + component(
         "NodeTools", in: "Node", imports: onMachine + ["ContainerRuntime", "JQ", "PKI"], tests: nil)
     + component(
-        "Kubelet", in: "Node", imports: onMachine + ["Client", "ContainerRuntime", "Kinds", "PKI"],
+        "Kubelet", in: "Node",
+        imports: onMachine + ["Client", "ContainerRuntime", "Kinds", "PKI", "Settings"],
         tests: ["ImageCatalog"])
     + component(
-        "Proxy", in: "Node", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"],
+        "Proxy", in: "Node",
+        imports: ["API", "Client", "Encoding", "PodNetwork", "Settings", "Simulation"],
         tests: ["NodeTools", "TestSupport"])
 
 /// What a program in a container works with.
@@ -210,7 +214,9 @@ let teaching: [Target] =
         testdata: ["routes", "testdata"])
     + component(
         "Tutor", in: "Teaching",
-        imports: inSession + ["ContainerRuntime", "GoCommandLine", "Kubectl", "Labs", "Userland"],
+        imports: inSession + [
+            "ContainerRuntime", "GoCommandLine", "Kubectl", "Labs", "Settings", "Userland",
+        ],
         tests: nil)
     + component("ScreenImport", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
     + component(
@@ -226,7 +232,7 @@ let workbench: [Target] =
         imports: [
             "API", "APIServer", "CNI", "Client", "ContainerRuntime", "ControllerManager", "DNS",
             "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI", "PodNetwork",
-            "Proxy", "Scheduler", "Simulation", "Userland",
+            "Proxy", "Scheduler", "Settings", "Simulation", "Userland", "Etcdctl",
             "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
             "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
             "UserFiles", "CSQLite", grdb,
@@ -290,7 +296,8 @@ let workbench: [Target] =
             imports: [
                 "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
                 "Etcdctl", "Gateway", "Grading",
-                "Labs", "ManifestFuzz", "PKI", "RaftSimulation", "RequestFuzz", "Session",
+                "Labs", "ManifestFuzz", "PKI", "PodNetwork", "RaftSimulation", "RequestFuzz",
+                "Session",
                 "Simulation", "UserFiles", arguments,
             ]),
         .testTarget(name: "TidyTests", path: "Tests/TidyTests", swiftSettings: settings),

@@ -51,7 +51,8 @@ def configuration(name, **more):
 
 def prepare():
     for index, node in enumerate(json.loads(call("GET", "/api/v1/nodes"))["items"]):
-        patch = {"metadata": {"labels": {ZONE: "abc"[index % 3], "disk": ["ssd", "hdd"][index % 2]}}}
+        # The last node has no zone.
+        patch = {"metadata": {"labels": {ZONE: "abc"[index % 3] if index < 7 else None, "disk": ["ssd", "hdd"][index % 2]}}}
         if index in (4, 5):
             patch["spec"] = {"taints": [{"key": "team", "effect": ["NoSchedule", "PreferNoSchedule"][index % 2]}]}
         call("PATCH", "/api/v1/nodes/" + node["metadata"]["name"], patch)
@@ -94,11 +95,32 @@ def random_spec():
     return {"containers": [container("main")], **{key: value for key, value in features.items() if draw.random() < 0.3}}
 
 
+def make_owners():
+    """A Service for the apps a to c, and an owner for b to e. Being deleted, an owner leaves its pods alone."""
+    for app in "abc":
+        call("POST", "/api/v1/namespaces/default/services", {
+            "metadata": {"name": app}, "spec": {"selector": {"app": app}, "ports": [{"port": 80}]}})
+    owners = {}
+    for app, kind in zip("bcde", ["ReplicaSet", "StatefulSet", "ReplicationController", "ReplicaSet"]):
+        version, labels = "v1" if kind == "ReplicationController" else "apps/v1", {"app": app, "owned": "yes"}
+        path = f"/{'api' if version == 'v1' else 'apis'}/{version}/namespaces/default/{kind.lower()}s"
+        template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "none"}]}}
+        spec = {"replicas": 0, "selector": labels if version == "v1" else {"matchLabels": labels}, "template": template}
+        made = json.loads(call("POST", path, {"metadata": {"name": app, "finalizers": ["example.com/stay"]}, "spec": spec}))
+        call("DELETE", f"{path}/{app}")
+        owners[app] = {"apiVersion": version, "kind": kind, "name": app, "uid": made["metadata"]["uid"], "controller": True}
+    return owners
+
+
 def offer(scheduler, number, app, spec):
     """The node that the pod got, or None."""
     name = f"{scheduler}-{number}"
     time.sleep(0.05)  # The scheduler hears of the last binding or deletion first.
-    call("POST", PODS, {"metadata": {"name": name, "labels": {"app": app}}, "spec": {**spec, "schedulerName": scheduler}})
+    metadata = {"name": name, "labels": {"app": app}}
+    if app in owners and number % 3:
+        metadata["labels"]["owned"] = "yes"
+        metadata["ownerReferences"] = [owners[app]]
+    call("POST", PODS, {"metadata": metadata, "spec": {**spec, "schedulerName": scheduler}})
     for _ in range(3000):
         pod = json.loads(call("GET", f"{PODS}/{name}"))
         if pod["status"].get("conditions"):
@@ -119,6 +141,7 @@ def scores(log):
 
 
 connection = connect()
+owners = make_owners()
 process = prepare()
 try:
     pods = [(draw.choice("abcdef"), random_spec()) for _ in range(COUNT)]

@@ -34,6 +34,15 @@ expect 'Verify return code: 0' hello "$work/tls-pod.crt"
 
 expect '"minor"' "$python" "$here/tls.py" https
 expect 'a value' "$python" "$here/tls.py" etcd
+page() {
+    path=$1
+    shift
+    curl -sS --cacert "$ETCD_FILES/etcd-ca.crt" --cert "$ETCD_FILES/etcd-client.crt" \
+        --key "$ETCD_FILES/etcd-client.key" "https://127.0.0.1:$ETCD_PORT$path" "$@"
+}
+expect '"health":"true"' page /health
+expect '"revision"' page /v3/kv/put -d '{"key":"YQ==","value":"Yg=="}'
+expect '"value":"Yg=="' page /v3/kv/range -d '{"key":"YQ=="}'
 if command -v node >/dev/null; then expect '"minor"' node "$here/tls.js"; fi
 if command -v java >/dev/null; then expect '"minor"' java "$here/Tls.java"; fi
 # fabric8 reads a key as RSA unless it has this header.

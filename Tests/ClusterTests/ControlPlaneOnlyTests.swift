@@ -50,12 +50,16 @@ struct ControlPlaneOnlyTests {
         let nobody = KubeClient(
             transport: cluster.transport(from: cluster.controlPlane.network),
             simulation: simulation, userAgent: "test")
+        #expect(throws: Status.self) { try simulation.run { try await nobody.list(Pod.self) } }
+        // RBAC would let the scheduler's user read no Secret.
+        let anybody = cluster.client("kube-scheduler", userAgent: "test")
+        _ = try simulation.run { try await anybody.list(Secret.self) }
         let (service, dns, pods, node) = try simulation.run {
             (
-                try await nobody.get(Service.self, namespace: "default", name: "kubernetes"),
-                try await nobody.get(Service.self, namespace: "kube-system", name: "kube-dns"),
-                try await nobody.list(Pod.self).items,
-                try await nobody.list(Node.self).items.first
+                try await anybody.get(Service.self, namespace: "default", name: "kubernetes"),
+                try await anybody.get(Service.self, namespace: "kube-system", name: "kube-dns"),
+                try await anybody.list(Pod.self).items,
+                try await anybody.list(Node.self).items.first
             )
         }
         #expect(service.value["spec"]["clusterIP"] == "10.0.0.1")

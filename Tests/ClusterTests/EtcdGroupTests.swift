@@ -52,9 +52,11 @@ struct EtcdGroupTests {
             decoding: try cluster.controlPlane.files.read(manifests + "kube-apiserver.yaml"),
             as: UTF8.self)
         #expect(server.contains("--etcd-servers=https://192.168.2.211:2379,https://192.168.2.212"))
-        #expect(cluster.etcdServer(at: .loopback) == nil)
+        #expect(cluster.portOfEtcdGroup(at: .init(.loopback, 2379)) == nil)
         for number in 1...5 {
-            #expect(cluster.etcdServer(at: IPv4Address(192, 168, 2, UInt8(210 + number))) != nil)
+            #expect(
+                cluster.portOfEtcdGroup(
+                    at: .init(IPv4Address(192, 168, 2, UInt8(210 + number)), 2379)) != nil)
         }
     }
 

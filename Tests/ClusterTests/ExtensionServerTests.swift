@@ -82,6 +82,7 @@ struct ExtensionServerTests {
                 "name": "etcd", "image": "registry.k8s.io/etcd:3.6.8-0",
                 "command": [
                     "/usr/local/bin/etcd", "--listen-client-urls", "http://127.0.0.1:2379",
+                    "--advertise-client-urls", "http://127.0.0.1:2379",
                 ],
             ]
             _ = try await client.value(

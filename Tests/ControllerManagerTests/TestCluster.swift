@@ -18,10 +18,12 @@ struct TestCluster: Sendable {
     /// The nodes whose kubelets live.
     let living: Confined<[String]>
     let admin: KubeClient
-    private let podRanges: [String]?
+    private let options: ControllerOptions
 
     init(seed: UInt64 = 1, podRanges: [String]? = nil) throws {
-        self.podRanges = podRanges
+        var options = ControllerOptions()
+        options.podRanges = podRanges ?? options.podRanges
+        self.options = options
         simulation = Simulation(seed: seed)
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         chain = try authority.issue(
@@ -68,7 +70,7 @@ struct TestCluster: Sendable {
                 await ControllerManagerProcess(
                     client: client(as: "system:kube-controller-manager"), rootAuthority: "PEM",
                     tokenSigner: { [tokenKey] in try? tokenKey.sign(claims: $0) },
-                    podRanges: podRanges,
+                    options: options,
                     clientFor: { client(as: "system:serviceaccount:kube-system:\($0)") }
                 ).run()
             }

@@ -136,7 +136,7 @@ struct ReleaseTests {
         guard screenPasses else { return }
         let screen = try text("screens/\(number).txt", in: Self.second)
         func console() throws -> any Console { try UnstampedText.console(for: lab, workbench) }
-        switch judge.strict(screen, on: try console()) {
+        switch judge.strict(screen, on: try console(), workbench) {
         case .decided(let verdict): #expect(lost(verdict) == wrong)
         case .failed(let fault):
             #expect(lost(judge.partial(screen, after: fault, on: try console())) == wrong)

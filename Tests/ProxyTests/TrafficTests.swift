@@ -35,10 +35,12 @@ struct TrafficTests {
     }
 
     private func proxy(_ mode: ProxyConfiguration.Mode, _ port: ProxiedPort) throws {
-        let file = Array("mode: \(mode)\nclusterCIDR: 10.244.0.0/16".utf8)
+        let pods = IPv4Block("10.244.0.0/16")
         let services = try #require(IPv4Block("10.96.0.0/12"))
-        Proxier(try ProxyConfiguration(file, modes: [mode], serviceCIDR: services), host: node)
-            .sync(numbers: [port.clusterIP.port, port.nodePort ?? 0]) { [port] }
+        Proxier(
+            ProxyConfiguration(mode: mode, clusterCIDR: pods, serviceCIDR: services), host: node
+        )
+        .sync(numbers: [port.clusterIP.port, port.nodePort ?? 0]) { [port] }
     }
 
     private func answers(

@@ -1,3 +1,4 @@
+import API
 import Testing
 
 @testable import Scheduler
@@ -5,9 +6,10 @@ import Testing
 extension SchedulingCycleTests {
     private func configuration(_ profiles: String) throws -> SchedulerConfiguration {
         try SchedulerConfiguration(
-            parsing:
-                "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
-                + "profiles: [\(profiles)]")
+            profiles: SchedulerConfiguration.fields(
+                in:
+                    "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+                    + "profiles: [\(profiles)]")["profiles"])
     }
 
     @Test(

@@ -107,6 +107,7 @@ struct SimulationTests {
         simulation.spawn("timer") {
             isFired.value = (try? await simulation.sleep(for: .seconds(1))) != nil
         }
+        simulation.settle()
         // Each request is answered only when the next one is there.
         @Sendable func request() {
             requests.value += 1
@@ -122,6 +123,16 @@ struct SimulationTests {
         simulation.advance(to: end, admittingOnce: true) { requests.value > 100 }
         #expect(isFired.value)
         #expect(requests.value == 1)
+    }
+
+    @Test("what came from outside during a pause runs at the new instant, not in the past")
+    func arrivalsRunNow() {
+        let simulation = Simulation(seed: 1)
+        let seen = Confined<SimulatedInstant?>(simulation, nil)
+        simulation.inject { seen.value = simulation.now }
+        let end = simulation.now.advanced(by: .seconds(1))
+        simulation.advance(to: end, admittingOnce: true) { false }
+        #expect(seen.value == end)
     }
 
     @Test("time stands still while the outside world is asked, and goes on after its answer")

@@ -1,3 +1,4 @@
+import Encoding
 package import API
 
 /// A component that a cluster gets from others: a manifest, and the programs of its images.
@@ -11,15 +12,39 @@ package struct AddOn: Sendable {
     package let url: String
     /// By the names that the rows of `ImageCatalog` use.
     package let programs: KeyValuePairs<String, Body>
+    /// The flags that its programs read, without dashes; any other is announced as not simulated.
+    package let flags: [String]
     /// YAML; written only when somebody asks for it.
-    package let manifest: @Sendable () -> String
+    private let source: @Sendable () -> String
+    private var isOfRelease2 = false
 
     /// An add-on with these parts.
     package init(
         _ name: String, url: String, programs: KeyValuePairs<String, Body> = [:],
+        flags: [String] = [],
         manifest: @escaping @autoclosure @Sendable () -> String
     ) {
-        (self.name, self.url, self.programs, self.manifest) = (name, url, programs, manifest)
+        (self.name, self.url, self.programs, source) = (name, url, programs, manifest)
+        self.flags = flags
+    }
+
+    /// The YAML of its objects.
+    package func manifest() -> String { Self.lines(of: source(), asOfRelease2: isOfRelease2) }
+
+    /// The same with the manifest of releases 1 and 2, whose pods' names their sessions have.
+    package var asOfRelease2: AddOn {
+        var copy = self
+        copy.isOfRelease2 = true
+        return copy
+    }
+
+    /// A manifest's source marks the lines that release 3 has added with ` #+` at their end, and those
+    /// that it has dropped with ` #-`. Returns one of the two texts, without marks.
+    package static func lines(of source: String, asOfRelease2: Bool) -> String {
+        let (kept, dropped) = asOfRelease2 ? (" #-", " #+") : (" #+", " #-")
+        return source.parts(between: "\n").filter { !$0.hasSuffix(dropped) }
+            .map { $0.hasSuffix(kept) ? String($0.dropLast(kept.count)) : $0 }
+            .joined(separator: "\n")
     }
 
     /// The YAML of a ServiceAccount with a ClusterRole. Each rule is `VERBS RESOURCES [GROUP]`, with

@@ -11,13 +11,25 @@ package struct AddOnContainer: Sendable {
     package let process: Process
     /// Calls the API server with the pod's service account.
     package let client: KubeClient
+    /// Tells the prompt that a setting is accepted, but not simulated.
+    package let announce: @Sendable (String) -> Void
 
     /// Where the kubelet puts the service account's `token` and `ca.crt`.
     package static let accountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount"
 
     /// The container of `process`.
-    package init(_ process: Process, client: KubeClient) {
-        (self.process, self.client) = (process, client)
+    package init(
+        _ process: Process, client: KubeClient, announce: @escaping @Sendable (String) -> Void
+    ) {
+        (self.process, self.client, self.announce) = (process, client, announce)
+    }
+
+    /// Announces each flag of the command line that is not among `read`, names without dashes.
+    package func announceFlags(besides read: [String]) {
+        for word in process.arguments.dropFirst() where word.hasPrefix("-") {
+            let flag = word.splitOnce("=")?.0 ?? word
+            if !read.contains(String(flag.drop { $0 == "-" })) { announce(flag) }
+        }
     }
 
     /// The cluster's clock and scheduler.

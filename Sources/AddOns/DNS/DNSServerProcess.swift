@@ -9,10 +9,8 @@ import Simulation
 /// `NameServer` finds the answers. A changed Corefile is reloaded within half a minute; if it is
 /// invalid, the error is logged and the old one stays in use.
 ///
-/// Differs: CoreDNS has no cache, since its answers come from memory anyway. It implements the
-/// plugins `hosts`, `kubernetes`, `forward`, `rewrite` (names) and `log`, accepts `errors`,
-/// `health`, `ready` and others that change no answer, and rejects the rest with an error that
-/// names them.
+/// Differs: CoreDNS has the plugins of kubeadm's Corefile but `prometheus`, and `hosts`, `rewrite` (names)
+/// and `log`. It accepts `bufsize`, `minimal` and `prometheus`, and refuses the rest by name.
 package final class DNSServerProcess: Sendable {
     package let name = "coredns"
 
@@ -23,6 +21,11 @@ package final class DNSServerProcess: Sendable {
         var write: @Sendable (_ line: String) async -> Void
 
         /// `read` gives a file's text, nil if there is none; `write` puts a line into the log.
+        /// Hears of a plugin or a property that is accepted but not simulated.
+        package var announce: @Sendable (String) -> Void = { _ in }
+        /// Whether `cache`, `loadbalance` and `loop` act, and only `reload` reloads.
+        package var hasDefaultPlugins = true
+
         package init(
             network: NetworkNamespace, read: @escaping @Sendable (_ path: String) -> String?,
             write: @escaping @Sendable (_ line: String) async -> Void
@@ -42,6 +45,9 @@ package final class DNSServerProcess: Sendable {
     private let corefile: Confined<String>
     private let blocks: Confined<[ServerBlock]>
     private let forwarded: Confined<Int>
+    private let cache: Confined<AnswerCache>
+    /// The name that the plugin `loop` has asked for, and how often that question has come in.
+    private let loopProbe: Confined<(name: DNSName, count: Int)?>
 
     /// **Throws** what is wrong with the Corefile.
     package init(client: KubeClient, container: Container) throws {
@@ -54,35 +60,85 @@ package final class DNSServerProcess: Sendable {
         let text = container.read(Corefile.path) ?? ""
         corefile = Confined(simulation, text)
         forwarded = Confined(simulation, 0)
+        (cache, loopProbe) = (Confined(simulation, AnswerCache()), Confined(simulation, nil))
         blocks = Confined(simulation, try ServerBlock.all(text, read: container.read))
     }
 
     /// Runs until the task is cancelled.
-    package func run() async {
+    /// Returns the last line of the log if the server ends by itself.
+    @discardableResult
+    package func run() async -> String? {
         for zone in blocks.value.flatMap(\.zones) { await container.write("\(zone):53") }
-        await container.write("CoreDNS-1.12.1")
+        await container.write("CoreDNS-1.14.2")
+        announce()
+        return await withTaskGroup(of: String?.self) { group in
+            group.addTask { [self] in
+                await serveAll()
+                return nil
+            }
+            group.addTask { [self] in await findLoop() }
+            defer { group.cancelAll() }
+            for await case let fatal? in group { return fatal }
+            return nil
+        }
+    }
+
+    private func serveAll() async {
         await withTaskGroup(of: Void.self) { group in
             informers.run(in: &group)
             group.addTask { [self] in await serve() }
             group.addTask { [self] in await serveStreams() }
             group.addTask { [self] in await reload() }
-            group.addTask { [self] in await tell(on: 8080) { true } }
+            group.addTask { [self] in await tell(on: \.healthPort) { true } }
             group.addTask { [self] in
-                await tell(on: 8181) { [self] in
-                    informers.hasSynced || blocks.value.allSatisfy { $0.cluster == nil }
+                await tell(on: \.readyPort) { [self] in
+                    if informers.hasSynced || blocks.value.allSatisfy({ $0.cluster == nil }) {
+                        return true
+                    }
+                    await container.write("[INFO] plugin/ready: Still waiting on: \"kubernetes\"")
+                    return false
                 }
             }
         }
     }
 
+    private func announce() {
+        for setting in blocks.value.flatMap(\.unsimulated) { container.announce(setting) }
+    }
+
+    /// The plugin `loop`: asks itself for a random name, and must not hear that question again and again.
+    private func findLoop() async -> String? {
+        guard container.hasDefaultPlugins,
+            let zone = blocks.value.first(where: { $0.switches.contains(.loop) })?.zones.first,
+            (try? await simulation.sleep(for: .seconds(1))) != nil
+        else { return nil }
+        let random = simulation.random("coredns loop")
+        let name = DNSName(
+            labels: (0..<2).map { _ in "\(random.int(in: 0..<Int.max))" } + zone.labels)
+        loopProbe.value = (name, 0)
+        var query = DNSMessage(id: 1)
+        query.questions = [DNSQuestion(name, .any)]
+        _ = try? await container.network.ask(
+            query.bytes, of: PodNetwork.Endpoint(.loopback, 53), limit: .seconds(2))
+        guard loopProbe.value.take()?.count ?? 0 > 2 else { return nil }
+        return "[FATAL] plugin/loop: Loop (127.0.0.1 -> :53) detected for zone "
+            + "\"\(zone.labels.joined(separator: ".")).\", see https://coredns.io/plugins/loop#troubleshooting. "
+            + "Query: \"HINFO \(name).\""
+    }
+
     /// The plugin `reload`: looks at the Corefile again and again.
     private func reload() async {
         await Routine(simulation, every: Self.reloadInterval).run {
-            guard let text = container.read(Corefile.path), text != corefile.value else { return }
+            let reloads = blocks.value.contains { $0.switches.contains(.reload) }
+            guard reloads || !container.hasDefaultPlugins, let text = container.read(Corefile.path),
+                text != corefile.value
+            else { return }
             corefile.value = text
             await container.write("[INFO] Reloading")
             do throws(CorefileError) {
                 blocks.value = try ServerBlock.all(text, read: container.read)
+                cache.value = AnswerCache()
+                announce()
                 await container.write("[INFO] Reloading complete")
             } catch {
                 await container.write("[ERROR] Restart failed: \(error)")
@@ -91,10 +147,15 @@ package final class DNSServerProcess: Sendable {
     }
 
     /// The plugins `health` and `ready`.
-    private func tell(on port: Int, _ isWell: @escaping @Sendable () -> Bool) async {
-        guard let listener = try? container.network.listen(port) else { return }
-        await HTTPServer(simulation) { _, _ in .health(isHealthy: isWell(), isWell() ? "OK" : "") }
-            .serve(listener)
+    private func tell(
+        on port: (ServerBlock) -> Int?, _ isWell: @escaping @Sendable () async -> Bool
+    ) async {
+        guard let port = blocks.value.compactMap(port).first,
+            let listener = try? container.network.listen(port)
+        else { return }
+        await HTTPServer(simulation) { _, _ in
+            await isWell() ? .health(isHealthy: true, "OK") : .health(isHealthy: false, "")
+        }.serve(listener)
     }
 
     private func serve() async {
@@ -154,7 +215,11 @@ package final class DNSServerProcess: Sendable {
         guard informers.hasSynced || server.block(for: question.name)?.cluster == nil else {
             return query.reply(.serverFailure).bytes
         }
-        let reply = await server.answer(query, question)
+        if loopProbe.value?.name == question.name {
+            loopProbe.value?.count += 1
+            if loopProbe.value?.count ?? 0 > 2 { return query.reply(.serverFailure).bytes }
+        }
+        let reply = await reply(of: server, query, question)
         let bytes = reply.bytes
         if server.block(for: question.name)?.logsQueries == true {
             let entry = QueryLog(
@@ -164,5 +229,35 @@ package final class DNSServerProcess: Sendable {
             await container.write(entry.line)
         }
         return bytes
+    }
+
+    /// The answer after the plugins `errors`, `cache` and `loadbalance`.
+    private func reply(of server: NameServer, _ query: DNSMessage, _ question: DNSQuestion) async
+        -> DNSMessage
+    {
+        guard container.hasDefaultPlugins, let block = server.block(for: question.name) else {
+            return await server.answer(query, question)
+        }
+        var reply: DNSMessage
+        if let kept = cache.value.reply(to: query, question, now: simulation.now) {
+            reply = kept
+        } else {
+            reply = await server.answer(query, question)
+            if let rules = block.cache {
+                reply = cache.value.keep(reply, to: question, rules, now: simulation.now)
+            }
+        }
+        if reply.responseCode == .serverFailure, block.switches.contains(.errors) {
+            await container.write(
+                "[ERROR] plugin/errors: 2 \(question.name).: no upstream server has answered")
+        }
+        guard block.switches.contains(.loadbalance) else { return reply }
+        var addresses = reply.answers.filter { $0.type == .a }
+        let random = simulation.random("coredns loadbalance")
+        for index in addresses.indices.dropFirst() {
+            addresses.swapAt(index, random.int(in: 0..<index + 1))
+        }
+        reply.answers = reply.answers.filter { $0.type != .a } + addresses
+        return reply
     }
 }

@@ -13,6 +13,15 @@ struct ServerBlock: Sendable {
     var hosts: HostsTable?
     var cluster: ClusterNames?
     var forwards: [Forward] = []
+    var cache: AnswerCache.Rules?
+    /// The plugins without settings that it has: `errors`, `loadbalance`, `loop`, `reload`.
+    var switches: Set<Switch> = []
+    /// Where the plugins `health` and `ready` listen.
+    var (healthPort, readyPort): (Int?, Int?) = (nil, nil)
+    /// The plugins and properties that are accepted but not simulated.
+    var unsimulated: [String] = []
+
+    enum Switch: String { case errors, loadbalance, loop, reload }
 
     /// The plugin `kubernetes`.
     struct ClusterNames: Sendable {
@@ -69,9 +78,25 @@ struct ServerBlock: Sendable {
         case "rewrite": rewrites.append(try NameRewrite(directive))
         case "hosts": hosts = try HostsTable(directive, zones: zones, read)
         case "kubernetes": cluster = try Self.cluster(directive, zones: zones)
-        case "forward": forwards.append(try Self.forward(directive, read))
+        case "forward":
+            forwards.append(try Self.forward(directive, read))
+            noteProperties(of: directive, besides: ["except", "max_concurrent 1000"])
+        case "cache":
+            cache = try AnswerCache.Rules(directive, zones: zones)
+            noteProperties(of: directive, besides: ["disable"])
+        case "health":
+            healthPort = try Self.port(of: directive) ?? 8080
+            noteProperties(of: directive, besides: ["lameduck 5s"])
+        case "ready": readyPort = try Self.port(of: directive) ?? 8181
+        case "bufsize", "minimal", "prometheus": unsimulated.append(directive.name)
         default:
-            if Self.withoutEffect.contains(directive.name) { return }
+            if let plugin = Switch(rawValue: directive.name) {
+                switches.insert(plugin)
+                if ![[], ["round_robin"], ["30s"]].contains(directive.arguments) {
+                    unsimulated.append(directive.words.joined(separator: " "))
+                }
+                return noteProperties(of: directive, besides: [])
+            }
             if Self.unsupported.contains(directive.name) {
                 throw CorefileError(plugin: directive.name, "is not supported by Kubarium")
             }
@@ -79,11 +104,30 @@ struct ServerBlock: Sendable {
         }
     }
 
-    /// They change nothing that a question could show here: there is nothing to cache or to
-    /// balance, and the pages for probes are always there.
-    private static let withoutEffect: Set = [
-        "bufsize", "cache", "errors", "health", "loadbalance", "loop", "minimal", "prometheus",
-        "ready", "reload",
+    /// Notes the properties of `directive` whose name or whole line is not among `known`.
+    ///
+    /// Differs: CoreDNS ends at once, without the five seconds of `lameduck`.
+    private mutating func noteProperties(of directive: Corefile.Directive, besides known: [String])
+    {
+        unsimulated += directive.lines.filter {
+            !known.contains($0[0]) && !known.contains($0.joined(separator: " "))
+        }.map { "\(directive.name) \($0[0])" }
+    }
+
+    /// The port of the argument `[HOST]:PORT`; nil without one.
+    private static func port(of directive: Corefile.Directive) throws(CorefileError) -> Int? {
+        guard let address = directive.arguments.first else { return nil }
+        guard let port = address.splitOnce(":").flatMap({ UInt16($0.1) }) else {
+            throw CorefileError(
+                plugin: directive.name, "address \(address): missing port in address")
+        }
+        return Int(port)
+    }
+
+    /// The properties of the plugin `kubernetes` that CoreDNS has and Kubarium lacks.
+    private static let unsupportedProperties: Set = [
+        "endpoint", "endpoint_pod_names", "ignore", "kubeconfig", "labels", "multicluster",
+        "namespace_labels", "namespaces", "noendpoints", "pods", "startup_timeout", "tls",
     ]
 
     private static let unsupported: Set = [
@@ -112,6 +156,10 @@ struct ServerBlock: Sendable {
                 }
                 cluster.timeToLive = seconds
             case ("fallthrough", _): cluster.passesOn = DNSName.zones(words.dropFirst())
+            case (let name, _) where unsupportedProperties.contains(name):
+                throw CorefileError(
+                    plugin: directive.name,
+                    "'\(words.joined(separator: " "))' is not supported by Kubarium")
             default:
                 throw CorefileError(
                     plugin: directive.name,

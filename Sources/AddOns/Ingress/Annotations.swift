@@ -2,56 +2,112 @@ import API
 import Encoding
 
 /// What the `nginx.ingress.kubernetes.io/` annotations of an Ingress ask for.
-///
-/// Differs: the Ingress controller rejects an Ingress with an annotation that `docs/reference/add-ons.md` does not list.
 struct Annotations: Sendable {
     var rewriteTarget: String?
     var usesRegex = false
     var redirectsToTLS = true
     var forcesTLS = false
-    var redirect: String?
+    var redirect: (status: Int, url: String)?
     var appRoot: String?
     var upstreamHost: String?
+    var backendScheme = "http"
     /// **Unit**: bytes; 0 for no limit.
     var bodyLimit = 1 << 20
     /// **Unit**: seconds.
     var readTimeout = 60
     /// Empty allows all clients.
     var allowed: [IPv4Block] = []
+    var denied: [IPv4Block] = []
+    var canary: Canary?
+    var affinity: CookieAffinity?
+    var login: BasicLogin?
+    var sharing: CrossOrigin?
+    /// Those that the controller does not read. **Order**: sorted.
+    private(set) var unsimulated: [String] = []
 
-    private static let prefix = "nginx.ingress.kubernetes.io/"
-
+    /// **Throws** for a value that ingress-nginx refuses.
     init(_ annotations: [String: String]) throws(Status) {
-        for (key, text) in annotations.sorted(by: <) where key.hasPrefix(Self.prefix) {
-            func valid<Parsed>(_ value: Parsed?) throws(Status) -> Parsed {
-                guard let value else {
-                    throw .badRequest("annotation \(key) contains invalid value")
-                }
-                return value
-            }
-            // A word becomes part of a request line or a header.
-            let word = text.contains(where: \.isWhitespace) ? nil : text
-            switch key.dropFirst(Self.prefix.count) {
-            case "rewrite-target":
-                rewriteTarget = try valid(text.hasPrefix("/") ? word : nil) as String
-            case "use-regex": usesRegex = try valid(GoText.bool(text))
-            case "ssl-redirect": redirectsToTLS = try valid(GoText.bool(text))
-            case "force-ssl-redirect": forcesTLS = try valid(GoText.bool(text))
-            case "permanent-redirect": redirect = try valid(word) as String
-            case "app-root": appRoot = try valid(word) as String
-            case "upstream-vhost": upstreamHost = try valid(word) as String
-            case "proxy-read-timeout": readTimeout = Int(try valid(UInt32(text)))
-            case "proxy-body-size":
-                bodyLimit = try valid(
-                    Quantity(text.last?.isLetter == true ? text.uppercased() + "i" : text)
-                ).value
-            case "whitelist-source-range", "allowlist-source-range":
-                for range in text.split(whereSeparator: ", ".contains) {
-                    allowed.append(
-                        try valid(IPv4Block(String(range.contains("/") ? range : range + "/32"))))
-                }
-            default: throw .badRequest("annotation \(key) is not supported by Kubarium")
-            }
+        var reader = AnnotationReader(annotations)
+        rewriteTarget = try reader.parsed("rewrite-target") { $0.hasPrefix("/") ? $0.asWord : nil }
+        usesRegex = try reader.bool("use-regex") ?? usesRegex
+        redirectsToTLS = try reader.bool("ssl-redirect") ?? redirectsToTLS
+        forcesTLS = try reader.bool("force-ssl-redirect") ?? forcesTLS
+        let code = try reader.parsed("permanent-redirect-code") { text in
+            Int(text).flatMap { (300...308).contains($0) ? $0 : nil }
         }
+        let permanent = try reader.word("permanent-redirect").map { (code ?? 301, $0) }
+        redirect = try reader.word("temporal-redirect").map { (302, $0) } ?? permanent
+        (appRoot, upstreamHost) = (try reader.word("app-root"), try reader.word("upstream-vhost"))
+        backendScheme =
+            reader.choice("backend-protocol", among: ["http", "https"]) ?? backendScheme
+        readTimeout = try reader.number("proxy-read-timeout") ?? readTimeout
+        bodyLimit =
+            try reader.parsed("proxy-body-size") {
+                Quantity($0.last?.isLetter == true ? $0.uppercased() + "i" : $0)?.value
+            } ?? bodyLimit
+        allowed =
+            try reader.blocks("whitelist-source-range") + reader.blocks("allowlist-source-range")
+        denied = try reader.blocks("denylist-source-range")
+        (canary, affinity) = (try Canary(&reader), try CookieAffinity(&reader))
+        (login, sharing) = (try BasicLogin(&reader), try CrossOrigin(&reader))
+        unsimulated = reader.unread
     }
+}
+
+/// Hands out annotations by their names without the prefix, and knows which nobody has asked for.
+struct AnnotationReader {
+    private static let prefix = "nginx.ingress.kubernetes.io/"
+    private var left: [String: String]
+
+    fileprivate init(_ annotations: [String: String]) {
+        left = annotations.filter { $0.key.hasPrefix(Self.prefix) }
+    }
+
+    fileprivate var unread: [String] { left.keys.sorted() }
+
+    /// **Throws** if `parse` refuses the value.
+    mutating func parsed<Parsed>(_ name: String, _ parse: (String) -> Parsed?) throws(Status)
+        -> Parsed?
+    {
+        guard let text = left.removeValue(forKey: Self.prefix + name) else { return nil }
+        guard let value = parse(text) else {
+            throw .badRequest("annotation \(Self.prefix)\(name) contains invalid value")
+        }
+        return value
+    }
+
+    /// The value in lower case. Another one than `choices` stays unread.
+    mutating func choice(_ name: String, among choices: [String]) -> String? {
+        guard let text = left[Self.prefix + name]?.lowercased(), choices.contains(text) else {
+            return nil
+        }
+        left[Self.prefix + name] = nil
+        return text
+    }
+
+    mutating func bool(_ name: String) throws(Status) -> Bool? { try parsed(name, GoText.bool) }
+
+    mutating func number(_ name: String) throws(Status) -> Int? {
+        try parsed(name) { UInt32($0).map(Int.init) }
+    }
+
+    mutating func word(_ name: String) throws(Status) -> String? { try parsed(name, \.asWord) }
+
+    /// Text for a header.
+    mutating func line(_ name: String) throws(Status) -> String? {
+        try parsed(name) { $0.contains(where: \.isNewline) ? nil : $0 }
+    }
+
+    fileprivate mutating func blocks(_ name: String) throws(Status) -> [IPv4Block] {
+        try parsed(name) { text in
+            let ranges = text.split(whereSeparator: ", ".contains)
+            let blocks = ranges.compactMap { IPv4Block(String($0.contains("/") ? $0 : $0 + "/32")) }
+            return blocks.count == ranges.count ? blocks : nil
+        } ?? []
+    }
+}
+
+extension String {
+    /// Nil with a blank in it: a word becomes part of a request line or a header.
+    fileprivate var asWord: String? { contains(where: \.isWhitespace) ? nil : self }
 }

@@ -28,10 +28,10 @@ struct IngressController: Sendable {
     init(_ container: AddOnContainer) {
         self.container = container
         loops = Operator("nginx-ingress-controller", in: container)
-        proxy = ReverseProxy(container)
         (ingresses, classes) = (loops.watch(IngressObject.self), loops.watch(IngressClass.self))
         (services, slices) = (loops.watch(Service.self), loops.watch(EndpointSlice.self))
         secrets = loops.watch(Secret.self)
+        proxy = ReverseProxy(container, secrets: secrets)
     }
 
     func run() async throws {
@@ -57,6 +57,8 @@ struct IngressController: Sendable {
     }
 
     private func isOwn(_ ingress: IngressObject) -> Bool {
+        let watched = container.process.flag("watch-namespace")
+        guard watched.isEmpty || watched.contains(ingress.metadata.namespace) else { return false }
         let controller = container.process.flag("controller-class").last ?? "k8s.io/ingress-nginx"
         guard let name = ingress.className else {
             return container.process.isOn("watch-ingress-without-class") == true
@@ -77,6 +79,12 @@ struct IngressController: Sendable {
         var table = RoutingTable()
         do {
             try table.add(ingress)
+            for key in try Annotations(ingress.metadata.annotations).unsimulated {
+                container.announce(key)
+                loops.events.record(
+                    ingress, .warning, reason: "NotSimulated",
+                    message: "annotation \(key) is accepted, but Kubarium does not simulate it")
+            }
             loops.events.record(ingress, .normal, reason: "Sync", message: "Scheduled for sync")
         } catch {
             loops.events.record(ingress, .warning, reason: "Rejected", message: error.message)
@@ -88,7 +96,8 @@ struct IngressController: Sendable {
         let served = ingresses.list().filter(isOwn).sorted {
             $0.metadata.creationTimestamp ?? "" < $1.metadata.creationTimestamp ?? ""
         }.filter { (try? table.add($0)) != nil }
-        let backends = Set(table.servers.values.flatMap(\.locations).map(\.backend))
+        let backends = Set(
+            table.servers.values.flatMap { $0.locations + $0.canaries }.map(\.backend))
         proxy.table.value = table
         proxy.endpoints.value = Dictionary(
             uniqueKeysWithValues: backends.map { ($0, pods(of: $0)) })
@@ -105,7 +114,10 @@ struct IngressController: Sendable {
         }
     }
 
-    private func pods(of backend: Backend) -> [PodNetwork.Endpoint] {
+    private func pods(of backend: Backend) -> [String] {
+        if let name = services.get(backend.service)?.spec.externalName, Int(backend.port) != nil {
+            return ["\(name):\(backend.port)"]
+        }
         guard let service = services.get(backend.service),
             let port = service.spec.ports.first(where: {
                 [$0.name, "\($0.port)"].contains(backend.port)
@@ -118,12 +130,16 @@ struct IngressController: Sendable {
             return slice.endpoints.filter { $0.conditions.ready ?? true }.compactMap {
                 IPv4Address($0.addresses.first ?? "")
             }.map { PodNetwork.Endpoint($0, number) }
-        }.sorted()
+        }.sorted().map(\.description)
     }
 
-    /// The addresses of the Service that `--publish-service` names.
+    /// The addresses of the Service that `--publish-service` names, or else that of the node.
     private var publishedAddresses: [Value] {
         let name = container.process.flag("publish-service").last?.split(separator: "/") ?? []
+        if name.isEmpty {
+            let node = container.process.network.host ?? container.process.network
+            return node.addresses.prefix(1).map { ["ip": .string($0.description)] }
+        }
         guard name.count == 2,
             let service = services.get(namespace: String(name[0]), name: String(name[1]))
         else { return [] }

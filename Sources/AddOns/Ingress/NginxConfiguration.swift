@@ -8,7 +8,7 @@ import PodNetwork
 /// the pods in `upstream` blocks, where ingress-nginx passes them to Lua code.
 struct NginxConfiguration {
     let table: RoutingTable
-    let endpoints: [Backend: [PodNetwork.Endpoint]]
+    let endpoints: [Backend: [String]]
 
     var text: String {
         let headers = ReverseProxy.headers(
@@ -65,7 +65,7 @@ struct NginxConfiguration {
             lines.append("if ($scheme = http) { return 308 https://$host$request_uri; }")
         }
         if let root = wishes.appRoot { lines.append("if ($uri = /) { return 302 \(root); }") }
-        if let url = wishes.redirect { return lines + ["return 301 \(url);"] }
+        if let (status, url) = wishes.redirect { return lines + ["return \(status) \(url);"] }
         if endpoints[location.backend, default: []].isEmpty {
             return lines + ["return 503; # \(location.backend.name) has no endpoints"]
         }
@@ -76,7 +76,7 @@ struct NginxConfiguration {
         return lines + [
             "client_max_body_size \(wishes.bodyLimit);",
             "proxy_read_timeout \(wishes.readTimeout)s;",
-            "proxy_pass http://\(location.backend.name);",
+            "proxy_pass \(wishes.backendScheme)://\(location.backend.name);",
         ]
     }
 }

@@ -1,3 +1,5 @@
+import Client
+import API
 import Machine
 import AddOnSupport
 import Encoding
@@ -8,7 +10,9 @@ import Userland
 /// The nginx of the controller: passes each request straight to a pod, in turn.
 final class ReverseProxy: Sendable {
     let table: Confined<RoutingTable>
-    let endpoints: Confined<[Backend: [PodNetwork.Endpoint]]>
+    /// `HOST:PORT` of each pod, or of the name of an ExternalName Service.
+    let endpoints: Confined<[Backend: [String]]>
+    private let secrets: Informer<Secret>
     private let container: AddOnContainer
     private let turns: Confined<[Backend: Int]>
     private let open: Confined<Int>
@@ -16,8 +20,8 @@ final class ReverseProxy: Sendable {
     /// nginx's `worker_connections`; it also ends a route that leads back to the proxy.
     private static let openMax = 512
 
-    init(_ container: AddOnContainer) {
-        self.container = container
+    init(_ container: AddOnContainer, secrets: Informer<Secret>) {
+        (self.container, self.secrets) = (container, secrets)
         table = Confined(container.simulation, RoutingTable())
         endpoints = Confined(container.simulation, [:])
         turns = Confined(container.simulation, [:])
@@ -38,21 +42,59 @@ final class ReverseProxy: Sendable {
         open.value += 1
         defer { open.value -= 1 }
         let server = table.value.server(for: request.host)
-        let location = server.locations.first { $0.matches(request.path) }
+        let location = server.locations.first { $0.matches(request.path) }.map {
+            choose(beside: $0, of: server, request)
+        }
         var (response, pod) = (Self.page(404), "-")
         if let location {
             if let refusal = refusal(
                 request, connection, location.annotations, hasTLS: server.secret != nil)
+                ?? challenge(request, location)
             {
                 response = refusal
             } else {
                 (response, pod) = await forward(request, connection, to: location)
+            }
+            for (name, value) in location.annotations.sharing?.headers(for: request) ?? [] {
+                response.headers[name] = value
             }
         }
         let line = SiteProgram.logLine(
             request, response, from: connection.remote.address, at: container.simulation.now)
         try? await container.process.output.write(
             "\(line) [\(location?.backend.name ?? "")] \(pod)\n")
+        return response
+    }
+
+    /// `location`, with the backend of a canary for the same path if that takes the request.
+    private func choose(
+        beside location: Location, of server: RoutingTable.Server, _ request: HTTPRequest
+    ) -> Location {
+        let random = container.simulation.random("ingress canary")
+        guard let canary = server.canaries.first(where: { $0.path == location.path }),
+            canary.annotations.canary?.takes(request, draw: { random.int(in: 0..<$0) }) == true,
+            endpoints.value[canary.backend]?.isEmpty == false
+        else { return location }
+        return Location(
+            path: location.path, match: location.match, backend: canary.backend,
+            annotations: location.annotations)
+    }
+
+    /// The answer to a client that has to log in; nil if it may pass.
+    private func challenge(_ request: HTTPRequest, _ location: Location) -> HTTPResponse? {
+        guard let login = location.annotations.login else { return nil }
+        let (namespace, name) =
+            login.secret.splitOnce("/") ?? (location.backend.service.namespace, login.secret)
+        guard let file = secrets.get(namespace: namespace, name: name)?.bytes("auth") else {
+            return Self.page(503)
+        }
+        let isAdmitted = BasicLogin.admits(request, by: String(decoding: file, as: UTF8.self))
+        if isAdmitted == true { return nil }
+        if isAdmitted == nil {
+            container.announce("a password's hash other than $apr1$, {SHA} or {PLAIN}")
+        }
+        var response = Self.page(401)
+        response.headers["WWW-Authenticate"] = "Basic realm=\(GoText.quoted(login.realm))"
         return response
     }
 
@@ -64,7 +106,11 @@ final class ReverseProxy: Sendable {
         if connection.tlsSession == nil, wishes.forcesTLS || hasTLS && wishes.redirectsToTLS {
             return Self.page(308, to: "https://" + request.host + request.target)
         }
-        if let url = wishes.redirect { return Self.page(301, to: url) }
+        if let (status, url) = wishes.redirect { return Self.page(status, to: url) }
+        if wishes.sharing != nil, request.method == "OPTIONS" { return HTTPResponse(status: 204) }
+        if wishes.denied.contains(where: { $0.contains(connection.remote.address) }) {
+            return Self.page(403)
+        }
         if let root = wishes.appRoot, request.path == "/" { return Self.page(302, to: root) }
         if !wishes.allowed.isEmpty,
             !wishes.allowed.contains(where: { $0.contains(connection.remote.address) })
@@ -91,25 +137,37 @@ final class ReverseProxy: Sendable {
             process: container.process, limit: .seconds(location.annotations.readTimeout))
         let pods = endpoints.value[location.backend] ?? []
         var result = (Self.page(503), "-")
-        for _ in pods.prefix(3) {
-            turns.value[location.backend, default: -1] += 1
-            let pod = pods[turns.value[location.backend, default: 0] % pods.count]
+        let affinity = location.annotations.affinity
+        let kept = affinity?.pod(of: request, among: pods)
+        for attempt in pods.indices.prefix(3) {
+            let pod = (attempt == 0 ? kept : nil) ?? next(of: pods, location.backend)
             do {
                 var response = try await web.send(
-                    request.method, "http://\(pod)/\(target.trimmingPrefix("/"))", headers: headers,
+                    request.method,
+                    "\(location.annotations.backendScheme)://\(pod)/\(target.trimmingPrefix("/"))",
+                    headers: headers,
                     body: request.body)
                 for name in ["Server", "Transfer-Encoding"] { response.headers[name] = nil }
                 response.headers["Connection"] = "keep-alive"
-                return (response, "\(pod)")
+                if let affinity, pod != kept {
+                    response.headers.append(
+                        "Set-Cookie", affinity.cookie(for: pod, at: location.path))
+                }
+                return (response, pod)
             } catch {
                 await container.log("[error] upstream failed", ["err": "\(error)"])
                 result = (
                     Self.page((error as? WebClient.Failure)?.kind == .timedOut ? 504 : 502),
-                    "\(pod)"
+                    pod
                 )
             }
         }
         return result
+    }
+
+    private func next(of pods: [String], _ backend: Backend) -> String {
+        turns.value[backend, default: -1] += 1
+        return pods[turns.value[backend, default: 0] % pods.count]
     }
 
     private static func page(_ status: Int, to location: String? = nil) -> HTTPResponse {

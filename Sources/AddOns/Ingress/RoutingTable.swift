@@ -61,6 +61,8 @@ struct RoutingTable: Sendable {
     struct Server: Sendable {
         var paths: [Location] = []
         var fallback: Location?
+        /// The paths of canary Ingresses, which serve only beside another one's.
+        var canaries: [Location] = []
         /// The Secret with its certificate; nil without TLS.
         var secret: NamespacedName?
 
@@ -88,6 +90,11 @@ struct RoutingTable: Sendable {
         }
         for (host, paths) in rules {
             var server = servers[host] ?? Server()
+            if annotations.canary != nil {
+                server.canaries += paths
+                servers[host] = server
+                continue
+            }
             server.paths = (server.paths + paths).sorted { $0.rank > $1.rank }
             server.fallback = server.fallback ?? fallback
             let tls = ingress.spec["tls"].array?.first { entry in

@@ -50,7 +50,8 @@ extension AddOn {
                 matchLabels: {app: fluentd}
               template:
                 metadata:
-                  labels: {app: fluentd}
+                  labels: {app: fluentd} #-
+                  labels: {app: fluentd, k8s-app: fluentd-logging} #+
                 spec:
                   tolerations: [{operator: Exists}]
                   containers:

@@ -15,7 +15,7 @@ extension AddOn {
             "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml",
         programs: [
             "metrics-server": { try await MetricsServer($0).run() }
-        ],
+        ], flags: ["kubelet-insecure-tls", "metric-resolution", "secure-port"],
         manifest: #"""
             \#(serverRights)
             ---
@@ -32,18 +32,24 @@ extension AddOn {
             ---
             apiVersion: apps/v1
             kind: Deployment
-            metadata: {name: metrics-server, namespace: kube-system}
+            metadata: {name: metrics-server, namespace: kube-system} #-
+            metadata: #+
+              name: metrics-server #+
+              namespace: kube-system #+
+              labels: {k8s-app: metrics-server} #+
             spec:
               selector:
                 matchLabels: {app: metrics-server}
               template:
                 metadata:
-                  labels: {app: metrics-server}
+                  labels: {app: metrics-server} #-
+                  labels: {app: metrics-server, k8s-app: metrics-server} #+
                 spec:
                   serviceAccountName: metrics-server
                   containers:
                   - name: metrics-server
                     image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
+                    ports: [{name: https, containerPort: 10250, protocol: TCP}] #+
                     args:
                     - --secure-port=10250
                     - --metric-resolution=15s
@@ -52,11 +58,16 @@ extension AddOn {
             ---
             apiVersion: v1
             kind: Service
-            metadata: {name: metrics-server, namespace: kube-system}
+            metadata: {name: metrics-server, namespace: kube-system} #-
+            metadata: #+
+              name: metrics-server #+
+              namespace: kube-system #+
+              labels: {k8s-app: metrics-server} #+
             spec:
               selector: {app: metrics-server}
               ports:
-              - {name: https, port: 443, targetPort: 10250}
+              - {name: https, port: 443, targetPort: 10250} #-
+              - {name: https, port: 443, targetPort: https} #+
             ---
             # The API server passes requests for this group on to the Service.
             apiVersion: apiregistration.k8s.io/v1
@@ -80,7 +91,7 @@ extension AddOn {
         programs: [
             "prometheus": { try await PrometheusServer($0).run() }, "promtool": runPromtool,
             "prometheus-example-app": runExampleApp,
-        ],
+        ], flags: ["config.file", "web.enable-lifecycle"],
         manifest: #"""
             apiVersion: v1
             kind: Namespace
@@ -138,7 +149,8 @@ extension AddOn {
                 matchLabels: {app: prometheus}
               template:
                 metadata:
-                  labels: {app: prometheus}
+                  labels: {app: prometheus} #-
+                  labels: {app: prometheus, app.kubernetes.io/name: prometheus} #+
                 spec:
                   serviceAccountName: prometheus
                   containers:
@@ -202,7 +214,8 @@ extension AddOn {
                 matchLabels: {app: grafana}
               template:
                 metadata:
-                  labels: {app: grafana}
+                  labels: {app: grafana} #-
+                  labels: {app: grafana, app.kubernetes.io/name: grafana} #+
                 spec:
                   containers:
                   - name: grafana

@@ -12,7 +12,7 @@ extension AddOn {
                 "https://github.com/cert-manager/cert-manager/releases/latest/download/cert-manager.yaml",
             manifest: kinds(
                 of: "cert-manager.io", ["Certificate cert", "CertificateRequest", "Issuer"],
-                global: "ClusterIssuer")),
+                global: "ClusterIssuer") + certManagerNamespace),
         AddOn(
             "gateway-api",
             url:
@@ -48,6 +48,14 @@ extension AddOn {
         }
     }
 
+    private static let certManagerNamespace = """
+        --- #+
+        apiVersion: v1 #+
+        kind: Namespace #+
+        metadata: {name: cert-manager} #+
+
+        """
+
     private static let flannel = """
         # A stand-in: the pods of this cluster keep Calico's network.
         apiVersion: v1
@@ -62,7 +70,8 @@ extension AddOn {
             matchLabels: {app: flannel}
           template:
             metadata:
-              labels: {app: flannel}
+              labels: {app: flannel} #-
+              labels: {app: flannel, k8s-app: flannel, tier: node} #+
             spec:
               hostNetwork: true
               tolerations: [{operator: Exists}]

@@ -31,7 +31,9 @@ package struct PublicSite: Sendable {
     package func answer(_ path: String, at host: String) -> HTTPResponse? {
         let parts = Self.parts(host + path)
         let name = Self.otherAddresses[parts.joined(separator: "/")]
-        if let addOn = addOns.first(where: { $0.name == name || Self.parts($0.url) == parts }) {
+        let fitting = addOns.filter { $0.name == name || Self.parts($0.url) == parts }
+        let end = path.parts(between: "/").suffix(2).joined(separator: "/")
+        if let addOn = fitting.first(where: { $0.url.hasSuffix(end) }) ?? fitting.first {
             return .text(addOn.manifest())
         }
         let (repository, rest) = (
@@ -68,7 +70,7 @@ package struct PublicSite: Sendable {
         } else if parts.count > 6, parts[3] == "releases" {
             parts.removeSubrange(4...5)
         }
-        // One manifest serves every provider of ingress-nginx, as a LoadBalancer has node ports too.
+        // The first manifest of ingress-nginx serves each provider that has none of its own.
         if parts.dropLast(2).last == "provider" { parts.remove(at: parts.count - 2) }
         return parts
     }

@@ -1,3 +1,4 @@
+import Machine
 import API
 package import AddOnSupport
 import Client
@@ -42,26 +43,41 @@ struct LocalPathProvisioner {
                     ]
                 ]
             ]
+            // The manifest of releases 1 and 2 has no command; there the kubelet makes the directory.
+            if container.process.arguments.contains("start") {
+                try await help(volume, "create", ["mkdir", "-m", "0777", "-p"])
+            }
             try await container.client.create(volume)
         }
         loops.reconcile(volumes) { if $0.awaitsDeletion(by: Self.name) { try await delete($0) } }
         try await loops.run()
     }
 
-    /// A helper pod on the volume's node removes the directory.
     private func delete(_ volume: PersistentVolume) async throws {
+        try await help(volume, "delete", ["rm", "-rf"])
+        try await container.client.delete(PersistentVolume.self, name: volume.metadata.name)
+    }
+
+    /// A helper pod on the volume's node runs `command` on its directory.
+    private func help(_ volume: PersistentVolume, _ action: String, _ command: [Value]) async throws
+    {
         let (client, namespace, name) = (
-            container.client, "local-path-storage", "helper-pod-delete-" + volume.metadata.name
+            container.client, "local-path-storage", "helper-pod-\(action)-" + volume.metadata.name
         )
         var helper = Pod(namespace: namespace, name: name)
         helper.value["spec"] = [
             "nodeName": .string(volume.metadata.annotations[Self.nodeAnnotation] ?? ""),
             "restartPolicy": "OnFailure",
-            "volumes": [["name": "data", "hostPath": ["path": .string(Self.root)]]],
+            "volumes": [
+                [
+                    "name": "data",
+                    "hostPath": ["path": .string(Self.root), "type": "DirectoryOrCreate"],
+                ]
+            ],
             "containers": [
                 [
                     "name": "helper", "image": "busybox",
-                    "args": ["rm", "-rf", volume.value["spec"]["hostPath"]["path"] ?? ""],
+                    "args": .array(command + [volume.value["spec"]["hostPath"]["path"] ?? ""]),
                     "volumeMounts": [["name": "data", "mountPath": .string(Self.root)]],
                 ]
             ],
@@ -72,7 +88,6 @@ struct LocalPathProvisioner {
             throw Status.internalError("\(name) has not finished")
         }
         try await client.delete(Pod.self, namespace: namespace, name: name)
-        try await client.delete(PersistentVolume.self, name: volume.metadata.name)
     }
 
     private static let rights = AddOn.account(
@@ -101,6 +116,7 @@ struct LocalPathProvisioner {
               containers:
               - name: local-path-provisioner
                 image: rancher/local-path-provisioner:v0.0.32
+                command: [local-path-provisioner, start] #+
         ---
         apiVersion: storage.k8s.io/v1
         kind: StorageClass

@@ -42,7 +42,7 @@ extension AddOn {
             "csi-snapshotter": { try await Sidecar($0).runSnapshotter() },
             "snapshot-controller": { try await SnapshotController($0).run() },
             "csi-node-driver-registrar": { try await Sidecar($0).runRegistrar() },
-        ],
+        ], flags: ["address", "controller", "csi-address", "port"],
         manifest: #"""
             apiVersion: v1
             kind: Namespace
@@ -112,7 +112,8 @@ extension AddOn {
                 matchLabels: {app: snapshot-controller}
               template:
                 metadata:
-                  labels: {app: snapshot-controller}
+                  labels: {app: snapshot-controller} #-
+                  labels: {app: snapshot-controller, app.kubernetes.io/name: snapshot-controller} #+
                 spec:
                   serviceAccountName: csi-hostpath
                   containers:

@@ -2,7 +2,7 @@ package import API
 import Encoding
 package import Etcd
 import Kinds
-package import PKI
+import PKI
 package import Simulation
 
 /// The API server: every read and write of the cluster's state goes through it.
@@ -19,43 +19,6 @@ package import Simulation
 /// Read on in this order: `Handlers/ResourceHandler`, `Registry/ResourceStore` and its verbs,
 /// `Watch/CacheFeed` and `Watch/WatchCache`.
 package final class APIServerProcess: APITransport {
-    package struct Configuration: Sendable {
-        /// DER of the CA that client certificates are checked against.
-        package var clientAuthority: [UInt8]
-        /// Signs service-account tokens.
-        package var tokenKey: SignedTokenKey
-        /// The `iss` of tokens.
-        package var issuer = "https://kubernetes.default.svc.cluster.local"
-        package var serviceCIDR = "10.96.0.0/12"
-        package var advertiseAddress = "192.168.2.204"
-        package var port = 6443
-        /// The machine it runs on.
-        package var hostname = "server4-master"
-        /// Authenticates users by a static token file.
-        package var tokenFile = TokenFileAuthenticator()
-        /// Admission plugins to enable in addition to the default ones, by upstream's names.
-        package var enableAdmissionPlugins: [String] = []
-        /// Default admission plugins to disable.
-        package var disableAdmissionPlugins: [String] = []
-        /// DER of the CA of front proxies, whose user headers are trusted; nil for none.
-        package var frontProxyAuthority: [UInt8]?
-        /// The resources of an extension API server, as CustomResourceDefinitions; nil for
-        /// kube-apiserver. An extension API server has no admission plugins.
-        package var extensionDefinitions: [Value]?
-        /// Everybody may do everything: for tests, and behind a server that has decided already.
-        package var allowsEverything = false
-        /// How long Events are kept (`--event-ttl`); nil for an hour.
-        package var eventTimeToLive: Duration?
-        /// Which resources are encrypted in etcd.
-        package var encryption = StorageEncryption()
-        /// Nil for no audit log.
-        package var audit: AuditLog?
-
-        package init(clientAuthority: [UInt8], tokenKey: SignedTokenKey) {
-            (self.clientAuthority, self.tokenKey) = (clientAuthority, tokenKey)
-        }
-    }
-
     package let name = "kube-apiserver"
     package let simulation: Simulation
     package let configuration: Configuration
@@ -91,7 +54,7 @@ package final class APIServerProcess: APITransport {
         if let definitions = configuration.extensionDefinitions {
             ExtensionResources.register(definitions, in: registry)
         } else {
-            ServedResources.register(in: registry)
+            ServedResources.register(configuration.catalog, in: registry)
         }
 
         customResources = CustomResources(registry, webhooks: webhooks)
@@ -109,20 +72,12 @@ package final class APIServerProcess: APITransport {
         let index = RBACIndex(registry)
         index.follow()
         let issuer = TokenIssuer(
-            simulation: simulation, key: configuration.tokenKey, issuer: configuration.issuer)
+            simulation: simulation, key: configuration.tokenKey, issuer: configuration.issuer,
+            publicKeys: configuration.tokenPublicKeys)
         let tokens = TokenAuthenticator(simulation, registry: registry, issuer: issuer)
-        authenticator = Authenticator(
-            certificates: CertificateAuthenticator(
-                simulation, authority: configuration.clientAuthority),
-            tokenFile: configuration.tokenFile, tokens: tokens,
-            bootstrapTokens: BootstrapTokenAuthenticator(registry: registry),
-            frontProxies: configuration.frontProxyAuthority.map {
-                RequestHeaderAuthenticator(simulation, authority: $0)
-            })
-        let authorizer: any Authorizer =
-            configuration.allowsEverything
-            ? AlwaysAllow()
-            : AuthorizerUnion([NodeAuthorizer(registry: registry), RBACAuthorizer(index: index)])
+        authenticator = Authenticator(configuration, registry: registry, tokens: tokens)
+        let authorizer = AuthorizerUnion(
+            configuration.authorizationModes.map { $0.authorizer(registry, index) })
         self.authorizer = authorizer
         traces = TraceRecorder(simulation)
         registry.setAdmission(
@@ -131,8 +86,9 @@ package final class APIServerProcess: APITransport {
                 : AdmissionRegistry.plugins(
                     AdmissionRegistry.Parts(
                         registry: registry, authorizer: authorizer, rules: index,
-                        addresses: serviceRange.map { ServiceAddresses(range: $0) },
-                        webhooks: webhooks),
+                        addresses: serviceRange.map {
+                            ServiceAddresses(range: $0, nodePorts: configuration.nodePorts)
+                        }, webhooks: webhooks, tolerationSeconds: configuration.tolerationSeconds),
                     enable: configuration.enableAdmissionPlugins,
                     disable: configuration.disableAdmissionPlugins))
         let writer = ResponseWriter(
@@ -329,9 +285,4 @@ package final class APIServerProcess: APITransport {
         }
         return try await resources.handle(context)
     }
-}
-
-/// For tests of what comes behind authorization.
-private struct AlwaysAllow: Authorizer {
-    func decide(_ request: AccessRequest) -> AccessDecision { AccessDecision(.allow) }
 }

@@ -15,7 +15,7 @@ import Simulation
 ///
 /// The caller must ensure that only one instance runs (`LeaderElector`).
 ///
-/// Differs: of upstream's forty or so controllers, only those listed in `startAll` run.
+/// Differs: of upstream's forty or so controllers, only those of `ControllerName` run.
 package final class ControllerManagerProcess: Sendable {
     package let name = "kube-controller-manager"
     private let client: KubeClient
@@ -23,9 +23,7 @@ package final class ControllerManagerProcess: Sendable {
     private let signer: (any RequestSigner)?
     private let tokenSigner: TokenSigner?
     private let clientFor: @Sendable (String) -> KubeClient
-    private let podRanges: [String]
-    private let terminatedPodThreshold: Int
-    private let requestLimit: (perSecond: Int, burst: Int)
+    private let options: ControllerOptions
     private let queues: ControllerQueues
 
     /// Makes a token of claims, JSON text, with the key for service accounts.
@@ -36,27 +34,16 @@ package final class ControllerManagerProcess: Sendable {
     /// `signer` has the key of the CA that certificate requests are signed with; nil for none.
     /// Without `tokenSigner` Secrets get no tokens.
     ///
-    /// `podRanges` are those that nodes get for their pods; nil for `--cluster-cidr=10.244.0.0/16`.
-    ///
-    /// `requestsPerSecond` and `requestBurst` limit each controller that creates pods; nil for
-    /// upstream's defaults.
-    ///
     /// `clientFor` gives a controller the client of its own service account in `kube-system`,
     /// whose name it is called with (`replicaset-controller`, `root-ca-cert-publisher`), as
     /// `--use-service-account-credentials` does; without it all use `client`.
     package init(
         client: KubeClient, rootAuthority: String, signer: (any RequestSigner)? = nil,
-        tokenSigner: TokenSigner? = nil, podRanges: [String]? = nil,
-        terminatedPodThreshold: Int? = nil, requestsPerSecond: Int? = nil, requestBurst: Int? = nil,
+        tokenSigner: TokenSigner? = nil, options: ControllerOptions = ControllerOptions(),
         clientFor: (@Sendable (String) -> KubeClient)? = nil
     ) {
         (self.client, self.rootAuthority, self.signer) = (client, rootAuthority, signer)
-        self.tokenSigner = tokenSigner
-        self.terminatedPodThreshold = terminatedPodThreshold ?? Defaults.terminatedPodThreshold
-        requestLimit = (
-            requestsPerSecond ?? Defaults.requestsPerSecond, requestBurst ?? Defaults.requestBurst
-        )
-        self.podRanges = podRanges ?? Defaults.podRanges
+        (self.tokenSigner, self.options) = (tokenSigner, options)
         self.clientFor = clientFor ?? { _ in client }
         queues = ControllerQueues(client.simulation)
     }
@@ -71,7 +58,7 @@ package final class ControllerManagerProcess: Sendable {
             watching: client, client: clientFor("generic-garbage-collector"))
         await withTaskGroup(of: Void.self) { group in
             informers.all.run(in: &group)
-            group.addTask { await graph.run() }
+            group.addTask { [self] in await graph.run(collects: runs(.garbageCollector)) }
             group.addTask { [self] in
                 do { try await informers.all.waitUntilSynced() } catch { return }
                 await startAll(informers, graph)
@@ -79,98 +66,141 @@ package final class ControllerManagerProcess: Sendable {
         }
     }
 
+    private func runs(_ name: ControllerName) -> Bool { options.controllers.contains(name) }
+
     private func startAll(_ informers: Informers, _ graph: GarbageCollector) async {
         await withTaskGroup(of: Void.self) { group in
-            startKeepers(informers, graph, in: &group)
-            NamespaceReconciler.start(
-                informers, client: clientFor("namespace-controller"), in: &group)
-            ServiceAccountReconciler.start(
-                informers, client: clientFor("service-account-controller"), in: &group)
-            RootCAPublisher.start(
-                informers, client: clientFor("root-ca-cert-publisher"),
-                certificate: rootAuthority, in: &group)
-            EndpointsReconciler.start(
-                informers, client: clientFor("endpoint-controller"), in: &group)
-            EndpointSliceReconciler.start(
-                informers, client: clientFor("endpointslice-controller"), in: &group)
-            EndpointSliceMirroring.start(
-                informers, client: clientFor("endpointslicemirroring-controller"), in: &group)
-            ReplicaSetReconciler<ReplicaSet>.start(
-                informers, client: limitedClient("replicaset-controller"), in: &group)
-            DeploymentReconciler.start(
-                informers, client: clientFor("deployment-controller"), in: &group)
-            ReplicaSetReconciler<ReplicationController>.start(
-                informers, client: limitedClient("replication-controller"), in: &group)
-            DaemonSetReconciler.start(
-                informers, client: limitedClient("daemon-set-controller"), in: &group)
-            StatefulSetReconciler.start(
-                informers, client: limitedClient("statefulset-controller"), in: &group)
-            CronJobReconciler.start(
-                informers, client: clientFor("cronjob-controller"), in: &group)
-            JobReconciler.start(
-                informers, client: limitedClient("job-controller"),
-                ttlClient: clientFor("ttl-after-finished-controller"), in: &group)
-            HorizontalReconciler.start(
-                informers, client: clientFor("horizontal-pod-autoscaler"), in: &group)
-            NodeLifecycle.start(informers, client: clientFor("node-controller"), in: &group)
-            NodeRanges.start(
-                informers, client: clientFor("node-controller"), ranges: podRanges, in: &group)
-            NodeTTL.start(informers, client: clientFor("ttl-controller"), in: &group)
-            TaintEvictionReconciler.start(
-                informers, client: clientFor("node-controller"), in: &group)
-            PodGarbageCollector.start(
-                informers, client: clientFor("pod-garbage-collector"),
-                threshold: terminatedPodThreshold, in: &group)
+            for (name, account, start) in keepers(graph) + workloads where runs(name) {
+                start(informers, clientFor(account), &group)
+            }
         }
     }
 
-    /// A rate-limited client for controllers that create pods. When a node keeps rejecting pods,
+    private typealias Start = (Informers, KubeClient, inout TaskGroup<Void>) -> Void
+    /// A controller, its service account, and how it starts with that account's client.
+    private typealias Entry = (ControllerName, String, Start)
+
+    /// The controllers for namespaces, Services, workloads and nodes.
+    private var workloads: [Entry] {
+        [
+            (.namespace, "namespace-controller", NamespaceReconciler.start),
+            (.serviceaccount, "service-account-controller", ServiceAccountReconciler.start),
+            (
+                .rootCAPublisher, "root-ca-cert-publisher",
+                { [self] in
+                    RootCAPublisher.start($0, client: $1, certificate: rootAuthority, in: &$2)
+                }
+            ),
+            (.endpoints, "endpoint-controller", EndpointsReconciler.start),
+            (.endpointslice, "endpointslice-controller", EndpointSliceReconciler.start),
+            (
+                .endpointSliceMirroring, "endpointslicemirroring-controller",
+                EndpointSliceMirroring.start
+            ),
+            (.replicaset, "replicaset-controller", limited(ReplicaSetReconciler<ReplicaSet>.start)),
+            (.deployment, "deployment-controller", DeploymentReconciler.start),
+            (
+                .replicationcontroller, "replication-controller",
+                limited(ReplicaSetReconciler<ReplicationController>.start)
+            ),
+            (.daemonset, "daemon-set-controller", limited(DaemonSetReconciler.start)),
+            (.statefulset, "statefulset-controller", limited(StatefulSetReconciler.start)),
+            (.cronjob, "cronjob-controller", CronJobReconciler.start),
+            (
+                .job, "job-controller",
+                limited { [self] in
+                    let ttl =
+                        runs(.ttlAfterFinished) ? clientFor("ttl-after-finished-controller") : nil
+                    JobReconciler.start($0, client: $1, ttlClient: ttl, in: &$2)
+                }
+            ),
+            (.autoscaler, "horizontal-pod-autoscaler", HorizontalReconciler.start),
+            (
+                .nodeLifecycle, "node-controller",
+                { [options] in
+                    NodeLifecycle.start($0, client: $1, options: options, in: &$2)
+                }
+            ),
+            (
+                .nodeIPAM, "node-controller",
+                { [options] in
+                    NodeRanges.start($0, client: $1, ranges: options.podRanges, in: &$2)
+                }
+            ),
+            (.ttl, "ttl-controller", NodeTTL.start),
+            (.taintEviction, "node-controller", TaintEvictionReconciler.start),
+            (
+                .podGarbageCollector, "pod-garbage-collector",
+                { [options] in
+                    PodGarbageCollector.start(
+                        $0, client: $1, threshold: options.terminatedPodThreshold, in: &$2)
+                }
+            ),
+        ]
+    }
+
+    /// Limits the rate of a controller that creates pods. When a node keeps rejecting pods,
     /// this limit is all that slows down most of these controllers, also upstream.
     ///
     /// Differs: only the controllers that create pods have a client rate limit.
-    private func limitedClient(_ account: String) -> KubeClient {
-        var client = clientFor(account)
-        client.limiter = RateLimiter(
-            client.simulation, perSecond: requestLimit.perSecond, burst: requestLimit.burst)
-        return client
+    private func limited(_ start: @escaping Start)
+        -> Start
+    {
+        { [options] informers, client, group in
+            var client = client
+            client.limiter = RateLimiter(
+                client.simulation, perSecond: options.requestsPerSecond, burst: options.requestBurst
+            )
+            start(informers, client, &group)
+        }
     }
 
-    /// Starts the controllers for policies and storage, as opposed to workloads.
-    private func startKeepers(
-        _ informers: Informers, _ graph: GarbageCollector, in group: inout TaskGroup<Void>
-    ) {
-        ResourceQuotaReconciler.start(
-            informers, graph: graph, client: clientFor("resourcequota-controller"), in: &group)
-        DisruptionReconciler.start(
-            informers, client: clientFor("disruption-controller"), in: &group)
-        ResourceClaimReconciler.start(
-            informers, client: clientFor("resource-claim-controller"), in: &group)
-        ClusterRoleAggregation.start(
-            informers, client: clientFor("clusterrole-aggregation-controller"), in: &group)
-        ClaimBinder.start(
-            informers, client: clientFor("persistent-volume-binder"), in: &group)
-        AttachDetach.start(informers, client: clientFor("attachdetach-controller"), in: &group)
-        EphemeralVolumes.start(
-            informers, client: clientFor("ephemeral-volume-controller"), in: &group)
-        ClaimProtection.start(
-            informers, client: clientFor("pvc-protection-controller"), in: &group)
-        VolumeProtection.start(
-            informers, client: clientFor("pv-protection-controller"), in: &group)
-        AttributesClassProtection.start(
-            informers, client: clientFor("volumeattributesclass-protection-controller"),
-            in: &group)
-        CertificateApprover.start(
-            informers, client: clientFor("certificate-controller"), in: &group)
-        BootstrapSigner.start(informers, client: clientFor("bootstrap-signer"), in: &group)
-        TokenCleaner.start(informers, client: clientFor("token-cleaner"), in: &group)
-        if let tokenSigner {
+    /// The controllers for policies, storage and credentials.
+    private func keepers(_ graph: GarbageCollector) -> [Entry] {
+        [
+            (
+                .resourcequota, "resourcequota-controller",
+                {
+                    ResourceQuotaReconciler.start($0, graph: graph, client: $1, in: &$2)
+                }
+            ),
+            (.disruption, "disruption-controller", DisruptionReconciler.start),
+            (.resourceclaim, "resource-claim-controller", ResourceClaimReconciler.start),
+            (
+                .clusterRoleAggregation, "clusterrole-aggregation-controller",
+                ClusterRoleAggregation.start
+            ),
+            (.binder, "persistent-volume-binder", ClaimBinder.start),
+            (.attachDetach, "attachdetach-controller", AttachDetach.start),
+            (.ephemeralVolume, "ephemeral-volume-controller", EphemeralVolumes.start),
+            (.claimProtection, "pvc-protection-controller", ClaimProtection.start),
+            (.volumeProtection, "pv-protection-controller", VolumeProtection.start),
+            (
+                .attributesClassProtection, "volumeattributesclass-protection-controller",
+                AttributesClassProtection.start
+            ),
+            (.certificateApproving, "certificate-controller", CertificateApprover.start),
+            (.bootstrapSigner, "bootstrap-signer", BootstrapSigner.start),
+            (.tokenCleaner, "token-cleaner", TokenCleaner.start),
             // Others need tokens to have a client of their own, so this one uses the manager's.
-            AccountTokens.start(
-                informers, client: client, authority: rootAuthority, sign: tokenSigner, in: &group)
-        }
-        if let signer {
-            CertificateSigner.start(
-                informers, client: clientFor("certificate-controller"), signer: signer, in: &group)
-        }
+            (
+                .serviceAccountToken, "",
+                { [self] informers, _, group in
+                    guard let tokenSigner else { return }
+                    AccountTokens.start(
+                        informers, client: client, authority: rootAuthority, sign: tokenSigner,
+                        in: &group)
+                }
+            ),
+            (
+                .certificateSigning, "certificate-controller",
+                { [self] informers, client, group in
+                    guard let signer else { return }
+                    CertificateSigner.start(
+                        informers, client: client, signer: signer,
+                        lifetime: options.certificateLifetime, in: &group)
+                }
+            ),
+        ]
     }
 }

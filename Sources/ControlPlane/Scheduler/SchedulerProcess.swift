@@ -27,6 +27,7 @@ package final class SchedulerProcess: Sendable {
     private let budgets: Informer<PodDisruptionBudget>
     private let binder: VolumeBinder
     private let devices: DeviceBinder
+    private let peers: PeerSelectors?
     private let events: SchedulingEvents
     private let ties: RandomStream
     private let state: Confined<State>
@@ -56,6 +57,7 @@ package final class SchedulerProcess: Sendable {
         budgets = informers.make()
         binder = VolumeBinder(client: client, informers)
         devices = DeviceBinder(client: client, informers)
+        peers = configuration.spreadsByDefault ? PeerSelectors(informers) : nil
         events = SchedulingEvents(client: client, host: host)
         ties = simulation.random("\(profiles[0].name) ties")
         state = Confined(simulation, State())
@@ -209,7 +211,7 @@ package final class SchedulerProcess: Sendable {
             // A pod for another scheduler has replaced the one that was queued.
             return state.value.queue.remove(pod.namespacedName)
         }
-        let info: PodInfo
+        var info: PodInfo
         do {
             info = PodInfo(
                 pod, claims: try binder.claims(of: pod), devices: try devices.devices(of: pod))
@@ -218,6 +220,7 @@ package final class SchedulerProcess: Sendable {
             let count = state.value.cache.all.count
             return await reject(pod, because: FitError(nodeCount: count, refusal: error.text))
         }
+        info.peers = peers?.of(pod) ?? []
         switch decide(info, cycle) {
         case .node(let node, let scores):
             state.value.cache.assume(info, on: node)
@@ -225,7 +228,7 @@ package final class SchedulerProcess: Sendable {
             if info.claims.waiting.isEmpty {
                 await bind(info, to: node)
             } else {
-                bindings.addTask { [self] in await bind(info, to: node) }
+                bindings.addTask { [self, info] in await bind(info, to: node) }
             }
         case .preempt(let candidate, let error):
             await makeRoom(for: pod, candidate)

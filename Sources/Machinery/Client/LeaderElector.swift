@@ -80,6 +80,9 @@ package final class LeaderElector: Sendable {
 
     package var isLeader: Bool { state.value.lease?.spec.holderIdentity == identity }
 
+    /// Whether it has read the Lease, and is not its holder.
+    package var isFollower: Bool { state.value.lease != nil && !isLeader }
+
     /// Ends `run` in good order.
     package func resign() {
         state.value.isResigning = true

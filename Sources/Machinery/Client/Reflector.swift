@@ -39,6 +39,8 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 try await watch(from: list.resourceVersion, apply)
             } catch {
                 if Task.isCancelled { return }
+                // A kind that is not served has no objects; what waits for the first list can start.
+                if (error as? Status)?.reason == .notFound { apply(.replace([])) }
                 await log(2, "Failed to watch")
                 do { try await client.simulation.sleep(for: backoff.next()) } catch { return }
             }

@@ -43,15 +43,19 @@ package struct CertificateVerifier: Sendable {
         }
 
         /// As Go's TLS client says it.
-        package var goText: String {
+        package var goText: String { "tls: failed to verify certificate: " + x509Text }
+
+        /// As Go's package `x509` says it.
+        package var x509Text: String {
             let reason =
                 switch self {
+                case .wrongPurpose: "certificate specifies an incompatible key usage"
                 case .nameMismatch(let name):
                     "certificate is not valid for any names, but wanted to match \(name)"
                 case .expired, .notYetValid: "certificate has expired or is not yet valid"
                 default: "certificate signed by unknown authority"
                 }
-            return "tls: failed to verify certificate: x509: " + reason
+            return "x509: " + reason
         }
     }
 

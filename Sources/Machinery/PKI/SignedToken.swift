@@ -15,8 +15,24 @@ package struct SignedTokenKey: Sendable {
     /// The `kid` of the header: the hash of the public key.
     package let identifier: String
 
+    /// RFC 8410: the algorithm 1.3.101.112, and the head of a bit string of 32 bytes.
+    private static let publicKeyHead: [UInt8] = [
+        0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00,
+    ]
+
     package init(simulation: Simulation) throws(PKIError) {
-        let raw = simulation.random("pki service-account").bytes(32)
+        try self.init(raw: simulation.random("pki service-account").bytes(32))
+    }
+
+    /// The key in the text of `sa.key`.
+    package init(pem: String) throws(PKIError) {
+        guard let raw = PEM.ed25519PrivateKey(pem) else {
+            throw PKIError("data does not contain a valid RSA or ECDSA private key")
+        }
+        try self.init(raw: raw)
+    }
+
+    private init(raw: [UInt8]) throws(PKIError) {
         do { key = try Curve25519.Signing.PrivateKey(rawRepresentation: raw) } catch {
             throw PKIError("cannot make the service-account key: \(error)")
         }
@@ -35,24 +51,40 @@ package struct SignedTokenKey: Sendable {
     }
 
     /// The claims of a token with a valid signature; nil for any other text.
-    package func verify(_ token: String) -> [UInt8]? {
+    package func verify(_ token: String) -> [UInt8]? { Self.claims(of: token, by: publicKey) }
+
+    /// The claims of `token`, if the holder of `publicKey` (32 bytes) has signed it.
+    package static func claims(of token: String, by publicKey: [UInt8]) -> [UInt8]? {
         let parts = token.split(separator: ".", omittingEmptySubsequences: false)
         guard parts.count == 3, let signature = Base64.decodeURL(parts[2]),
-            let claims = Base64.decodeURL(parts[1]),
-            key.publicKey.isValidSignature(signature, for: Array("\(parts[0]).\(parts[1])".utf8))
+            let key = try? Curve25519.Signing.PublicKey(rawRepresentation: publicKey),
+            key.isValidSignature(signature, for: Array("\(parts[0]).\(parts[1])".utf8))
         else { return nil }
-        return claims
+        return Base64.decodeURL(parts[1])
     }
 
-    /// Whether the holder of `publicKey` (32 bytes) has signed `token`.
+    /// Whether the holder of `publicKey` has signed `token`.
     package static func verify(_ token: String, publicKey: [UInt8]) -> Bool {
-        let parts = token.split(separator: ".", omittingEmptySubsequences: false)
-        guard parts.count == 3, let signature = Base64.decodeURL(parts[2]),
-            let key = try? Curve25519.Signing.PublicKey(rawRepresentation: publicKey)
-        else { return false }
-        return key.isValidSignature(signature, for: Array("\(parts[0]).\(parts[1])".utf8))
+        claims(of: token, by: publicKey) != nil
     }
 
     /// The public key, 32 bytes, for `/openid/v1/jwks`.
     package var publicKey: [UInt8] { Array(key.publicKey.rawRepresentation) }
+
+    /// The text of `sa.key`.
+    package var privateKeyPEM: String {
+        Identity(chain: [], privateKey: Array(key.rawRepresentation)).privateKeyPEM
+    }
+
+    /// The text of `sa.pub`.
+    package var publicKeyPEM: String {
+        PEM.encode(Self.publicKeyHead + publicKey, as: "PUBLIC KEY")
+    }
+
+    /// The public keys in PEM text, and that of a private key in it.
+    package static func publicKeys(in pem: String) -> [[UInt8]] {
+        let keys = PEM.decode(pem, type: "PUBLIC KEY").filter { $0.starts(with: publicKeyHead) }
+        return keys.map { Array($0.dropFirst(publicKeyHead.count)) }
+            + [try? Self(pem: pem).publicKey].compactMap(\.self)
+    }
 }

@@ -226,14 +226,14 @@ package final class Simulation: Sendable {
     ///
     /// When `isDone` ends it early, the clock stays where it was at that moment. In the middle of
     /// endless work it stays at the last step before `instant`. With `admittingOnce`
-    /// what comes from outside meanwhile waits for the next call, so that requests without end
-    /// cannot keep the cluster's own work from its turn.
+    /// what has come from outside is admitted once, at `instant`: a request is not carried out in the
+    /// past, and requests without end cannot keep the cluster's own work from its turn.
     package func advance(
         to instant: SimulatedInstant, admittingOnce: Bool = false, until isDone: () -> Bool
     ) {
         executor.drive {
             defer { checkpoint() }
-            executor.admitArrivals()
+            if !admittingOnce { executor.admitArrivals() }
             state.value.idleSince = now
             while true {
                 // An answer for which time stands still comes from outside, too.
@@ -248,6 +248,9 @@ package final class Simulation: Sendable {
                 fireTimers(of: next)
             }
             if instant > now, !isInEndlessWork { move(to: instant) }
+            guard admittingOnce else { return }
+            executor.admitArrivals()
+            runInstant(admitting: isTimeHeld, until: isDone)
         }
     }
 

@@ -2,6 +2,8 @@ import Simulation
 
 /// The kubelet's times and limits, with upstream's names where it has one.
 enum Defaults {
+    /// Between the deletion of a mirror pod and its replacement.
+    static let mirrorPause: Duration = .milliseconds(10)
     /// How often every pod is looked at, whatever happened. Upstream: `syncFrequency`; up to half
     /// more by chance, so that pods do not all come at once.
     static let syncFrequency: Duration = .seconds(60)

@@ -29,6 +29,8 @@ package final class KubeletProcess: Sendable {
     private let informer: Informer<Pod>
     /// When each pod was first seen, as its annotation shows it.
     private let firstSeen: Confined<[String: String]>
+    /// Told when a mirror pod has been deleted.
+    private let lostMirrors: Mailbox<Void>
 
     /// `client` carries the identity `system:node:<name>`.
     package init(
@@ -42,6 +44,7 @@ package final class KubeletProcess: Sendable {
         informer = Informer(
             client: client, fieldSelector: "spec.nodeName=\(configuration.nodeName)")
         firstSeen = Confined(client.simulation, [:])
+        lostMirrors = Mailbox(client.simulation)
     }
 
     /// Runs until the task is cancelled.
@@ -67,6 +70,7 @@ package final class KubeletProcess: Sendable {
                     registered.addTask { await reporter.reportStatus() }
                     registered.addTask { await self.context.informers.run() }
                     registered.addTask { await self.followPods() }
+                    registered.addTask { await self.replaceMirrors() }
                 }
             }
         }
@@ -193,6 +197,13 @@ package final class KubeletProcess: Sendable {
         }
     }
 
+    private func replaceMirrors() async {
+        while (try? await lostMirrors.next()) != nil {
+            try? await context.simulation.sleep(for: Defaults.mirrorPause)
+            await reconcileMirrors()
+        }
+    }
+
     private func reconcileMirrors() async {
         guard staticPods.needMirrors(informer) else { return }
         await staticPods.reconcileMirrors(informer, node: context.node)
@@ -203,7 +214,10 @@ package final class KubeletProcess: Sendable {
         let mirror = change.object
         // The static pod may have another manifest, or none, while its containers still end.
         guard let uid = mirror.metadata.annotation(StaticPods.mirrorAnnotation) else { return }
-        if case .deleted = change { return context.statuses.showOn(nil, for: uid) }
+        if case .deleted = change {
+            lostMirrors.send(())
+            return context.statuses.showOn(nil, for: uid)
+        }
         guard staticPods.original(of: mirror) != nil else { return }
         if mirror.metadata.isBeingDeleted {
             context.statuses.finish(mirror)
@@ -220,6 +234,7 @@ package final class KubeletProcess: Sendable {
             guard event.kind == .started || event.kind == .stopped,
                 let pod = workers[event.podUID]?.pod
             else { continue }
+            context.probes.containerChanged(of: pod)
             context.log.info(
                 "kubelet.go:2570", "SyncLoop (PLEG): event for pod",
                 [

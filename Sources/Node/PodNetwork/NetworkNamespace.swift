@@ -206,3 +206,8 @@ extension NetworkNamespace {
         return listener.offer.value
     }
 }
+
+extension SimulatedNetwork.Route {
+    /// The `offer` of the listener at the end of this route; nil without either.
+    package var offer: (any Sendable)? { namespace.listener(at: endpoint)?.offer.value }
+}

@@ -1,6 +1,10 @@
+import Simulation
+
 /// The defaults of kube-proxy, with upstream's names.
 enum Defaults {
-    /// How often all rules are written although nothing changed. Upstream: `syncPeriod`.
+    /// How often all rules are written although nothing changed. Upstream: `FullSyncPeriod`.
+    static let fullSyncPeriod: Duration = .hours(1)
+    /// How often kube-proxy looks whether its rules were flushed. Upstream: `syncPeriod`.
     static let syncPeriod: Duration = .seconds(30)
     /// Marks packets that are to be masqueraded. Upstream: `masqueradeBit` 14.
     static let masqueradeMark: UInt32 = 0x4000

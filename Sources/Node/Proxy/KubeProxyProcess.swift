@@ -33,7 +33,8 @@ package final class KubeProxyProcess: Sendable {
 
     private struct State {
         var ports = ServicePortCounts()
-        var hasSynced = false
+        /// When the rules were last written; nil before the first sync.
+        var written: SimulatedInstant?
         /// Whether the node has not asked for the rules since the last sync.
         var areRulesPending = false
         var hasHealthChecks = false
@@ -77,7 +78,12 @@ package final class KubeProxyProcess: Sendable {
             group.addTask { [self] in await serveMode() }
             group.addTask { [self] in
                 await Routine(simulation, every: self.configuration.syncPeriod).run {
-                    writeRules()
+                    guard let written = state.value.written else { return }
+                    if proxier.isDue(after: written.duration(to: simulation.now)) {
+                        writeRules()
+                    } else if host.network.rules(of: host).hasOtherWriters {
+                        Routine.turn?.expire(at: written.advanced(by: Defaults.fullSyncPeriod))
+                    }
                 }
             }
             group.addTask { [self] in
@@ -105,7 +111,7 @@ package final class KubeProxyProcess: Sendable {
     }
 
     private func writeRules() {
-        guard state.value.hasSynced else { return }
+        state.value.written = simulation.now
         state.value.areRulesPending = true
         proxier.sync(numbers: state.value.ports.numbers) { [self] in
             state.value.areRulesPending = false
@@ -114,7 +120,6 @@ package final class KubeProxyProcess: Sendable {
     }
 
     private func sync() {
-        state.value.hasSynced = true
         writeRules()
         let checked = checkedServices[""]
         state.value.hasHealthChecks = !checked.isEmpty

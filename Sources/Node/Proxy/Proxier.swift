@@ -4,7 +4,7 @@ import PodNetwork
 /// Programs one node for a list of Service ports, in the configured mode.
 ///
 /// Differs: each sync of kube-proxy rewrites all its rules and removes those of the other modes;
-/// upstream mostly rewrites only what changed, so a rule deleted by hand can stay away for longer.
+/// upstream mostly rewrites only the chains of the Service that has changed.
 struct Proxier: Sendable {
     private let configuration: ProxyConfiguration
     private let host: NetworkNamespace
@@ -47,11 +47,46 @@ struct Proxier: Sendable {
     private func replaceRules(
         for ports: Set<Int>?, _ write: @escaping @Sendable (inout RuleSet) -> Void
     ) {
-        host.network.rules(of: host).sync(ports: ports) { tables in
+        host.network.rules(of: host).sync(ports: ports) { [configuration] tables in
+            let old = tables
             tables.nat.removeChains { $0.hasPrefix("KUBE-") }
             tables.filter.removeChains { $0.hasPrefix("KUBE-") }
             tables.nftables[NFTablesRules.tableName] = nil
             write(&tables)
+            if configuration.rewritesAlways { return }
+            tables.nat.keepOrderOfBaseChains(in: old.nat)
+            tables.filter.keepOrderOfBaseChains(in: old.filter)
+        }
+    }
+
+    /// Whether a period without changes writes the rules. `age` is the time since they were written.
+    ///
+    /// Upstream: kubernetes pkg/util/iptables/iptables.go Monitor.
+    func isDue(after age: Duration) -> Bool {
+        if configuration.rewritesAlways || [.ipvs, .userspace].contains(configuration.mode) {
+            return true
+        }
+        let rules = host.network.rules(of: host)
+        guard rules.hasOtherWriters else { return false }
+        return age >= Defaults.fullSyncPeriod
+            || configuration.mode == .iptables
+                && rules.tables.nat.chains["KUBE-PROXY-CANARY"] == nil
+    }
+}
+
+extension RuleTable {
+    /// Leaves each rule of a base chain where it stood in `old`; only missing jumps come first.
+    fileprivate mutating func keepOrderOfBaseChains(in old: RuleTable) {
+        func target(_ rule: Rule) -> String? {
+            if case .jump(let chain) = rule.action, chain.hasPrefix("KUBE-") { chain } else { nil }
+        }
+        for base in bases {
+            let kept = old[base.chain].filter { target($0).map { chains[$0] != nil } ?? true }
+            let present = Set(kept.compactMap(target))
+            let missing = self[base.chain].filter {
+                target($0).map { !present.contains($0) } ?? false
+            }
+            self[base.chain] = missing + kept
         }
     }
 }

@@ -1,44 +1,46 @@
-import API
 package import Encoding
-import Simulation
+package import Settings
 
-/// What kube-proxy reads from its `KubeProxyConfiguration`.
-///
-/// Differs: kube-proxy reads only `mode`, `clusterCIDR`, `ipvs.scheduler` and the mode's `syncPeriod`.
+/// What kube-proxy's settings decide.
 package struct ProxyConfiguration: Sendable {
     /// How connections to a Service reach its endpoints.
     package enum Mode: String, Sendable { case iptables, ipvs, nftables, userspace }
 
     /// Why kube-proxy does not start, as it logs it.
-    package struct Failure: Error { package let text: String }
+    package struct Failure: Error, CustomStringConvertible { package let description: String }
 
     let mode: Mode
     let clusterCIDR: IPv4Block?
     let serviceCIDR: IPv4Block
-    let syncPeriod: Duration
+    var syncPeriod = Defaults.syncPeriod
+    /// Whether it writes all rules in each `syncPeriod`, with its jumps first, as no real one does.
+    package var rewritesAlways = false
+}
 
-    /// Reads the file `bytes` for a release of kube-proxy that has `modes`.
-    package init(_ bytes: [UInt8], modes: [Mode], serviceCIDR: IPv4Block) throws(Failure) {
-        let file: Value?
-        do { file = try Manifest.documents(bytes).first } catch {
-            throw Failure(text: "failed complete: failed to decode: \(error)")
-        }
-        let name = file["mode"].string ?? ""
+extension ProxyConfiguration {
+    /// Reads `settings` for a release of kube-proxy that has `modes`.
+    package init(_ settings: Settings, modes: [Mode], serviceCIDR: IPv4Block) throws(Failure) {
+        let name = settings.text("mode") ?? ""
         guard let mode = name.isEmpty ? .iptables : Mode(rawValue: name), modes.contains(mode)
         else {
             throw Failure(
-                text: "failed validate: KubeProxyConfiguration.Mode.ProxyMode: Invalid value: "
+                description:
+                    "failed validate: KubeProxyConfiguration.Mode.ProxyMode: Invalid value: "
                     + "\(GoText.quoted(name)): must be \(modes.map(\.rawValue).joined(separator: ", ")) "
                     + "or blank (blank means the best-available proxy [currently iptables])")
         }
-        if mode == .ipvs, let scheduler = file["ipvs"]["scheduler"].string,
-            !["", "rr"].contains(scheduler)
-        {
-            throw Failure(text: "ipvs.scheduler \(scheduler) is not supported by Kubarium; use rr")
+        if let scheduler = settings.text("ipvs.scheduler"), mode == .ipvs, scheduler != "rr" {
+            throw Failure(
+                description: "ipvs.scheduler \(scheduler) is not supported by Kubarium; use rr")
         }
-        (self.mode, self.serviceCIDR) = (mode, serviceCIDR)
-        clusterCIDR = file["clusterCIDR"].string.flatMap { IPv4Block($0) }
-        let period = file[mode.rawValue]["syncPeriod"].string.flatMap(GoDuration.parse) ?? .zero
-        syncPeriod = period > .zero ? max(period, .seconds(1)) : Defaults.syncPeriod
+        self.init(
+            mode: mode, clusterCIDR: settings.text("clusterCIDR").flatMap { IPv4Block($0) },
+            serviceCIDR: serviceCIDR)
+        let periods = (
+            settings.duration("iptables.syncPeriod"), settings.duration("ipvs.syncPeriod")
+        )
+        if let period = mode == .ipvs ? periods.1 : periods.0, period > .zero {
+            syncPeriod = max(period, .seconds(1))
+        }
     }
 }

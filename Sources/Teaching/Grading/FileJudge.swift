@@ -85,10 +85,10 @@ package struct FileJudge {
                     ?? .decided(judge.verdict(judgement))
             }
             let console = try UnstampedText.console(for: lab, workbench)
-            let answer = judge.strict(text, on: console) {
-                try? UnstampedText.console(for: lab, workbench)
-            }
-            guard case .decided(let verdict) = answer, let reason = verdict.reason else {
+            let answer = judge.strict(text, on: console, workbench)
+            guard case .decided(let verdict) = answer, verdict.outcome != .passed,
+                let reason = verdict.reason
+            else {
                 return answer
             }
             return failed(reason, line: verdict.line ?? 1)

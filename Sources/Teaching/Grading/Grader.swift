@@ -211,9 +211,7 @@ package struct Grader {
             console = try UnstampedText.console(for: own, workbench, in: fresh?.session)
         } catch { return .decided(judge.broken("\(error)")) }
         guard let fault = job.fault else {
-            return judge.strict(text, on: console) {
-                try? UnstampedText.console(for: own, workbench)
-            }
+            return judge.with(seed: own.seed).strict(text, on: console, workbench)
         }
         return .decided(judge.partial(text, after: fault, on: console))
     }

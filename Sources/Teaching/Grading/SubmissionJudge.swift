@@ -45,6 +45,22 @@ package struct SubmissionJudge {
         return fault.map { .failed($0) } ?? .decided(passed(marks: marks))
     }
 
+    /// The same for a text that may be a screen of release 1 or 2: if it fails on `console`, it may
+    /// still pass on a cluster that acts as that release's did.
+    package func strict(_ text: String, on console: any Console, _ workbench: LabWorkbench)
+        -> StrictAnswer
+    {
+        let answer = strict(text, on: console) { try? UnstampedText.console(for: lab, workbench) }
+        var earlier = workbench
+        earlier.topology.behavior = 2
+        func spare() -> (any Console)? { try? UnstampedText.console(for: lab, earlier) }
+        guard case .failed = answer, let console = spare(),
+            case .decided(var verdict) = strict(text, on: console, spare: spare)
+        else { return answer }
+        verdict.reason = texts.earlierScreen
+        return .decided(verdict)
+    }
+
     /// Everything is done.
     func passed(marks: [CopyMark] = []) -> Verdict {
         let steps = zip(lab.steps, lab.pointsOfSteps).map {

@@ -54,6 +54,15 @@ package enum KubectlCommand {
     ) async throws(KubectlError) {
         let resolution = CommandResolution(CommandTree.root, arguments)
         let command = resolution.command
+        if resolution.path == CommandTree.root.name, let word = arguments.first,
+            !word.hasPrefix("-")
+        {
+            // cobra looks for the command before it reads a flag.
+            let parsed = try FlagParser(GlobalFlags.all, command: resolution.path).parse(
+                [word], onRead: nil)
+            return try await showGroup(
+                command, Invocation(environment, path: resolution.path, parsed, own: []))
+        }
         let parser = FlagParser(command.flags + GlobalFlags.all, command: resolution.path)
         let parsed = try parser.parse(resolution.words, onRead: onFlagRead)
         let invocation = Invocation(

@@ -9,20 +9,19 @@ import Simulation
 /// It carries bytes between connections and the server's pipeline, as the gateway does for real
 /// sockets. Components of the cluster come by `ComponentTransport` or `KubeletDirectory` instead.
 struct APIListener: Sendable {
-    /// DER, leaf first.
-    let certificateChain: [[UInt8]]
-    let port: Int
-    /// The address that it is for; by default all of the machine's.
-    var address = IPv4Address.any
+    private let simulation: Simulation
+    /// DER, leaf first; asked for at each handshake.
+    private let certificateChain: @Sendable () -> [[UInt8]]
+
+    init(_ simulation: Simulation, certificateChain: @escaping @Sendable () -> [[UInt8]]) {
+        (self.simulation, self.certificateChain) = (simulation, certificateChain)
+    }
 
     /// Serves until the task is cancelled.
-    func run(
-        on namespace: NetworkNamespace, _ handle: @escaping ComponentTransport.APIHandler
-    ) async {
-        guard let listener = try? namespace.listen(port, on: address) else { return }
+    func serve(_ listener: Listener, _ handle: @escaping ComponentTransport.APIHandler) async {
         await withTaskGroup(of: Void.self) { group in
             while let connection = try? await listener.accept() {
-                group.addTask { await serve(connection, namespace.network.simulation, handle) }
+                group.addTask { await serve(connection, handle) }
             }
             listener.close()
             group.cancelAll()
@@ -30,7 +29,7 @@ struct APIListener: Sendable {
     }
 
     private func serve(
-        _ connection: Connection, _ simulation: Simulation,
+        _ connection: Connection,
         _ handle: ComponentTransport.APIHandler
     ) async {
         defer { connection.close() }
@@ -38,7 +37,7 @@ struct APIListener: Sendable {
         do {
             session = try await connection.acceptTLS(
                 TLSServerOptions(
-                    certificateChain: certificateChain, requestsClientCertificate: true))
+                    certificateChain: certificateChain(), requestsClientCertificate: true))
         } catch {
             guard error == .notTLS else { return }
             // Go's net/http answers plain HTTP on a TLS port with exactly this.

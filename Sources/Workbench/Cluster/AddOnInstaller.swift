@@ -12,7 +12,7 @@ struct AddOnInstaller: Sendable {
 
     /// Creates the add-ons' objects; those that are there (a kept data directory) stay.
     func install() async throws {
-        let client = cluster.client("admin", userAgent: "kubeadm/v1.36.2")
+        let client = cluster.client("owner", userAgent: "kubeadm/v1.36.2")
         try await waitForServer()
         guard cluster.topology.hasNodes else { return }
         try await markControlPlane(client)
@@ -21,7 +21,10 @@ struct AddOnInstaller: Sendable {
                 KubeadmManifests.yaml(
                     cluster.topology, authorityPEM: cluster.pki.authority.certificatePEM),
                 AddOnManifests.yaml(cluster.topology),
-            ] + (try cluster.topology.addOns.map { try AddOns.named($0).manifest() })
+            ]
+            + (try cluster.topology.addOns.map {
+                try AddOns.named($0).fitting(cluster.topology).manifest()
+            })
         for object in try Manifest.documents(texts.joined(separator: "---\n")) {
             try await create(object, client)
         }
@@ -128,7 +131,7 @@ struct AddOnInstaller: Sendable {
     ///
     /// **Throws** what is still missing when the time is over.
     func waitUntilUp() async throws {
-        let client = cluster.client("admin", userAgent: "kubeadm/v1.36.2")
+        let client = cluster.client("owner", userAgent: "kubeadm/v1.36.2")
         let end = cluster.simulation.now.advanced(by: Defaults.bootLimit)
         while let missing = try await missing(client) {
             try checkStore()
@@ -143,7 +146,7 @@ struct AddOnInstaller: Sendable {
     /// Until then, pod statuses are from the previous run. The wait is limited because a cluster
     /// that a learner has changed may never become fully ready.
     private func waitForRecalled(since boot: SimulatedInstant) async throws {
-        let client = cluster.client("admin", userAgent: "kubeadm/v1.36.2")
+        let client = cluster.client("owner", userAgent: "kubeadm/v1.36.2")
         let end = cluster.simulation.now.advanced(by: Defaults.recallLimit)
         while cluster.simulation.now < end {
             try checkStore()

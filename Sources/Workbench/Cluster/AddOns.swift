@@ -42,3 +42,10 @@ package enum AddOns {
         distance: .milliseconds(21)
     ) { _ in .text("404: Not Found", status: 404) }
 }
+
+extension AddOn {
+    /// The add-on with the manifest that a cluster of `topology` gets.
+    package func fitting(_ topology: Topology) -> AddOn {
+        topology.has(.addOnManifests) ? self : asOfRelease2
+    }
+}

@@ -20,15 +20,15 @@ extension Cluster {
                 type: mount.type, isReadOnly: true)
         }
         try files.install(["kubectl", "etcdctl"], in: Self.folder)
-        if let admin = pki.client("admin") {
+        if let admin = pki.client("owner") {
             let config = KubeconfigText(
                 server: topology.apiURL, authorityPEM: pki.authority.certificatePEM,
                 user: "kubernetes-admin", identity: admin)
             try files.put(Self.folder + "/config", config.yaml)
         }
         try files.put(Self.folder + "/ca.crt", pki.etcdAuthority.certificatePEM)
-        try files.put(Self.folder + "/client.crt", pki.etcdHealthcheck.certificatePEM)
-        try files.put(Self.folder + "/client.key", pki.etcdHealthcheck.privateKeyPEM)
+        try files.put(Self.folder + "/client.crt", pki.etcdOwner.certificatePEM)
+        try files.put(Self.folder + "/client.key", pki.etcdOwner.privateKeyPEM)
         let variables: Environment = [
             "PATH": Self.folder + ":/usr/sbin:/usr/bin:/usr/local/sbin:/usr/local/bin",
             "KUBECONFIG": Self.folder + "/config",

@@ -1,3 +1,4 @@
+package import Settings
 package import APIServer
 package import Client
 package import ContainerRuntime
@@ -39,13 +40,17 @@ package final class Cluster: Sendable {
     /// In the order of `Topology.machines`.
     private let hosts: Confined<[ClusterNode]>
     private let positions: [String: Int]
-    let server: ServerSlot
+    private let server: Confined<APIServerProcess?>
+    /// What its programs and objects set, but Kubarium does not simulate.
+    package let settingNotes: SettingNotes
     let serverTrust: ServerTrust
     let kubectlMemory: KubectlMemory
     /// The Internet, as far as there is one.
     let outside: OutsideWorld
-    /// Those that run in pods.
-    let podEtcds: PodEtcds
+    /// Woken when the control plane's etcd has started.
+    let etcdStarts: WaitQueue
+    /// How often the data of `store` have been replaced.
+    let storeReplacements: Confined<Int>
     private let webhookSlot: Confined<ClusterWebhooks?>
     private let directory: String?
     private let diskSlot: Confined<KeptDisks?>
@@ -64,9 +69,9 @@ package final class Cluster: Sendable {
         positions = Dictionary(zip(topology.machines.map(\.name), 0...)) { first, _ in first }
         network = SimulatedNetwork(simulation)
         images = ImageRegistry(simulation)
-        server = ServerSlot(simulation)
-        podEtcds = PodEtcds(simulation)
-        outside = try OutsideWorld(network, nameServer: topology.nameServer)
+        (server, settingNotes) = (Confined(simulation, nil), SettingNotes(simulation))
+        (etcdStarts, storeReplacements) = (WaitQueue(simulation), Confined(simulation, 0))
+        outside = try OutsideWorld(network, topology)
         if let refusal = Self.refusal(of: topology, storage) { throw ClusterError(refusal) }
         etcdGroup = try EtcdGroup(topology, network, directory: storage.directory)
         webhookSlot = Confined(simulation, nil)
@@ -86,7 +91,7 @@ package final class Cluster: Sendable {
                 birth: Self.birthplace(
                     external?.record.origin ?? etcdGroup?.origin ?? store.origin, simulation))
         } catch { throw ClusterError(error.description) }
-        serverTrust = ServerTrust(simulation, chain: pki.apiServer.chain)
+        serverTrust = ServerTrust(simulation)
         kubectlMemory = KubectlMemory(simulation)
         hosts = Confined(simulation, [])
         let networks = topology.machines.map { [network] in
@@ -166,8 +171,8 @@ package final class Cluster: Sendable {
 
     /// The server that answers now; nil while its container does not run.
     package internal(set) var apiServer: APIServerProcess? {
-        get { server.process }
-        set { server.process = newValue }
+        get { server.value }
+        set { server.value = newValue }
     }
 
     /// How the API server reaches admission webhooks.
@@ -189,9 +194,7 @@ package final class Cluster: Sendable {
         certificateChain chain: [[UInt8]] = []
     ) -> ComponentTransport {
         ComponentTransport(
-            from: namespace, to: endpoint ?? apiEndpoint, certificateChain: chain,
-            simulation: simulation
-        ) { [server] in server.handler }
+            from: namespace, to: endpoint ?? apiEndpoint, certificateChain: chain)
     }
 
     /// A client on the control plane's host, under one of the cluster's own identities.
@@ -202,8 +205,8 @@ package final class Cluster: Sendable {
             simulation: simulation, userAgent: userAgent)
     }
 
-    /// What an administrator's kubectl is.
-    package var admin: KubeClient { client("admin", userAgent: "kubectl/v1.36.4") }
+    /// An administrator's kubectl that no user can lock out.
+    package var admin: KubeClient { client("owner", userAgent: "kubectl/v1.36.4") }
 
     // MARK: - Life
 
@@ -278,21 +281,4 @@ package struct ClusterError: Error, Sendable, CustomStringConvertible {
     package var description: String
 
     package init(_ description: String) { self.description = description }
-}
-
-/// Where the running API server can be found; empty while its container does not run.
-final class ServerSlot: Sendable {
-    private let slot: Confined<APIServerProcess?>
-
-    init(_ simulation: Simulation) { slot = Confined(simulation, nil) }
-
-    var process: APIServerProcess? {
-        get { slot.value }
-        set { slot.value = newValue }
-    }
-
-    var handler: ComponentTransport.APIHandler? {
-        guard let process else { return nil }
-        return { request in await process.handle(request) }
-    }
 }

@@ -12,12 +12,15 @@ package struct ClusterPKI: Sendable {
     package let apiServer: Identity
     package let etcdServer: Identity
     package let etcdHealthcheck: Identity
+    package let etcdPeer: Identity
+    /// What Kubarium itself shows to etcd; it lasts as long as the authority.
+    let etcdOwner: Identity
     package let apiServerEtcdClient: Identity
     package let apiServerKubeletClient: Identity
     /// What the API server shows to extension API servers.
     package let frontProxyClient: Identity
-    /// The identities of components and people, by what they are: `admin`,
-    /// `kube-controller-manager`, `kubelet server5-node1`.
+    /// The identities of components and people, by what they are: `admin`, `super-admin`,
+    /// `kube-controller-manager`, `kubelet server5-node1`. `owner` is Kubarium's own, which no file holds.
     private let clients: [String: Identity]
     /// By the names of the machines; empty if etcd is a pod of the master.
     private let etcdMembers: [String: Identity]
@@ -51,7 +54,11 @@ package struct ClusterPKI: Sendable {
             organizations: ["kubeadm:cluster-admins"], for: .client)
         var clients: [String: Identity] = [:]
         clients["admin"] = try authority.issue(
-            commonName: "kubernetes-admin", organizations: ["system:masters"], for: .client)
+            commonName: "kubernetes-admin",
+            organizations: [
+                topology.has(.adminGroup) ? "kubeadm:cluster-admins" : "system:masters"
+            ],
+            for: .client)
         for name in ["kube-controller-manager", "kube-scheduler"] {
             clients[name] = try authority.issue(commonName: "system:\(name)", for: .client)
         }
@@ -59,6 +66,13 @@ package struct ClusterPKI: Sendable {
             clients["kubelet \(node.name)"] = try authority.issue(
                 commonName: "system:node:\(node.name)", organizations: ["system:nodes"],
                 for: .client)
+        }
+        for (name, lifetime) in [
+            ("super-admin", PKI.Defaults.leafLifetime), ("owner", PKI.Defaults.authorityLifetime),
+        ] {
+            clients[name] = try authority.issue(
+                commonName: "kubernetes-super-admin", organizations: ["system:masters"],
+                for: .client, lifetime: lifetime)
         }
         self.clients = clients
         var etcdMembers: [String: Identity] = [:]
@@ -68,6 +82,12 @@ package struct ClusterPKI: Sendable {
                 addresses: [host.address.description, "127.0.0.1"], for: .serverAndClient)
         }
         self.etcdMembers = etcdMembers
+        etcdPeer = try etcdAuthority.issue(
+            commonName: master.name, names: ["localhost", master.name],
+            addresses: [master.address.description, "127.0.0.1"], for: .serverAndClient)
+        etcdOwner = try etcdAuthority.issue(
+            commonName: "kube-etcd-healthcheck-client", for: .client,
+            lifetime: PKI.Defaults.authorityLifetime)
         frontProxyClient = try frontProxyAuthority.issue(
             commonName: "front-proxy-client", for: .client)
     }

@@ -1,7 +1,8 @@
+import APIServer
 package import API
 import Encoding
-package import PodNetwork
-package import Simulation
+import PodNetwork
+import Simulation
 
 /// How a component inside the cluster reaches the API server: over the simulated network, but with
 /// whole messages instead of bytes.
@@ -11,29 +12,38 @@ package import Simulation
 package struct ComponentTransport: APITransport {
     private let namespace: NetworkNamespace
     private let server: PodNetwork.Endpoint
-    private let certificateChain: [[UInt8]]
     private let simulation: Simulation
-    private let handler: @Sendable () -> APIHandler?
+    /// Why the server's certificate is refused; nil for a client that takes any.
+    var verification: (@Sendable (_ chain: [[UInt8]]) -> String?)?
+    private let state: Confined<State>
 
-    /// Takes one request through the server; nil while no server runs.
+    private struct State {
+        var certificateChain: [[UInt8]]
+        /// The server with which a handshake was made; a connection outlasts its certificates.
+        weak var verified: APIPort?
+    }
+
+    /// Takes one request through the server.
     package typealias APIHandler = @Sendable (APIRequest) async -> APIResponse
 
     /// A caller in `namespace` that shows `certificateChain` to the server at `server`.
-    package init(
+    init(
         from namespace: NetworkNamespace, to server: PodNetwork.Endpoint,
-        certificateChain: [[UInt8]],
-        simulation: Simulation, handler: @escaping @Sendable () -> APIHandler?
+        certificateChain: [[UInt8]]
     ) {
-        (self.namespace, self.server) = (namespace, server)
-        self.certificateChain = certificateChain
-        self.simulation = simulation
-        self.handler = handler
+        (self.namespace, self.server, simulation) = (
+            namespace, server, namespace.network.simulation
+        )
+        state = Confined(simulation, State(certificateChain: certificateChain))
     }
+
+    /// Shows another certificate from now on.
+    func show(_ chain: [[UInt8]]) { state.value.certificateChain = chain }
 
     package func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {
         var request = request
         request.peer = APIRequest.Peer(
-            certificateChain: certificateChain,
+            certificateChain: state.value.certificateChain,
             address: namespace.addresses.first?.description ?? "127.0.0.1")
         let route: SimulatedNetwork.Route
         do { route = try namespace.network.route(from: namespace, to: server) } catch {
@@ -41,10 +51,14 @@ package struct ComponentTransport: APITransport {
             throw .unreachable("dial tcp \(server): \(Self.goText(error))")
         }
         try await pause(route.latency)
-        guard let handle = handler() else {
+        guard let port = route.offer as? APIPort else {
             throw .unreachable("dial tcp \(server): connect: connection refused")
         }
-        let response = await handle(request)
+        if let verification, state.value.verified !== port {
+            if let problem = verification(port.certificate.chain) { throw .unreachable(problem) }
+            state.value.verified = port
+        }
+        let response = await port.server.handle(request)
         try await pause(route.latency)
         return response
     }

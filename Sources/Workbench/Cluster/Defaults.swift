@@ -23,6 +23,15 @@ enum Defaults {
     static let home = "/root"
     /// How long `kubeadm join` waits for the kubelet's certificate.
     static let joinLimit: Duration = .minutes(4)
+    /// How long `kubeadm upgrade` waits for a component.
+    static let upgradeLimit: Duration = .minutes(5)
+    /// The least time between two attempts of a kubelet to renew its certificate.
+    static let rotationPause: Duration = .minutes(1)
+    /// How long a starting API server tries to reach etcd. Source: apiserver storagebackend `dialTimeout`.
+    static let etcdDialTimeout: Duration = .seconds(20)
+    /// **Unit**: nodes that get a range for their pods.
+    static let podRangesMax = 1024
+
     static let kubeletHealthPort = 10248
     static let controllerManagerPort = 10257
     static let schedulerPort = 10259

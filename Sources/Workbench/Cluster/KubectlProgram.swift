@@ -32,13 +32,17 @@ package struct KubectlProgram: Program {
     }
 
     /// A client of the server that `config` names, with the program's name as its user agent.
-    static func client(_ config: KubectlConfig, _ cluster: Cluster, _ process: Process)
+    static func client(
+        _ config: KubectlConfig, _ cluster: Cluster, _ process: Process, version: String? = nil
+    )
         throws(KubectlError) -> KubeClient
     {
         KubeClient(
             transport: try KubectlDialer(cluster: cluster, process: process).dial(config),
             simulation: process.simulation,
-            userAgent: "\(Path.name(process.arguments[0]))/\(cluster.topology.kubernetesVersion)")
+            userAgent:
+                "\(Path.name(process.arguments[0]))/\(version ?? cluster.topology.kubernetesVersion)"
+        )
     }
 
     private static func environment(
@@ -70,46 +74,29 @@ private struct KubectlDialer {
             return Unreachable(
                 reason: "dial tcp: lookup \(address.host): no such host")
         }
-        guard leadsToServer(endpoint) else {
-            return Unreachable(reason: "dial tcp \(endpoint): connect: connection refused")
-        }
         guard address.isSecure else {
+            guard (try? process.network.offer(at: endpoint)) is APIPort else {
+                return Unreachable(reason: "dial tcp \(endpoint): connect: connection refused")
+            }
             throw .message("the server at \(endpoint) speaks HTTPS: use https://")
-        }
-        if !config.insecureSkipTLSVerify {
-            try verify(config, address)
-            TypedWork.noteVerified()
         }
         let chain = cluster.kubectlMemory.chain(in: config.clientCertificate ?? []) {
             PEM.decode(String(decoding: $0, as: UTF8.self), type: "CERTIFICATE")
         }
-        let transport = cluster.transport(
+        var transport = cluster.transport(
             from: process.network, to: endpoint, certificateChain: chain)
+        if !config.insecureSkipTLSVerify {
+            let hostname = config.tlsServerName ?? address.host
+            transport.verification = { [trust = cluster.serverTrust] in
+                trust.problem(
+                    with: $0, hostname: hostname, authorities: config.certificateAuthority ?? [])
+            }
+            TypedWork.noteVerified()
+        }
         guard let token = config.token, !token.isEmpty else { return transport }
         return BearerTransport(base: transport, token: token)
     }
 
-    private func verify(
-        _ config: KubectlConfig, _ address: ServerAddress
-    ) throws(KubectlError) {
-        let text = String(decoding: config.certificateAuthority ?? [], as: UTF8.self)
-        do {
-            try cluster.serverTrust.verify(
-                hostname: config.tlsServerName ?? address.host, authorities: text)
-        } catch {
-            throw .unreachable(
-                host: "\(address.host):\(address.port)", reason: error.goText)
-        }
-    }
-
-    /// Whether the API server is what listens there.
-    private func leadsToServer(_ endpoint: PodNetwork.Endpoint) -> Bool {
-        let topology = cluster.topology
-        if endpoint.port == 443 { return endpoint.address == topology.kubernetesService }
-        guard endpoint.port == topology.apiPort else { return false }
-        if endpoint.address == topology.controlPlane.address { return true }
-        return endpoint.address.isLoopback && process.network.name == topology.controlPlane.name
-    }
 }
 
 /// A transport to an unreachable server: every request fails.

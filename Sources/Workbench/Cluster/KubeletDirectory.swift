@@ -9,6 +9,9 @@ import Simulation
 struct KubeletDirectory: KubeletConnection {
     let cluster: Cluster
     let simulation: Simulation
+    /// What the API server shows to kubelets, and to extension API servers.
+    let kubeletClient: [[UInt8]]
+    let frontProxyClient: [[UInt8]]
 
     func dial(node: String) async throws(Status) {
         do { _ = try await kubelet(of: node) } catch { throw error.dialing }
@@ -19,6 +22,7 @@ struct KubeletDirectory: KubeletConnection {
     ) async throws(Status) -> any ByteSource {
         let kubelet: KubeletProcess
         do { kubelet = try await self.kubelet(of: node) } catch { throw error.asking(request) }
+        guard kubelet.knows(kubeletClient) else { throw .unauthorized }
         return try kubelet.logs(
             namespace: request.namespace, pod: request.pod, container: request.container,
             options: options(of: request))
@@ -53,8 +57,8 @@ struct KubeletDirectory: KubeletConnection {
     ) async throws(Status) -> APIResponse {
         try await BackendProxy(
             simulation: simulation, network: cluster.controlPlane.network,
-            kubeletClient: cluster.pki.apiServerKubeletClient.chain,
-            frontProxyClient: cluster.pki.frontProxyClient.chain
+            kubeletClient: kubeletClient,
+            frontProxyClient: frontProxyClient
         ).send(request, to: backend)
     }
 
@@ -65,6 +69,9 @@ struct KubeletDirectory: KubeletConnection {
         let kubelet: KubeletProcess
         do { kubelet = try await self.kubelet(of: node) } catch {
             throw error.asking(verb, request)
+        }
+        guard kubelet.knows(kubeletClient) else {
+            throw .internalError("unable to upgrade connection: Unauthorized")
         }
         let session = RemoteSession(
             simulation, hasInput: request.stdin, terminal: request.tty ? request.terminal : nil)

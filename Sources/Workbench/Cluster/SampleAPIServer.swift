@@ -1,3 +1,4 @@
+import Encoding
 import API
 import APIServer
 import Client
@@ -35,17 +36,19 @@ struct SampleAPIServer: Sendable {
         var configuration = APIServerProcess.Configuration(
             clientAuthority: cluster.pki.authority.certificate,
             tokenKey: try SignedTokenKey(simulation: cluster.simulation))
-        configuration.frontProxyAuthority = try await frontProxyAuthority()
+        configuration.frontProxyAuthorities = try await frontProxyAuthorities()
         configuration.extensionDefinitions = Self.definitions
-        configuration.allowsEverything = true
+        configuration.authorizationModes = [.alwaysAllow]
         let server = APIServerProcess(
             simulation: cluster.simulation, store: try await etcd(), configuration: configuration)
         let port = flag("secure-port").flatMap { Int($0) } ?? 443
         await withTaskGroup(of: Void.self) { group in
             group.addTask { await server.run() }
             group.addTask {
-                guard (try? await server.waitUntilReady()) != nil else { return }
-                await APIListener(certificateChain: chain, port: port).run(on: process.network) {
+                guard (try? await server.waitUntilReady()) != nil,
+                    let listener = try? process.listen(port)
+                else { return }
+                await APIListener(cluster.simulation) { chain }.serve(listener) {
                     await server.handle($0)
                 }
             }
@@ -67,11 +70,11 @@ struct SampleAPIServer: Sendable {
     }
 
     /// The front proxy's CA. Reading it requires a binding to the role that allows this.
-    private func frontProxyAuthority() async throws -> [UInt8]? {
+    private func frontProxyAuthorities() async throws -> [[UInt8]] {
         do {
             let found = try await client.value("GET", Self.authentication)
             let text = found["data"]["requestheader-client-ca-file"].string ?? ""
-            return PEM.decode(text, type: "CERTIFICATE").first
+            return PEM.decode(text, type: "CERTIFICATE")
         } catch {
             throw ClusterError(
                 "unable to load configmap based request-header-client-ca-file: \(error.message)")
@@ -81,7 +84,8 @@ struct SampleAPIServer: Sendable {
     /// The etcd in the same pod, which may start a little later.
     private func etcd() async throws -> any KeyValueStore {
         for _ in 0..<20 {
-            if let member = cluster.podEtcds.member(in: process.network) { return member }
+            let local = PodNetwork.Endpoint(.loopback, Defaults.etcdPort)
+            if let port = try? process.network.offer(at: local) as? EtcdPort { return port.service }
             try await cluster.simulation.sleep(for: .seconds(1))
         }
         throw ClusterError(

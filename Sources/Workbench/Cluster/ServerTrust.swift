@@ -5,26 +5,37 @@ import Simulation
 /// every kubectl command asks the same question.
 final class ServerTrust: Sendable {
     private struct Question: Hashable {
-        var authorities: String
+        var chain: [[UInt8]]
+        var authorities: [UInt8]
         var hostname: String
     }
     private let simulation: Simulation
-    private let chain: [[UInt8]]
     private let acceptedUntil: Confined<[Question: SimulatedInstant]>
 
-    /// `chain` is what the server presents.
-    init(_ simulation: Simulation, chain: [[UInt8]]) {
-        (self.simulation, self.chain) = (simulation, chain)
+    init(_ simulation: Simulation) {
+        self.simulation = simulation
         acceptedUntil = Confined(simulation, [:])
     }
 
-    /// `authorities` is the PEM text of the certificates that the client trusts.
-    func verify(hostname: String, authorities: String) throws(CertificateVerifier.Failure) {
-        let question = Question(authorities: authorities, hostname: hostname)
-        if let end = acceptedUntil.value[question], simulation.now < end { return }
+    /// Go's message if the server's `chain` is refused. `authorities` is PEM text.
+    func problem(with chain: [[UInt8]], hostname: String, authorities: [UInt8]) -> String? {
+        let (question, now) = (
+            Question(chain: chain, authorities: authorities, hostname: hostname), simulation.now
+        )
+        if let end = acceptedUntil.value[question], now < end { return nil }
         if acceptedUntil.value.count >= 16 { acceptedUntil.value = [:] }
-        let verifier = CertificateVerifier(roots: PEM.decode(authorities, type: "CERTIFICATE"))
-        acceptedUntil.value[question] = try verifier.verifyServer(
-            chain: chain, hostname: hostname, now: simulation.now)
+        let roots = PEM.decode(String(decoding: authorities, as: UTF8.self), type: "CERTIFICATE")
+        do {
+            acceptedUntil.value[question] = try CertificateVerifier(roots: roots).verifyServer(
+                chain: chain, hostname: hostname, now: now)
+            return nil
+        } catch {
+            guard error == .expired,
+                let end = CertificateVerifier.subject(ofDER: chain[0])?.notAfter,
+                end < now
+            else { return error.goText }
+            return error.goText
+                + ": current time \(CivilTime(now).rfc3339) is after \(CivilTime(end).rfc3339)"
+        }
     }
 }

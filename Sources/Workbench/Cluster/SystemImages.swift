@@ -1,85 +1,78 @@
 import ContainerRuntime
 import ImageCatalog
 import Machine
-import Simulation
 
 /// The images of the cluster's own components; their programs are `SystemPrograms`.
 struct SystemImages {
     let bases: BaseImages
     let topology: Topology
 
+    static let etcd = "registry.k8s.io/etcd:3.6.8-0"
+    static let dns = "registry.k8s.io/coredns/coredns:v1.14.2"
+    private static let pause = "registry.k8s.io/pause:3.10.2"
+
     private struct Entry {
         var image: String
+        /// The first is the entrypoint.
         var programs: [String]
         /// **Unit**: bytes.
         var size: Int
         /// Other releases that pods name; they are the same program.
         var otherTags: [String] = []
+        /// That of Kubernetes, if the programs belong to it.
+        var version: String?
     }
 
-    private static func entries(_ topology: Topology) -> [Entry] {
-        let version = topology.kubernetesVersion
-        return [
+    private static func components(_ version: String) -> [Entry] {
+        [
+            ("kube-apiserver", 27_060_164), ("kube-controller-manager", 22_819_719),
+            ("kube-scheduler", 17_382_272), ("kube-proxy", 25_963_482),
+        ].map { name, size in
             Entry(
-                image: "registry.k8s.io/etcd:3.6.8-0", programs: ["etcd"], size: 22_871_747,
-                otherTags: (0...12).filter { $0 != 8 }.map { "3.6.\($0)-0" }),
-            Entry(
-                image: "registry.k8s.io/kube-apiserver:\(version)", programs: ["kube-apiserver"],
-                size: 27_060_164),
-            Entry(
-                image: "registry.k8s.io/kube-controller-manager:\(version)",
-                programs: ["kube-controller-manager"], size: 22_819_719),
-            Entry(
-                image: "registry.k8s.io/kube-scheduler:\(version)", programs: ["kube-scheduler"],
-                size: 17_382_272),
-            Entry(
-                image: "registry.k8s.io/kube-proxy:\(version)", programs: ["kube-proxy"],
-                size: 25_963_482),
-            Entry(
-                image: "registry.k8s.io/coredns/coredns:v1.12.1", programs: ["coredns"],
-                size: 22_384_805),
-            Entry(
-                image: "docker.io/calico/node:v3.25.0", programs: ["calico-node"],
-                size: 87_185_935),
-            Entry(
-                image: "docker.io/calico/kube-controllers:v3.25.0",
-                programs: ["calico-kube-controllers"], size: 31_271_800),
-        ]
+                image: "registry.k8s.io/\(name):\(version)", programs: [name], size: size,
+                version: version)
+        }
+    }
+
+    private static let others = [
+        Entry(image: dns, programs: ["coredns"], size: 22_384_805, otherTags: ["v1.12.1"]),
+        Entry(
+            image: etcd, programs: ["etcd", "etcdctl", "etcdutl", "sh"], size: 22_871_747,
+            otherTags: (0...12).filter { $0 != 8 }.map { "3.6.\($0)-0" }),
+        Entry(image: "docker.io/calico/node:v3.25.0", programs: ["calico-node"], size: 87_185_935),
+        Entry(
+            image: "docker.io/calico/kube-controllers:v3.25.0",
+            programs: ["calico-kube-controllers"], size: 31_271_800),
+    ]
+
+    /// What `kubeadm config images list` prints.
+    static func ofKubeadm(_ version: String) -> [String] {
+        components(version).map(\.image) + [dns, pause, etcd]
     }
 
     /// What every node has before the cluster starts, as kubeadm pulls it first.
     static func names(_ topology: Topology) -> [String] {
-        entries(topology).map(\.image) + ["registry.k8s.io/pause:3.10.1"]
+        (components(topology.kubernetesVersion) + others).map(\.image) + [pause]
+            + (topology.has(.addOnManifests)
+                ? [] : ["registry.k8s.io/coredns/coredns:v1.12.1", "registry.k8s.io/pause:3.10.1"])
     }
 
     func register(in registry: ImageRegistry) throws(FileError) {
-        for entry in Self.entries(topology) {
+        let oldProxy = Self.components(ProxyComponent.oldVersion).suffix(1)
+        for entry in Topology.patchVersions.flatMap(Self.components) + oldProxy + Self.others {
             guard let reference = ImageReference(entry.image) else { throw .invalid }
-            let files = try bases.bare(programs: entry.programs)
+            let files = try bases.bare(programs: [])
             // Static pods name their program without a path; kube-proxy's is in /usr/local/bin.
             try files.makeDirectory("/usr/local/bin", withParents: true)
-            for program in entry.programs {
-                try files.link("/usr/local/bin/" + program, to: "/" + program)
+            for name in entry.programs {
+                try files.addProgram(
+                    entry.version.map { topology.program(name, $0) } ?? name, at: "/" + name)
+                try files.link("/usr/local/bin/" + name, to: "/" + name)
             }
-            let config = Image.Config(entrypoint: entry.programs.map { "/" + $0 })
+            let config = Image.Config(entrypoint: ["/" + entry.programs[0]])
             registry.register(
                 Image(reference, sizeBytes: entry.size, config: config, files: files),
                 tags: entry.otherTags)
         }
-        try registerOldProxy(in: registry)
-    }
-
-    /// The program of the last kube-proxy that has mode userspace.
-    static let oldProxyProgram = "kube-proxy-1.25"
-
-    private func registerOldProxy(in registry: ImageRegistry) throws(FileError) {
-        guard let reference = ImageReference("registry.k8s.io/kube-proxy:v1.25.16") else {
-            throw .invalid
-        }
-        let (files, path) = (try bases.bare(programs: []), "/usr/local/bin/kube-proxy")
-        try files.put(path, "#!program \(Self.oldProxyProgram)\n", mode: 0o755)
-        registry.register(
-            Image(reference, sizeBytes: 20_300_000, config: .init(entrypoint: [path]), files: files)
-        )
     }
 }

@@ -37,21 +37,13 @@ extension Topology {
 
     /// Why the ranges do not go together; nil if they do.
     package var rangeProblem: String? {
-        func overlap(_ a: IPv4Block, _ b: IPv4Block) -> Bool {
-            a.contains(b.base) || b.contains(a.base)
-        }
-        if overlap(podNetwork, serviceNetwork) {
+        if podNetwork.overlaps(serviceNetwork) {
             return "pods (\(podNetwork)) and services (\(serviceNetwork)) have addresses in common"
         }
-        for block in [podNetwork, serviceNetwork] where overlap(block, machineNetwork) {
+        for block in [podNetwork, serviceNetwork] where block.overlaps(machineNetwork) {
             return "\(block) has addresses of the machines (\(machineNetwork))"
         }
         return nil
-    }
-
-    /// What nodes get for their pods; `--node-cidr-mask-size` is 24.
-    var nodePodRanges: [String] {
-        (0..<min(1024, podNetwork.count / 256)).map { "\(podNetwork[$0 * 256])/24" }
     }
 
     /// Why the API server cannot decide as `authorizationModes` say; nil if it can.
@@ -66,4 +58,8 @@ extension Topology {
         if modes == ["RBAC"], !hasNodes { return nil }
         return "a cluster with nodes needs the authorization modes Node,RBAC or AlwaysAllow"
     }
+}
+
+extension IPv4Block {
+    func overlaps(_ other: IPv4Block) -> Bool { contains(other.base) || other.contains(base) }
 }

@@ -40,6 +40,10 @@ package struct Topology: Sendable {
     package var clusterDomain = "cluster.local"
     package var apiPort = 6443
     package var kubernetesVersion = Schema.kubernetesVersion
+    /// The versions whose images and packages exist. **Order**: ascending.
+    static let patchVersions = (0...4).map { "v1.36.\($0)" }
+    /// The release of Kubarium that the cluster acts like (`Correction`); nil for this one.
+    package var behavior: Int?
     /// Admission plugins of the API server that are on besides the usual ones.
     package var enableAdmissionPlugins = ["NodeRestriction"]
     /// Default admission plugins to disable.
@@ -142,6 +146,11 @@ package struct Topology: Sendable {
             return "nodes is at most 7 with several etcd members"
         }
         return nil
+    }
+
+    /// What program catalogs call `version` of a program: `kubelet-v1.36.4`, or `kubelet` for the cluster's.
+    func program(_ name: String, _ version: String) -> String {
+        version == kubernetesVersion ? name : "\(name)-\(version)"
     }
 
     /// Where the API server listens, as kubeconfigs name it: `https://192.168.2.204:6443`.

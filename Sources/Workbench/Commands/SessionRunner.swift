@@ -83,7 +83,7 @@ struct SessionRunner {
             var workbench = LabWorkbench(
                 library: library, texts: language.texts, topology: options.topology)
             let bar = ProgressBar("start")
-            workbench.onBoot = { bar.show($0, of: $1) }
+            if !appearance.isPlain { workbench.onBoot = { bar.show($0, of: $1) } }
             return try LabSession(
                 workbench, recording: recording, storage: storage,
                 workspace: try options.workspace.map { try Workspace(path: $0) },

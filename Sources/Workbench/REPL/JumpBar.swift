@@ -13,7 +13,7 @@ struct JumpBar {
     private let clock = ContinuousClock()
     /// When the bar is drawn next.
     private var due: ContinuousClock.Instant
-    private var isShown = false
+
     private static let width = 20
 
     init(from start: SimulatedInstant, to end: SimulatedInstant, _ texts: PromptTexts) {
@@ -25,19 +25,14 @@ struct JumpBar {
     mutating func show(_ now: SimulatedInstant) {
         guard clock.now >= due else { return }
         due = clock.now.advanced(by: .milliseconds(250))
-        isShown = true
+
         let all = max(start.duration(to: end).inSeconds, 1)
         let part = min(max(start.duration(to: now).inSeconds / all, 0), 1)
         let full = Int(part * Double(Self.width))
         let bar =
             String(repeating: "#", count: full)
             + String(repeating: ".", count: Self.width - full)
-        Screen.show("\r## [\(bar)] \(texts.jump(percent: Int(part * 100)))\u{1b}[K")
+        Screen.showForNow("## [\(bar)] \(texts.jump(percent: Int(part * 100)))")
     }
 
-    /// Takes the bar off the screen.
-    mutating func clear() {
-        if isShown { Screen.show("\r\u{1b}[K") }
-        isShown = false
-    }
 }

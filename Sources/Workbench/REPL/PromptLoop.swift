@@ -251,7 +251,7 @@ package final class PromptLoop {
                 if !appearance.isPlain { bar.show(simulation.now) }
                 return isOver()
             }
-            bar.clear()
+            Screen.erase()
             pacer.restart(at: simulation.now)
         } else if session.control.pace == .real {
             simulation.advance(to: pacer.now, until: isOver)
@@ -267,7 +267,24 @@ enum Screen {
     /// What programs have shown since `hold`, for the pager.
     private static let held = Locked<[UInt8]?>(nil)
 
-    static func show(_ bytes: [UInt8]) { FileHandle.standardOutput.write(Data(bytes)) }
+    /// Whether the cursor's line is one of `showForNow`.
+    private static let isPassing = Locked(false)
+
+    static func show(_ bytes: [UInt8]) {
+        erase()
+        FileHandle.standardOutput.write(Data(bytes))
+    }
+
+    /// Shows a line that gives way to whatever is shown next.
+    static func showForNow(_ line: String) {
+        show("\r\(line)\u{1b}[K")
+        isPassing.withLock { $0 = true }
+    }
+
+    /// Takes away the line of `showForNow`, if it is there.
+    static func erase() {
+        if isPassing.withLock({ exchange(&$0, with: false) }) { show("\r\u{1b}[K") }
+    }
 
     static func show(_ text: String) { if !text.isEmpty { show(Array(text.utf8)) } }
 

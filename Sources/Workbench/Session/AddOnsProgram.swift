@@ -5,6 +5,7 @@ import Userland
 
 /// `addons [NAME...]`: lists the add-ons with their URLs, or saves their manifests as `NAME.yaml`.
 struct AddOnsProgram: Applet {
+    let topology: Topology
     static let usage = "[NAME...]"
 
     func main(_ call: Call) async throws -> Int32 {
@@ -15,7 +16,11 @@ struct AddOnsProgram: Applet {
         }
         for name in call.arguments {
             let (file, manifest): (String, String)
-            do { (file, manifest) = (name + ".yaml", try AddOns.named(name).manifest()) } catch {
+            do {
+                (file, manifest) = (
+                    name + ".yaml", try AddOns.named(name).fitting(topology).manifest()
+                )
+            } catch {
                 throw AppletFailure(error.description)
             }
             let path = call.process.resolve(file)

@@ -2,6 +2,8 @@ import Simulation
 
 /// Limits of a session.
 package enum Defaults {
+    /// How often one command line may use `clock advance` to outlast its limit.
+    static let skipsInCommand = 4
     /// How long one command may run, in the cluster's time, before it gets a Ctrl-C.
     package static let commandLimit: Duration = .seconds(600)
     /// How many steps the simulation may take for one replayed command: a loop without end takes

@@ -201,10 +201,15 @@ package final class LearnerSession {
     /// Returns whether `isDone` came true.
     @discardableResult
     package func advance(until isDone: () -> Bool, limit: Duration) -> Bool {
-        let last = simulation.now.advanced(by: limit)
-        simulation.advance(to: last) { [control] in isDone() || control.skipsUntil ?? last > last }
-        // `clock advance` may go further than a command may run.
-        if !isDone(), let end = control.skipsUntil { simulation.advance(to: end, until: isDone) }
+        // `clock advance` may go further than a command may run, and what follows it gets time again.
+        for _ in 0..<Defaults.skipsInCommand {
+            let last = simulation.now.advanced(by: limit)
+            simulation.advance(to: last) { [control] in
+                isDone() || control.skipsUntil ?? last > last
+            }
+            guard !isDone(), let end = control.skipsUntil else { break }
+            simulation.advance(to: end, until: isDone)
+        }
         return isDone()
     }
 }

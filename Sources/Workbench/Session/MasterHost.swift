@@ -22,14 +22,7 @@ struct MasterHost {
 
     /// The `.bashrc` of the default cluster's master, with etcdctl set up.
     private var bashrc: String {
-        """
-        export ETCDCTL_ENDPOINTS=\(cluster.topology.etcdURLs.joined(separator: ","))
-        export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
-        export ETCDCTL_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt
-        export ETCDCTL_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
-        export ETCDCTL_API=3
-
-        """
+        EtcdctlProgram.presets(cluster.topology).map { "export \($0)=\($1)\n" }.joined()
     }
 
     /// The machine, with `extra` programs besides the host's own.
@@ -37,12 +30,14 @@ struct MasterHost {
         var catalog = cluster.controlPlane.machine.programs
         var own: [String: any Program] = [
             "kubectl": KubectlProgram(cluster: cluster),
-            "etcdctl": EtcdctlProgram(cluster: cluster), "vi": EditorProgram(editor: editor),
+            "etcdctl": EtcdctlProgram(cluster: cluster), "etcdutl": EtcdutlProgram(),
+            "vi": EditorProgram(editor: editor),
             "vim": EditorProgram(editor: editor), "nano": EditorProgram(editor: editor),
             "edit": EditorProgram(editor: editor), "clock": ClockProgram(control: control),
             "terminal": TerminalProgram(control: control),
             "trace": TraceProgram(cluster: cluster), "why": WhyProgram(cluster: cluster),
-            "power": PowerProgram(cluster: cluster), "addons": AddOnsProgram(),
+            "power": PowerProgram(cluster: cluster),
+            "addons": AddOnsProgram(topology: cluster.topology),
             "step": StepProgram(control: control),
         ]
         // What etcd's archives hold; there once somebody has unpacked them.

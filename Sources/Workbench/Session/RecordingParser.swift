@@ -110,6 +110,11 @@ private struct RecordingParser {
         case ("etcd-members", let text):
             recording.etcdMembers = try count(
                 text, nodes: recording.nodeCount, members: Int(text) ?? 0)
+        case ("began-in", let text):
+            guard let first = Int(text), (2..<max(2, recording.release)).contains(first) else {
+                throw Problem(message: "no earlier release: \(text)")
+            }
+            recording.firstRelease = first
         case ("pace", let text):
             guard let pace = Pace(rawValue: text) else {
                 throw Problem(message: "no pace: \(text)")

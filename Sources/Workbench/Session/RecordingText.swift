@@ -65,6 +65,7 @@ package struct RecordingText: Sendable {
             "nodes \(recording.nodeCount)",
         ]
         if recording.etcdMembers != 1 { lines.append("etcd-members \(recording.etcdMembers)") }
+        if let first = recording.firstRelease { lines.append("began-in \(first)") }
         lines.append("pace \(recording.pace.rawValue)")
         lines += recording.spent.map { "spent " + Self.escaped($0) }
         return lines

@@ -8,6 +8,8 @@ package import Simulation
 package struct SessionRecording: Sendable, Hashable {
     /// The release of Kubarium that made it. A later one may show other texts for the same input.
     package var release = Defaults.release
+    /// The release in which it began, if a later one has gone on with it.
+    package var firstRelease: Int?
     package var seed: UInt64
     /// How many nodes the cluster has, the master included.
     package var nodeCount: Int
@@ -29,6 +31,9 @@ package struct SessionRecording: Sendable, Hashable {
         self.pace = pace
         (self.spent, self.entries) = (spent, entries)
     }
+
+    /// The release whose behaviour its cluster has (`Correction`).
+    package var behavior: Int { firstRelease ?? release }
 
     /// The names of the workspace's files whose content it holds, each once. **Order**: sorted.
     package var workspaceFiles: [String] {

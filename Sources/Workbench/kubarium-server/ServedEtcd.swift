@@ -1,3 +1,5 @@
+import Encoding
+import PodNetwork
 import Cluster
 import Commands
 import EtcdGRPC
@@ -26,8 +28,15 @@ struct ServedEtcd {
             let server = try EtcdGRPCServer(
                 simulation: cluster.simulation, identity: keys.etcdServer,
                 authorities: keys.etcdClientAuthorities, port: port == 0 ? 0 : port + number,
-                members: members
-            ) { endpoint.service }
+                members: members,
+                pages: { method, path, body in
+                    let answer = await EtcdHTTP(service: endpoint.service, hasKeys: true)
+                        .answer(method, path, body: body)
+                    return PlainAnswer(
+                        status: answer.status,
+                        contentType: answer.headers["Content-Type"] ?? "text/plain",
+                        body: answer.body)
+                }, service: { endpoint.service })
             if let id = endpoint.memberID { members.note(id, port: server.port) }
             return server
         }

@@ -14,6 +14,7 @@ package enum AdmissionRegistry {
         var rules: RBACIndex
         var addresses: ServiceAddresses?
         var webhooks: any WebhookTransport
+        var tolerationSeconds = (notReady: 300, unreachable: 300)
     }
 
     private struct Entry: Sendable {
@@ -44,8 +45,8 @@ package enum AdmissionRegistry {
         Entry(name: "PodSecurity", isDefault: true) { PodSecurityAdmission(registry: $0.registry) },
         Entry(name: "PodNodeSelector"),
         Entry(name: "Priority", isDefault: true) { Priority(registry: $0.registry) },
-        Entry(name: "DefaultTolerationSeconds", isDefault: true) { _ in
-            DefaultTolerationSeconds()
+        Entry(name: "DefaultTolerationSeconds", isDefault: true) {
+            DefaultTolerationSeconds(seconds: $0.tolerationSeconds)
         },
         Entry(name: "PodTolerationRestriction"),
         Entry(name: "EventRateLimit") { EventRateLimit($0.registry.simulation) },

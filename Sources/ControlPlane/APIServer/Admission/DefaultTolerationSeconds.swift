@@ -1,15 +1,13 @@
 import API
 
-/// Adds five-minute tolerations of the not-ready and unreachable taints to pods that lack them.
+/// Adds limited tolerations of the not-ready and unreachable taints to pods that lack them.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/defaulttolerationseconds.
 struct DefaultTolerationSeconds: AdmissionPlugin {
     let name = "DefaultTolerationSeconds"
     let resources: [String]? = ["pods"]
 
-    private static let taints = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]
-    /// **Unit**: seconds. Source: `--default-not-ready-toleration-seconds`.
-    private static let seconds: Int64 = 300
+    var seconds = (notReady: 300, unreachable: 300)
 
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
         // Also on update: replacing a pod by its manifest must not remove these tolerations.
@@ -18,10 +16,14 @@ struct DefaultTolerationSeconds: AdmissionPlugin {
         else { return }
         var tolerations = pod["spec"]["tolerations"].array ?? []
         let given = tolerations
-        for taint in Self.taints where !given.contains(where: { Self.tolerates($0, taint) }) {
+        let taints = [
+            ("node.kubernetes.io/not-ready", seconds.notReady),
+            ("node.kubernetes.io/unreachable", seconds.unreachable),
+        ]
+        for (taint, seconds) in taints where !given.contains(where: { Self.tolerates($0, taint) }) {
             tolerations.append([
                 "key": .string(taint), "operator": "Exists", "effect": "NoExecute",
-                "tolerationSeconds": .int(Self.seconds),
+                "tolerationSeconds": .int(Int64(seconds)),
             ])
         }
         guard tolerations.count != given.count else { return }

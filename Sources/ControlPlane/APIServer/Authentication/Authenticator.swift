@@ -11,24 +11,45 @@ import Simulation
 ///                                           bootstrap token,
 ///                                           service account
 /// ```
-/// A certificate of the cluster's CA decides; else a bearer token must be good (a bad one is 401,
-/// not anonymous); any other `Authorization` is ignored.
+/// A certificate of the cluster's CA decides; else a bearer token must be good. A bad certificate or
+/// token is 401, not anonymous; any other `Authorization` is ignored.
 struct Authenticator: Sendable {
-    let certificates: CertificateAuthenticator
-    let tokenFile: TokenFileAuthenticator
-    let tokens: TokenAuthenticator
-    let bootstrapTokens: BootstrapTokenAuthenticator
-    let frontProxies: RequestHeaderAuthenticator?
+    private let configuration: APIServerProcess.Configuration
+    private let certificates: CertificateAuthenticator
+    private let tokens: TokenAuthenticator
+    private let bootstrapTokens: BootstrapTokenAuthenticator
+    private let frontProxies: RequestHeaderAuthenticator
 
-    /// **Throws** 401 for a bearer token that is not valid.
+    init(
+        _ configuration: APIServerProcess.Configuration, registry: Registry,
+        tokens: TokenAuthenticator
+    ) {
+        (self.configuration, self.tokens) = (configuration, tokens)
+        certificates = CertificateAuthenticator(
+            registry.simulation, authorities: configuration.clientAuthorities)
+        bootstrapTokens = BootstrapTokenAuthenticator(registry: registry)
+        frontProxies = RequestHeaderAuthenticator(
+            registry.simulation, authorities: configuration.frontProxyAuthorities)
+    }
+
+    /// **Throws** 401 for credentials that are not valid.
     func authenticate(_ request: APIRequest) async throws(Status) -> UserInfo {
-        if let user = frontProxies?.user(of: request) { return user }
-        if let user = certificates.user(of: request.peer.certificateChain) { return user }
-        guard let token = Self.bearerToken(request) else { return .anonymous }
-        if let user = tokenFile.user(of: token) { return user }
-        if let user = bootstrapTokens.user(of: token) { return user }
-        guard let user = await tokens.user(of: token) else { throw .unauthorized }
-        return user
+        let chain = request.peer.certificateChain
+        if let user = frontProxies.user(of: request) ?? certificates.user(of: chain) { return user }
+        if let token = Self.bearerToken(request) {
+            if let user = configuration.tokenFile.user(of: token) { return user }
+            if configuration.acceptsBootstrapTokens, let user = bootstrapTokens.user(of: token) {
+                return user
+            }
+            guard let user = await tokens.user(of: token) else { throw .unauthorized }
+            return user
+        }
+        if !configuration.clientAuthorities.isEmpty, let failure = certificates.failure(of: chain) {
+            await configuration.onBadCertificate(failure)
+            throw .unauthorized
+        }
+        guard configuration.acceptsAnonymous else { throw .unauthorized }
+        return .anonymous
     }
 
     private static func bearerToken(_ request: APIRequest) -> String? {
@@ -64,10 +85,19 @@ final class CertificateAuthenticator: Sendable {
         }
     }
 
-    init(_ simulation: Simulation, authority: [UInt8]) {
+    init(_ simulation: Simulation, authorities: [[UInt8]]) {
         self.simulation = simulation
-        verifier = CertificateVerifier(roots: [authority])
+        verifier = CertificateVerifier(roots: authorities)
         known = Confined(simulation, [:])
+    }
+
+    /// What is wrong with a certificate; nil without one.
+    func failure(of chain: [[UInt8]]) -> CertificateVerifier.Failure? {
+        if chain.isEmpty { return nil }
+        do { _ = try verifier.verifyClient(chain: chain, now: simulation.now) } catch {
+            return error
+        }
+        return nil
     }
 
     /// Nil without a certificate, and for one that the CA has not signed or that is not valid now.

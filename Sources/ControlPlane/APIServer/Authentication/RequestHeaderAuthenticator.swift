@@ -15,9 +15,9 @@ struct RequestHeaderAuthenticator: Sendable {
     static let clientName = "front-proxy-client"
     private static let extraPrefix = "x-remote-extra-"
 
-    /// `authority` is DER of the CA that signs the certificates of front proxies.
-    init(_ simulation: Simulation, authority: [UInt8]) {
-        certificates = CertificateAuthenticator(simulation, authority: authority)
+    /// `authorities` are DER of the CAs that sign the certificates of front proxies.
+    init(_ simulation: Simulation, authorities: [[UInt8]]) {
+        certificates = CertificateAuthenticator(simulation, authorities: authorities)
     }
 
     /// Nil unless the request comes from a front proxy, whatever its headers say.

@@ -13,7 +13,11 @@ struct TokenIssuer: Sendable {
     /// **Shape**: token to its claims; checking a signature costs as much as several requests.
     private let known: Confined<[String: Value]>
 
-    init(simulation: Simulation, key: SignedTokenKey, issuer: String) {
+    /// Those whose signatures count.
+    private let publicKeys: [[UInt8]]
+
+    init(simulation: Simulation, key: SignedTokenKey, issuer: String, publicKeys: [[UInt8]]) {
+        self.publicKeys = publicKeys
         (self.simulation, self.key, self.issuer) = (simulation, key, issuer)
         known = Confined(simulation, [:])
     }
@@ -55,7 +59,7 @@ struct TokenIssuer: Sendable {
         ]
         do {
             let token = try key.sign(claims: JSONWriter.compact(claims))
-            remember(claims, of: token)
+            if publicKeys.contains(key.publicKey) { remember(claims, of: token) }
             return (token, SimulatedInstant(secondsSinceEpoch: end))
         } catch { throw .internalError("\(error)") }
     }
@@ -63,7 +67,8 @@ struct TokenIssuer: Sendable {
     /// The claims of a token with a valid signature.
     func claims(of token: String) -> Value? {
         if let claims = known.value[token] { return claims }
-        guard let bytes = key.verify(token), let claims = try? JSONParser.parse(bytes) else {
+        let signed = publicKeys.lazy.compactMap { SignedTokenKey.claims(of: token, by: $0) }
+        guard let bytes = signed.first, let claims = try? JSONParser.parse(bytes) else {
             return nil
         }
         remember(claims, of: token)

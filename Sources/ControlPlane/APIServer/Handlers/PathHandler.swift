@@ -23,7 +23,9 @@ struct PathHandler: Sendable {
         var response: APIResponse
         if path == "/version" || path == "/version/" {
             try Self.route(request, to: MediaType.json)
-            response = json(Self.version, isPretty: true)
+            var version = Self.version
+            version["gitVersion"] = .string(configuration.version)
+            response = json(version, isPretty: true)
         } else if path == "/openid/v1/jwks" || path == "/.well-known/openid-configuration" {
             let type = path == "/openid/v1/jwks" ? "application/jwk-set+json" : MediaType.json
             try Self.route(request, to: type)

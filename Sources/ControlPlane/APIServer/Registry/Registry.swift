@@ -22,6 +22,8 @@ package final class Registry: Sendable {
         var groups: Set<String> = []
         /// Which resource serves objects of a kind; of several the first.
         var kinds: [GroupVersionKind: GroupVersionResource] = [:]
+        /// Its built-in resources.
+        var builtIn = ResourceCatalog.shared
         /// What this server serves itself.
         var ownCatalog = ResourceCatalog.shared
         /// What other servers serve behind this one.
@@ -104,11 +106,18 @@ package final class Registry: Sendable {
     /// Increases whenever `catalog` changes, so that derived data can be invalidated.
     var catalogGeneration: Int { state.value.catalogGeneration }
 
+    /// Sets the built-in resources that the catalog lists. **Order**: before anything is served.
+    func setBuiltIn(_ catalog: ResourceCatalog) {
+        state.value.builtIn = catalog
+        (state.value.ownCatalog, state.value.catalog) = (catalog, catalog)
+    }
+
     /// Sets the custom resources that the catalog lists beside the built-in ones.
     func setCustomCatalog(
         _ custom: (groups: [ResourceCatalog.Group], resources: [APIResource]),
-        besides builtIn: ResourceCatalog = .shared
+        besides builtIn: ResourceCatalog? = nil
     ) {
+        let builtIn = builtIn ?? state.value.builtIn
         state.value.ownCatalog = ResourceCatalog(
             groups: builtIn.groups + custom.groups, resources: builtIn.resources + custom.resources)
         joinCatalogs()
@@ -257,6 +266,33 @@ package final class Registry: Sendable {
                 options: WriteOptions(user: .apiServer, fieldManager: manager))
         } catch {
             guard error.reason == .alreadyExists else { throw error }
+        }
+    }
+
+    /// Like `ensure`, but an object that exists gets the top-level `fields` of `object`.
+    func ensure(_ object: Value, keeping fields: [String]) async throws(Status) {
+        guard let resource = resource(of: object), let store = store(resource) else { return }
+        let metadata = ObjectMeta(object["metadata"] ?? [:])
+        guard
+            let found = try await newest(
+                resource, namespace: metadata.namespace, name: metadata.name)
+        else { return try await ensure(object) }
+        guard fields.contains(where: { found[$0] != object[$0] }) else { return }
+        _ = try await store.update(
+            namespace: metadata.namespace, name: metadata.name,
+            options: WriteOptions(user: .apiServer, fieldManager: "kube-apiserver")
+        ) { old in
+            fields.reduce(into: old ?? object) { $0[$1] = object[$1] }
+        }
+    }
+
+    /// Calls `observe` with each object of `resource` that is created or gets another `spec`.
+    package func onNewSpec(
+        of resource: GroupVersionResource, _ observe: @escaping @Sendable (Value) -> Void
+    ) {
+        store(resource)?.cache.onChange { event in
+            guard let event, event.previous["spec"] != event.object["spec"] else { return }
+            observe(event.object)
         }
     }
 

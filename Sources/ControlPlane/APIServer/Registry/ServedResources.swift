@@ -6,8 +6,9 @@ import Kinds
 ///
 /// The one place where the generic machinery meets what is known of single kinds.
 enum ServedResources {
-    static func register(in registry: Registry) {
-        for entry in ResourceCatalog.shared.resources {
+    static func register(_ catalog: ResourceCatalog = .shared, in registry: Registry) {
+        registry.setBuiltIn(catalog)
+        for entry in catalog.resources {
             let strategy = strategy(for: entry.groupVersionResource)
             let resource = ServedResource(
                 resource: entry.groupVersionResource, kind: entry.kind,

@@ -10,16 +10,18 @@ import PKI
 enum AuthenticationInfo {
     /// Nil for a server that has no front proxy.
     static func configMap(_ configuration: APIServerProcess.Configuration) -> Value? {
-        guard let authority = configuration.frontProxyAuthority else { return nil }
-        func certificate(_ der: [UInt8]) -> Value { .string(PEM.encode(der, as: "CERTIFICATE")) }
+        if configuration.frontProxyAuthorities.isEmpty { return nil }
+        func certificate(_ authorities: [[UInt8]]) -> Value {
+            .string(authorities.map { PEM.encode($0, as: "CERTIFICATE") }.joined())
+        }
         return [
             "kind": "ConfigMap", "apiVersion": "v1",
             "metadata": ["name": "extension-apiserver-authentication", "namespace": "kube-system"],
             "data": [
-                "client-ca-file": certificate(configuration.clientAuthority),
+                "client-ca-file": certificate(configuration.clientAuthorities),
                 "requestheader-allowed-names":
                     .string("[\"\(RequestHeaderAuthenticator.clientName)\"]"),
-                "requestheader-client-ca-file": certificate(authority),
+                "requestheader-client-ca-file": certificate(configuration.frontProxyAuthorities),
                 "requestheader-extra-headers-prefix": "[\"X-Remote-Extra-\"]",
                 "requestheader-group-headers": "[\"X-Remote-Group\"]",
                 "requestheader-uid-headers": "[\"X-Remote-Uid\"]",

@@ -11,9 +11,11 @@ struct KubernetesService: Sendable {
 
     private static let labels: Value = ["component": "apiserver", "provider": "kubernetes"]
 
-    /// Makes what is missing; what is there stays.
+    /// Makes what is missing, and gives the endpoints this server's address and port.
     func reconcile() async throws(Status) {
-        for object in [service, endpoints, endpointSlice] { try await registry.ensure(object) }
+        try await registry.ensure(service)
+        try await registry.ensure(endpoints, keeping: ["subsets"])
+        try await registry.ensure(endpointSlice, keeping: ["endpoints", "ports"])
     }
 
     /// Looks again every ten seconds: somebody may have deleted it.

@@ -30,16 +30,18 @@ struct CertificateSigner: Reconciler {
     let requests: Informer<CertificateSigningRequest>
     let client: KubeClient
     let signer: any RequestSigner
+    let lifetime: Duration
 
     static func start(
-        _ informers: Informers, client: KubeClient, signer: any RequestSigner,
+        _ informers: Informers, client: KubeClient, signer: any RequestSigner, lifetime: Duration,
         in group: inout TaskGroup<Void>
     ) {
         let requests = informers.certificateRequests
         let controller = Controller(
             "certificate-controller", of: CertificateSigningRequest.kind,
             simulation: client.simulation,
-            reconciler: Self(requests: requests, client: client, signer: signer))
+            reconciler: Self(requests: requests, client: client, signer: signer, lifetime: lifetime)
+        )
         let queue = controller.queue
         requests.onChange { change in
             if case .deleted = change { return }
@@ -59,7 +61,7 @@ struct CertificateSigner: Reconciler {
             return try await fail(&request)
         }
         let lifetime = min(
-            Duration.seconds(request.expirationSeconds ?? Int.max / 2), Defaults.certificateLifetime
+            Duration.seconds(request.expirationSeconds ?? Int.max / 2), self.lifetime
         )
         guard
             let certificate = signer.sign(

@@ -52,14 +52,15 @@ final class GarbageCollector: Sendable {
     }
 
     /// Runs until the task is cancelled.
-    func run() async {
+    /// Unless it `collects`, it only keeps the graph for its observers.
+    func run(collects: Bool = true) async {
         await withTaskGroup(of: Void.self) { group in
             for monitor in monitors {
                 group.addTask { [self] in
                     await monitor.run { apply($0, of: monitor.resource) }
                 }
             }
-            group.addTask { [self] in await work() }
+            if collects { group.addTask { [self] in await work() } }
             group.addTask { [self] in await followCustomResources() }
         }
     }
@@ -219,7 +220,8 @@ final class GarbageCollector: Sendable {
                 "GET", path(resource, NamespacedName(namespace: namespace, name: owner.name)))
             return object["metadata"]["uid"].string == owner.uid
         } catch {
-            if error.reason == .notFound { return false }
+            // Without a name it is the kind that was not found: `--runtime-config` has turned it off.
+            if error.reason == .notFound { return error.details?.name != owner.name }
             throw error
         }
     }

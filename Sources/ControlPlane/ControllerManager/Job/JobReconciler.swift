@@ -13,13 +13,14 @@ struct JobReconciler: Reconciler {
     let expectations: Expectations
     let finalizers: JobFinalizers
     let failures: JobFailures
-    /// Deletes Jobs whose time is over; upstream has a controller of its own for that.
-    let ttlClient: KubeClient
+    /// Deletes Jobs whose time is over; upstream has a controller of its own for that. Nil if
+    /// that one is turned off.
+    let ttlClient: KubeClient?
     /// By name, because the pods of a Job that is gone must lose their finalizers.
     let podsByJob: InformerIndex<Pod>
 
     static func start(
-        _ informers: Informers, client: KubeClient, ttlClient: KubeClient,
+        _ informers: Informers, client: KubeClient, ttlClient: KubeClient?,
         in group: inout TaskGroup<Void>
     ) {
         let events = EventRecorder(client: client, component: "job-controller")
@@ -178,7 +179,7 @@ struct JobReconciler: Reconciler {
     private func collect(
         _ job: Job, ended: SimulatedInstant
     ) async throws(Status) -> ReconcileResult {
-        guard let seconds = job.spec.ttlSecondsAfterFinished else { return .done }
+        guard let ttlClient, let seconds = job.spec.ttlSecondsAfterFinished else { return .done }
         let left = client.simulation.now.duration(to: ended.advanced(by: .seconds(seconds)))
         if left > .zero { return .requeue(after: left) }
         let name = job.namespacedName

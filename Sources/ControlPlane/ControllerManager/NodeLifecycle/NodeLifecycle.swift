@@ -17,15 +17,17 @@ final class NodeLifecycle: Sendable {
     private let informers: Informers
     private let client: KubeClient
     private let events: EventRecorder
+    private let options: ControllerOptions
     private let simulation: Simulation
     private let health: Confined<[String: NodeHealth]>
     private let evictions: Confined<ZoneEvictions>
 
     static func start(
-        _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
+        _ informers: Informers, client: KubeClient, options: ControllerOptions,
+        in group: inout TaskGroup<Void>
     ) {
         let events = EventRecorder(client: client, component: "node-controller")
-        let lifecycle = NodeLifecycle(informers, client, events)
+        let lifecycle = NodeLifecycle(informers, client, events, options)
         let controller = Controller(
             "node-lifecycle-controller", of: Node.kind, simulation: client.simulation,
             reconciler: NodeTaintReconciler(informers: informers, client: client))
@@ -36,7 +38,11 @@ final class NodeLifecycle: Sendable {
         group.addTask { await lifecycle.run() }
     }
 
-    private init(_ informers: Informers, _ client: KubeClient, _ events: EventRecorder) {
+    private init(
+        _ informers: Informers, _ client: KubeClient, _ events: EventRecorder,
+        _ options: ControllerOptions
+    ) {
+        self.options = options
         (self.informers, self.client, self.events) = (informers, client, events)
         simulation = client.simulation
         health = Confined(client.simulation, [:])
@@ -44,7 +50,7 @@ final class NodeLifecycle: Sendable {
     }
 
     private func run() async {
-        await Routine(simulation, every: Defaults.nodeMonitorPeriod).run(startingNow: true) {
+        await Routine(simulation, every: self.options.nodeMonitorPeriod).run(startingNow: true) {
             var nodes = informers.nodes.list()
             for index in nodes.indices {
                 do throws(Status) { try await look(at: &nodes[index]) } catch {
@@ -85,7 +91,7 @@ final class NodeLifecycle: Sendable {
         health.value[name] = known
         let ready = node.status[condition: "Ready"]
         let grace =
-            ready == nil ? Defaults.nodeStartupGracePeriod : Defaults.nodeMonitorGracePeriod
+            ready == nil ? options.nodeStartupGracePeriod : options.nodeMonitorGracePeriod
         let silence = known.lastSign.duration(to: now)
         if silence > grace, ready?.status != "Unknown" {
             let silent = node

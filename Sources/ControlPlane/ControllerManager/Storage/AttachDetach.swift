@@ -54,16 +54,18 @@ struct AttachDetach: Reconciler {
         do { try await attachments.waitUntilSynced() } catch { return .done }
         let pods = users(of: name.name)
         let existing = attachmentsByVolume[name.name]
+        // An attachment of an unknown volume, or under another name, is somebody else's.
+        guard let volume = informers.volumes.get(name), let source = volume.csi else {
+            return .done
+        }
         for attachment in existing
-        where !attachment.metadata.isBeingDeleted
+        where attachment.metadata.name == source.attachmentName(on: attachment.nodeName)
+            && !attachment.metadata.isBeingDeleted
             && !pods.contains(where: { $0.spec.nodeName == attachment.nodeName })
         {
             try await client.delete(VolumeAttachment.self, name: attachment.metadata.name)
         }
         var nodes = existing.map(\.nodeName)
-        guard let volume = informers.volumes.get(name), let source = volume.csi else {
-            return .done
-        }
         for pod in pods {
             guard let node = pod.spec.nodeName, !nodes.contains(node),
                 (try? await client.get(CSIDriver.self, name: source.driver))?.requiresAttachment

@@ -38,6 +38,18 @@ struct DiskContents: Sendable {
         header.revision = machine.store.revision
         header.compactRevision = machine.store.compactRevision
     }
+
+    /// Goes on above `revision` and its own, and counts all earlier revisions as compacted.
+    ///
+    /// Upstream: etcd etcdutl/snapshot/v3_snapshot.go `modifyLatestRevision`.
+    mutating func bumpRevision(above revision: Int64) {
+        let main = max(revision, header.revision) + 1
+        let mark = KeyValue(
+            key: Key("bumped_rev_key"), value: BytesPayload([]), createRevision: 0,
+            modRevision: main, version: 0)
+        records.append(Record(revision: Revision(main: main), isTombstone: true, keyValue: mark))
+        (header.revision, header.compactRevision) = (main, main)
+    }
 }
 
 /// The seed and start time of the simulation that created the data; used to recreate its cluster.
@@ -71,6 +83,15 @@ struct DiskBatch: Sendable {
         change.append(next.change)
         settings = next.settings ?? settings
         header = next.header
+    }
+}
+
+extension DiskBatch {
+    /// The commit that gives an empty disk `contents`.
+    init(_ contents: DiskContents) {
+        self.init(settings: contents.settings, header: contents.header)
+        change.records = contents.records
+        change.granted = contents.leases.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 }
 

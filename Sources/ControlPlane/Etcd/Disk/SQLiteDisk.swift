@@ -47,6 +47,14 @@ final class SQLiteDisk: Disk {
         try files.commit(batch.header.raftIndex) { try Self.write(batch, to: $0) }
     }
 
+    /// Drops all keys and leases, and writes `batch`, in one commit.
+    func replace(by batch: DiskBatch) throws(EtcdError) {
+        try files.commit(batch.header.raftIndex) { database in
+            try database.execute(sql: "DELETE FROM revision; DELETE FROM lease")
+            try Self.write(batch, to: database)
+        }
+    }
+
     func size() -> (total: Int64, inUse: Int64) { files.size() }
 
     func defragment() throws(EtcdError) { try files.defragment() }

@@ -15,6 +15,12 @@ struct MemberTable: Sendable, Hashable {
 
     subscript(id: UInt64) -> StoreMember? { byID[id] }
 
+    /// Takes the name and the client URLs with which a known member has started.
+    mutating func publish(_ member: StoreMember) {
+        byID[member.id]?.name = member.name
+        byID[member.id]?.clientURLs = member.clientURLs
+    }
+
     /// In the order of their ids.
     var all: [StoreMember] { byID.values.sorted { $0.id < $1.id } }
 

@@ -109,13 +109,18 @@ package final class EtcdMember: ProcessBacked {
 
     // MARK: - Life
 
-    /// Starts a process on the data; `quotaBytes` is the value of its `--quota-backend-bytes`.
+    /// Starts a process on the data, with the values of `--quota-backend-bytes`, `--name` and
+    /// `--advertise-client-urls`.
     ///
     /// **Throws** `.disk` if they have been damaged meanwhile.
-    package func start(quotaBytes: Int64? = nil) throws(EtcdError) {
+    package func start(quotaBytes: Int64? = nil, name: String? = nil, clientURL: String? = nil)
+        throws(EtcdError)
+    {
         guard state.value.process == nil else { return }
         var configuration = configuration
         if let quotaBytes { configuration.setQuota(quotaBytes) }
+        configuration.name = name ?? configuration.name
+        configuration.clientURL = clientURL ?? configuration.clientURL
         if let group {
             state.value.process = try EtcdProcess(
                 simulation, configuration, group: group.members, disk: group.disk,
@@ -123,10 +128,8 @@ package final class EtcdMember: ProcessBacked {
             arrivals.wakeAll()
             return
         }
-        var contents = state.value.resting
-        if contents == nil, let disk { contents = try disk.validContents(now: simulation.now) }
         state.value.process = try EtcdProcess(
-            simulation, configuration, disk: disk, contents: contents ?? DiskContents())
+            simulation, configuration, disk: disk, contents: try contents())
         state.value.resting = nil
         arrivals.wakeAll()
     }
@@ -144,6 +147,36 @@ package final class EtcdMember: ProcessBacked {
         stop()
         disk?.close()
         group?.disk.close()
+    }
+
+    // MARK: - The data as a whole
+
+    /// What a single member holds, whether a process runs or not.
+    private func contents() throws(EtcdError) -> DiskContents {
+        if let known = state.value.process?.contents ?? state.value.resting { return known }
+        return try disk?.validContents(now: simulation.now) ?? DiskContents()
+    }
+
+    /// The file that `etcdctl snapshot save` would write now.
+    package func snapshotFile() throws(EtcdError) -> [UInt8] { SnapshotFile(try contents()).bytes }
+
+    /// Replaces all data of a single member by those of a snapshot, or by none.
+    ///
+    /// **Order** While no process runs. **Throws** `.disk` with a sentence, and changes nothing then.
+    ///
+    /// Differs: an etcd in the cluster never goes back in its revisions, as if each restore had
+    /// `--bump-revision`. So all clients list again, where upstream's must be restarted.
+    package func replaceData(by snapshot: [UInt8]?) throws(EtcdError) {
+        var new = DiskContents()
+        if let snapshot { new = try SnapshotFile(snapshot).contents }
+        _ = try MVCCStore(restoring: new, now: simulation.now)
+        let old = try contents().header
+        if old.revision > 1 { new.bumpRevision(above: old.revision) }
+        // A directory notices a lost commit by its number, so that never goes back.
+        new.header.raftIndex = old.raftIndex + 1
+        new.header.instant = simulation.now
+        try disk?.replace(by: DiskBatch(new))
+        state.value.resting = new
     }
 
     // MARK: - The client

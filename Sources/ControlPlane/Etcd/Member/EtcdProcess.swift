@@ -65,6 +65,7 @@ package final class EtcdProcess: ProcessBacked {
         if contents.settings.members[memberID] == nil {
             contents.settings.members = MemberTable([configuration.member])
         }
+        contents.settings.members.publish(configuration.member)
         let machine = try EtcdStateMachine(restoring: contents, now: simulation.now)
         watchable = WatchableStore(simulation, machine)
         commits = CommitQueue(watchable, disk: disk, header: contents.header)

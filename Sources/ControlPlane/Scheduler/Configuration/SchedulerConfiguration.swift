@@ -1,4 +1,4 @@
-import API
+package import API
 import Encoding
 
 /// The file that `kube-scheduler --config` names.
@@ -12,22 +12,19 @@ import Encoding
 ///   plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 5}]}}
 /// ```
 /// Differs: a scheduler's configuration file may not have extenders or a Lease outside
-/// `kube-system`. Its timeouts, rate limits and `percentageOfNodesToScore` have no effect.
+/// `kube-system`.
 /// Upstream: kubernetes pkg/scheduler/apis/config.
 package struct SchedulerConfiguration: Sendable {
     /// At least one, each with another name.
     package private(set) var profiles = [SchedulerProfile()]
-    /// Whether the scheduler works only while it holds its Lease.
-    package private(set) var leaderElect = true
-    /// The name of that Lease.
-    package private(set) var lease = "kube-scheduler"
-    /// The path of its credentials; nil for those of its pod.
-    package private(set) var kubeconfig: String?
+    /// Whether pods without constraints of their own get the default ones.
+    package var spreadsByDefault = true
 
     /// Why a file cannot be used.
-    package struct Problem: Error {
+    package struct Problem: Error, CustomStringConvertible {
         /// kube-scheduler's message.
         package let text: String
+        package var description: String { text }
 
         package init(_ text: String) { self.text = text }
 
@@ -40,18 +37,22 @@ package struct SchedulerConfiguration: Sendable {
     /// The configuration without a file.
     package init() {}
 
-    /// Reads a file in YAML or JSON.
-    package init(parsing text: String) throws(Problem) {
-        let file = try Self.decode(text)
+    /// The fields of a file in YAML or JSON.
+    package static func fields(in text: String) throws(Problem) -> Value {
+        let file = try decode(text)
         let election = file["leaderElection"]
-        leaderElect = election["leaderElect"].bool ?? true
-        lease = election["resourceName"].string ?? lease
-        kubeconfig = file["clientConnection"]["kubeconfig"].string
         if file["extenders"] != nil { throw Problem(unsupported: "extenders") }
-        if leaderElect, election["resourceNamespace"].string ?? "kube-system" != "kube-system" {
+        if election["leaderElect"] != false,
+            election["resourceNamespace"].string ?? "kube-system" != "kube-system"
+        {
             throw Problem(unsupported: "leaderElection.resourceNamespace other than kube-system")
         }
-        guard let entries = file["profiles"].array, !entries.isEmpty else { return }
+        return file
+    }
+
+    /// The configuration with the field `profiles` of a file.
+    package init(profiles field: Value?) throws(Problem) {
+        guard let entries = field.array, !entries.isEmpty else { return }
         profiles = []
         for (index, entry) in entries.enumerated() {
             let (name, path) = (entry["schedulerName"].string, "profiles[\(index)].schedulerName")

@@ -8,6 +8,8 @@ package struct PodClaims: Sendable {
     package var waiting: [(claim: PersistentVolumeClaim, isProvisioned: Bool)] = []
     /// The volumes available to those claims.
     package var free: [PersistentVolume] = []
+    /// The names of the claims that only one pod may use.
+    var exclusive: [String] = []
 
     package init() {}
 

@@ -20,6 +20,8 @@ package struct PodInfo: Sendable {
     package let affinity: PodAffinityTerms?
     /// The terms of its preferred node affinity.
     let preferredNodes: [PreferredSchedulingTerm]
+    /// What `PeerSelectors` has found, for the pod that is being scheduled.
+    var peers: [LabelSelector] = []
 
     package init(
         _ pod: Pod, claims: PodClaims = PodClaims(), devices: PodDevices = PodDevices()

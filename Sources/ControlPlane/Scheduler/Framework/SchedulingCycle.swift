@@ -20,7 +20,7 @@ package struct SchedulingCycle: Sendable {
             NodePortsFilter(), NodeResourcesFit(), VolumeBindingFilter(),
             DynamicResources(),
         ]
-        preFilters = [PodTopologySpread(), InterPodAffinity()]
+        preFilters = [VolumeRestrictions(), PodTopologySpread(), InterPodAffinity()]
         scorers = [
             TaintToleration(), NodeAffinityPlugin(),
             NodeResourcesFit(scoringStrategy: profile.scoringStrategy),

@@ -10,11 +10,10 @@ import API
 ///   zone a: 2 pods   zone b: 1 pod    maxSkew 1: a third pod in a would be 3 - 1 = 2 ahead,
 ///                                     so the next one goes to b
 /// ```
-/// `DoNotSchedule` rejects the crowded domains, `ScheduleAnyway` only scores them lower.
+/// `DoNotSchedule` rejects the crowded domains, `ScheduleAnyway` only scores them lower. A pod
+/// without constraints of its own is spread among its peers (`PeerSelectors`) by host and by zone.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/podtopologyspread.
-/// Differs: there are no default topology spread constraints; for pods without their own, upstream
-/// prefers nodes and zones with fewer pods of the same Service or ReplicaSet.
 struct PodTopologySpread: PreFilterPlugin, PreScorePlugin {
     func preFilter(_ pod: PodInfo, _ cluster: Snapshot) -> (any FilterPlugin)? {
         let constraints = pod.pod.spec.topologySpreadConstraints.filter {
@@ -28,6 +27,9 @@ struct PodTopologySpread: PreFilterPlugin, PreScorePlugin {
     func preScore(
         _ pod: PodInfo, _ nodes: [NodeInfo], _ cluster: Snapshot
     ) -> (any ScorePlugin)? {
+        if pod.pod.spec.topologySpreadConstraints.isEmpty {
+            return pod.peers.isEmpty ? nil : defaultScore(pod, nodes, cluster)
+        }
         let constraints = pod.pod.spec.topologySpreadConstraints.filter {
             $0.whenUnsatisfiable == "ScheduleAnyway"
         }
@@ -38,6 +40,23 @@ struct PodTopologySpread: PreFilterPlugin, PreScorePlugin {
                 let places = Set(nodes.compactMap { $0.labels[spread.key] }).count
                 return (spread, PodTopologySpreadScore.weight(ofPlaces: places))
             })
+    }
+
+    /// Nodes need not have both labels for this; those without a zone count as one more zone.
+    private func defaultScore(_ pod: PodInfo, _ nodes: [NodeInfo], _ cluster: Snapshot)
+        -> any ScorePlugin
+    {
+        let (host, zone) = ("kubernetes.io/hostname", "topology.kubernetes.io/zone")
+        let zones = Set(nodes.map { $0.labels[zone] })
+        let zoned =
+            zones == [nil]
+            ? [] : cluster.nodes.filter { $0.labels[zone] != nil && pod.pod.spec.wants($0.node) }
+        let weight = PodTopologySpreadScore.weight(ofPlaces:)
+        return PodTopologySpreadScore(
+            spreads: [
+                (Spread(peersOf: pod, by: host, maxSkew: 3, on: nodes), weight(nodes.count)),
+                (Spread(peersOf: pod, by: zone, maxSkew: 5, on: zoned), weight(zones.count)),
+            ], needsAllKeys: false)
     }
 }
 
@@ -58,6 +77,15 @@ private struct Spread: Sendable {
         countsItself = constraint.labelSelector?.matches(pod.labels) ?? false
     }
 
+    /// A default constraint.
+    init(peersOf pod: PodInfo, by key: String, maxSkew: Int, on nodes: [NodeInfo]) {
+        (self.key, self.maxSkew, minDomains, countsItself) = (key, maxSkew, 1, true)
+        for node in nodes {
+            counts[node.labels[key] ?? "", default: 0] +=
+                Self.matches(pod.peers, on: node, pod.pod.metadata.namespace)
+        }
+    }
+
     static func count(
         _ constraints: [TopologySpreadConstraint], of pod: PodInfo, in nodes: [NodeInfo]
     ) -> [Spread] {
@@ -69,7 +97,9 @@ private struct Spread: Sendable {
             var spread = Spread(constraint, of: pod)
             for node in places where isEligible(node, for: pod, constraint) {
                 spread.counts[node.labels[spread.key] ?? "", default: 0] +=
-                    matches(constraint.labelSelector, on: node, pod.pod.metadata.namespace)
+                    matches(
+                        [constraint.labelSelector].compactMap(\.self), on: node,
+                        pod.pod.metadata.namespace)
             }
             return spread
         }
@@ -84,14 +114,14 @@ private struct Spread: Sendable {
     }
 
     private static func matches(
-        _ selector: LabelSelector?, on node: NodeInfo, _ namespace: String
+        _ selectors: [LabelSelector], on node: NodeInfo, _ namespace: String
     ) -> Int {
-        guard let selector, !selector.isEmpty else { return 0 }
+        if selectors.allSatisfy(\.isEmpty) { return 0 }
         return node.groups.all.reduce(0) { count, group in
             let metadata = group.sample.pod.metadata
             let isCounted =
                 metadata.namespace == namespace && !metadata.isBeingDeleted
-                && selector.selects(metadata)
+                && selectors.allSatisfy { $0.selects(metadata) }
             return isCounted ? count + group.count : count
         }
     }
@@ -131,6 +161,7 @@ private struct PodTopologySpreadScore: ScorePlugin {
     let name = "PodTopologySpread"
     let weight = 2
     let spreads: [(Spread, weight: Double)]
+    var needsAllKeys = true
 
     /// With many domains each has few pods, so a difference of one weighs more.
     static func weight(ofPlaces count: Int) -> Double { log(Double(count + 2)) }
@@ -139,7 +170,10 @@ private struct PodTopologySpreadScore: ScorePlugin {
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
         var sum = 0.0
         for (spread, weight) in spreads {
-            guard let place = node.labels[spread.key] else { return -1 }
+            guard let place = node.labels[spread.key] else {
+                if needsAllKeys { return -1 }
+                continue
+            }
             sum += Double(spread.counts[place] ?? 0) * weight + Double(spread.maxSkew - 1)
         }
         return Int(sum.rounded())

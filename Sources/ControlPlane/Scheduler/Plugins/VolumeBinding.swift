@@ -71,6 +71,7 @@ struct VolumeBinder: Sendable {
                     text: "persistentvolumeclaim \(quoted) bound to non-existent "
                         + "persistentvolume \(GoText.quoted(claim.spec.volumeName))")
             }
+            if claim.spec.accessModes.contains("ReadWriteOncePod") { found.exclusive.append(name) }
             if claim.isBound {
                 guard let volume = volumes.get(name: claim.spec.volumeName) else {
                     throw Refusal(

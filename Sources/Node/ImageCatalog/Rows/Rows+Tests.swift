@@ -5,7 +5,7 @@ extension Rows {
           is: waits
           base: scratch
           mb: 0.320368
-          tags: '0.8.0 1.0 2.0 3.[0-10].1'
+          tags: '0.8.0 1.0 2.0 3.[0-10].1 3.10.2'
           bin: /pause
           entrypoint: /pause
           user: '65535:65535'
@@ -21,16 +21,18 @@ extension Rows {
         registry.k8s.io/e2e-test-images/nginx: {from: nginx, mb: 48, variants: 'N'}
         registry.k8s.io/e2e-test-images/httpd: {from: httpd, mb: 41, variants: 'N'}
         registry.k8s.io/e2e-test-images/nautilus:
-          from: registry.k8s.io/nginx-slim
-          mb: 49
-          tags: 1.[0-7]
-          files: {/usr/share/nginx/html/data.json: "{\n  \"image\": \"%NAME%.jpg\"\n}\n"}
+          from: registry.k8s.io/e2e-test-images/agnhost
+          is: serves /data.json
+          tags: 1.[0-8]
+          cmd: test-webserver
+          ports: 80
+          files: {/data.json: "{\n  \"image\": \"%NAME%.jpg\"\n}\n"}
         registry.k8s.io/e2e-test-images/kitten: {from: registry.k8s.io/e2e-test-images/nautilus}
         registry.k8s.io/e2e-test-images/nonroot:
           is: prints its user
           base: busybox
           mb: 17
-          tags: '1.[0-4]'
+          tags: '1.[0-5]'
           cmd: id -u
           user: 1234
         registry.k8s.io/e2e-test-images/nonewprivs:
@@ -50,6 +52,16 @@ extension Rows {
           cmd: sleep infinity
         registry.k8s.io/e2e-test-images/dnsutils:
           from: registry.k8s.io/e2e-test-images/jessie-dnsutils
+        registry.k8s.io/e2e-test-images/glibc-dns-testing:
+          from: registry.k8s.io/e2e-test-images/jessie-dnsutils
+          tags: 2.0.0
+        registry.k8s.io/e2e-test-images/perl: {from: perl, tags: '5.26'}
+        registry.k8s.io/e2e-test-images/volume/nfs:
+          from: itsthenetwork/nfs-server-alpine
+          tags: '1.[0-6].0'
+        registry.k8s.io/e2e-test-images/resource-consumer: {from: .standIn, tags: '1.[9-14]', ports: 8080}
+        registry.k8s.io/e2e-test-images/ipc-utils: {from: .standIn, tags: '1.[2-4]'}
+        registry.k8s.io/sig-storage/nfs-provisioner: {from: .standIn, tags: 'v4.0.[0-8]'}
         registry.k8s.io/e2e-test-images/agnhost:
           is: the servers of the conformance tests
           mb: 53

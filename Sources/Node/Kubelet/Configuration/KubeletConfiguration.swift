@@ -49,11 +49,22 @@ package struct KubeletConfiguration: Sendable {
     package var runtimeEndpoint = "unix://" + NodeRuntime.socket
     /// The CA whose client certificates the kubelet's server accepts.
     package var clientCAFile = "/etc/kubernetes/pki/ca.crt"
+    /// Whether its server takes requests without credentials, and those with a token.
+    var (acceptsAnonymous, acceptsTokens) = (false, true)
+    var authorization = Authorization.webhook
+    /// Whether it asks for a new client certificate before the old one ends.
+    package var rotatesCertificate = true
     package var log = KubeletLog.discarding
     /// Fetches `staticPodURL` with the host's resolver.
     package var web: WebClient?
     /// The pods' volumes, which outlive a kubelet.
     package var podDirectories: PodDirectories
+
+    /// Who decides about requests to the kubelet's port.
+    enum Authorization: String, Sendable {
+        case webhook = "Webhook"
+        case alwaysAllow = "AlwaysAllow"
+    }
 
     package init(
         nodeName: String, address: IPv4Address, hostFiles: FileSystem,
@@ -82,13 +93,15 @@ package struct KubeletConfiguration: Sendable {
             "evictionHard": Value(
                 stringMap: Dictionary(
                     uniqueKeysWithValues: evictionHard.map { ($0.signal, $0.text) })),
-            "address": "0.0.0.0", "port": .int(Int64(Node.kubeletPort)), "rotateCertificates": true,
+            "address": "0.0.0.0", "port": .int(Int64(Node.kubeletPort)),
+            "rotateCertificates": .bool(rotatesCertificate),
             "authentication": [
                 "x509": ["clientCAFile": .string(clientCAFile)],
-                "webhook": ["enabled": true, "cacheTTL": "2m0s"], "anonymous": ["enabled": false],
+                "webhook": ["enabled": .bool(acceptsTokens), "cacheTTL": "2m0s"],
+                "anonymous": ["enabled": .bool(acceptsAnonymous)],
             ],
             "authorization": [
-                "mode": "Webhook",
+                "mode": .string(authorization.rawValue),
                 "webhook": ["cacheAuthorizedTTL": "5m0s", "cacheUnauthorizedTTL": "30s"],
             ],
             "clusterDomain": .string(clusterDomain), "clusterDNS": [.string(clusterDNS)],

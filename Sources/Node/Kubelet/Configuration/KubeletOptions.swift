@@ -1,3 +1,4 @@
+package import Settings
 import API
 import Encoding
 import Machine
@@ -14,101 +15,40 @@ package struct KubeletStartError: Error {
 /// The kubelet's command line, and the file that `--config` names. A flag overrides the file.
 ///
 /// Upstream: kubernetes cmd/kubelet/app/options/options.go, pkg/kubelet/kubeletconfig/configfiles.
-/// Differs: the kubelet acts on the settings listed in `docs/reference/nodes.md`, and logs that others have no effect.
 package struct KubeletOptions {
-    private var flags: [String: String] = [:]
-
-    /// Flags that the file has replaced, with the field that each one sets.
-    private static let deprecated = [
-        "pod-manifest-path": "staticPodPath", "manifest-url": "staticPodURL",
-        "cluster-dns": "clusterDNS",
-        "cluster-domain": "clusterDomain", "max-pods": "maxPods",
-        "file-check-frequency": "fileCheckFrequency",
-        "http-check-frequency": "httpCheckFrequency",
-        "container-runtime-endpoint": "containerRuntimeEndpoint",
-    ]
-    private static let otherFlags = [
-        "config", "kubeconfig", "bootstrap-kubeconfig", "node-labels", "register-with-taints", "v",
-    ]
-    private static let otherFields = [
-        "apiVersion", "kind", "authentication", "authorization", "cgroupDriver", "evictionHard",
-        "evictionPressureTransitionPeriod", "logging",
-    ]
+    package private(set) var settings: Settings
 
     /// Reads the arguments after the program's name.
-    package init(_ arguments: ArraySlice<String>) throws(KubeletStartError) {
-        var rest = arguments
-        while let word = rest.popFirst() {
-            guard word.hasPrefix("-") else { throw KubeletStartError("unknown command \(word)") }
-            let parts = word.drop { $0 == "-" }.split(
-                separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            let isSwitch = KnownSettings.switches.contains(parts[0])
-            guard isSwitch || KnownSettings.flags.contains(parts[0]) else {
-                throw KubeletStartError("failed to parse kubelet flag: unknown flag: --\(parts[0])")
-            }
-            guard
-                let value = parts.count == 2
-                    ? String(parts[1]) : isSwitch ? "true" : rest.popFirst()
-            else {
-                throw KubeletStartError(
-                    "failed to parse kubelet flag: flag needs an argument: \(word)")
-            }
-            flags[String(parts[0])] = value
+    package init(_ arguments: [String], notes: SettingNotes) throws(KubeletStartError) {
+        do { settings = try Settings(.kubelet, arguments, notes: notes) } catch {
+            throw KubeletStartError(error.text)
         }
     }
 
-    /// The value of a flag, by its name without dashes.
-    package subscript(flag: String) -> String? { flags[flag] }
-
     /// Sets what the file and the flags say; notes about them go to the configuration's log.
-    package func apply(to configuration: inout KubeletConfiguration) throws(KubeletStartError) {
+    package mutating func apply(to configuration: inout KubeletConfiguration)
+        throws(KubeletStartError)
+    {
         let log = configuration.log
-        var file =
-            try flags["config"].map { path throws(KubeletStartError) in
-                try Self.load(path, configuration.hostFiles)
-            } ?? [:]
-        for name in file.object?.names ?? []
-        where !Self.otherFields.contains(name) && !Self.deprecated.values.contains(name) {
-            if KnownSettings.fields.contains(name[...]) {
-                log.info("options.go:1", "This field has no effect in Kubarium", ["field": name])
-            } else {
+        for flag in settings.flagsForFields where flag != "--register-with-taints" {
+            log.write(
+                "Flag \(flag) has been deprecated, This parameter should be set via the config file specified by the Kubelet's --config flag."
+            )
+        }
+        if let path = settings.text("--config") {
+            let (file, unknown): (Value, [String])
+            file = try Self.load(path, configuration.hostFiles)
+            do { unknown = try settings.add(file: file) } catch { throw .invalid(error.text) }
+            for name in unknown {
                 log.info(
                     "codec.go:102", "Using lenient decoding as strict decoding failed",
                     ["err": "strict decoding error: unknown field \"\(name)\""])
             }
         }
-        for (flag, value) in flags.sorted(by: <) where !Self.otherFlags.contains(flag) {
-            guard let field = Self.deprecated[flag] else {
-                log.info(
-                    "options.go:1", "This flag has no effect in Kubarium", ["flag": "--" + flag])
-                continue
-            }
-            log.write(
-                "Flag --\(flag) has been deprecated, This parameter should be set via the config file specified by the Kubelet's --config flag."
-            )
-            file[field] =
-                field == "clusterDNS"
-                ? [.string(value)] : Int64(value).map(Value.int) ?? .string(value)
+        for key in settings.announceUnsimulated() {
+            log.info("options.go:1", "This setting is not simulated by Kubarium", ["setting": key])
         }
-        try configuration.read(file)
-        if let level = flags["v"].flatMap({ Int($0) }) { configuration.log.verbosity = level }
-        configuration.isStandalone = flags["kubeconfig"] == nil
-        for parts in items("node-labels", "=") {
-            configuration.labels[parts[0]] = parts.count > 1 ? parts[1] : ""
-        }
-        configuration.taints = items("register-with-taints", "=:").map { parts in
-            Taint(
-                key: parts[0], value: parts.count > 2 ? parts[1] : "",
-                effect: parts[parts.count - 1])
-        }
-    }
-
-    /// The comma-separated items of a flag, each split at `separators`.
-    private func items(_ flag: String, _ separators: String) -> [[String]] {
-        (flags[flag] ?? "").split(separator: ",").map {
-            $0.split(omittingEmptySubsequences: false, whereSeparator: separators.contains).map(
-                String.init)
-        }
+        try configuration.read(settings)
     }
 
     private static func load(_ path: String, _ files: FileSystem) throws(KubeletStartError) -> Value
@@ -139,38 +79,62 @@ package struct KubeletOptions {
     }
 }
 
+extension KubeletStartError {
+    fileprivate static func invalid(_ text: String) -> KubeletStartError {
+        KubeletStartError(
+            "failed to validate kubelet configuration, error: invalid configuration: " + text)
+    }
+}
+
 extension KubeletConfiguration {
-    fileprivate mutating func read(_ file: Value) throws(KubeletStartError) {
+    fileprivate mutating func read(_ settings: Settings) throws(KubeletStartError) {
         func field<Parsed>(_ name: String, _ parse: (Value) -> Parsed?) throws(KubeletStartError)
             -> Parsed?
         {
-            guard let value = file[name], value != .null, value != "0s", value != "" else {
-                return nil
-            }
+            guard let value = settings.value(name) else { return nil }
             guard let parsed = parse(value) else {
-                throw KubeletStartError(
-                    "failed to validate kubelet configuration, error: invalid configuration: \(name) cannot be \(JSONWriter.text(value))"
-                )
+                throw .invalid("\(name) cannot be \(JSONWriter.text(value))")
             }
             return parsed
         }
-        func period(_ value: Value) -> Duration? {
-            value.string.flatMap(GoDuration.parse).map { max($0, .seconds(1)) }
+        func period(_ name: String) -> Duration? {
+            settings.duration(name).map { max($0, .seconds(1)) }
         }
-        staticPodPath = try field("staticPodPath", \.string) ?? ""
-        staticPodURL = try field("staticPodURL", \.string) ?? ""
-        clusterDNS = try field("clusterDNS") { $0.array?.first?.string } ?? clusterDNS
-        clusterDomain = try field("clusterDomain", \.string) ?? clusterDomain
+        staticPodPath = settings.text("staticPodPath") ?? ""
+        staticPodURL = settings.text("staticPodURL") ?? ""
+        clusterDNS = settings.list("clusterDNS")?.first ?? clusterDNS
+        clusterDomain = settings.text("clusterDomain") ?? clusterDomain
         podsMax =
             try field("maxPods") { $0.int.flatMap { $0 > 0 && $0 < 1 << 31 ? $0 : nil } } ?? podsMax
-        fileCheckFrequency = try field("fileCheckFrequency", period) ?? fileCheckFrequency
-        httpCheckFrequency = try field("httpCheckFrequency", period) ?? httpCheckFrequency
+        fileCheckFrequency = period("fileCheckFrequency") ?? fileCheckFrequency
+        httpCheckFrequency = period("httpCheckFrequency") ?? httpCheckFrequency
         evictionHard = try field("evictionHard", EvictionThreshold.all) ?? evictionHard
         pressureTransitionPeriod =
-            try field("evictionPressureTransitionPeriod", period) ?? pressureTransitionPeriod
-        runtimeEndpoint = try field("containerRuntimeEndpoint", \.string) ?? runtimeEndpoint
-        clientCAFile = file["authentication"]["x509"]["clientCAFile"].string ?? clientCAFile
-        log.verbosity = file["logging"]["verbosity"].int ?? 0
+            period("evictionPressureTransitionPeriod") ?? pressureTransitionPeriod
+        runtimeEndpoint = settings.text("containerRuntimeEndpoint") ?? runtimeEndpoint
+        clientCAFile = settings.text("authentication.x509.clientCAFile") ?? clientCAFile
+        acceptsAnonymous = settings.bool("authentication.anonymous.enabled") ?? false
+        acceptsTokens = settings.bool("authentication.webhook.enabled") ?? true
+        authorization =
+            try field("authorization.mode") { $0.string.flatMap(Authorization.init) } ?? .webhook
+        rotatesCertificate = settings.bool("rotateCertificates") ?? false
+        let verbosity = settings.int("logging.verbosity")
+        log.verbosity = settings.int("--v") ?? verbosity ?? 0
+        isStandalone = !settings.has("--kubeconfig")
+        for (key, value) in settings.map("--node-labels") { labels[key] = value }
+        taints = try field("registerWithTaints", Self.taints) ?? []
+    }
+
+    /// A file has objects; a flag has `KEY[=VALUE]:EFFECT`.
+    private static func taints(_ list: Value) -> [Taint]? {
+        let items = list.array ?? []
+        let taints = items.compactMap { item -> Taint? in
+            guard let text = item.string else { return Taint(item) }
+            guard let (name, effect) = text.splitOnce(":") else { return nil }
+            let (key, value) = name.splitOnce("=") ?? (name, "")
+            return Taint(key: key, value: value, effect: effect)
+        }
+        return taints.count == items.count ? taints : nil
     }
 }
 

@@ -11,6 +11,8 @@ import Simulation
 /// ready as soon as it runs.
 ///
 /// Upstream: kubernetes pkg/kubelet/prober/{prober_manager,worker}.go.
+/// Differs: after a success, the HTTP probes of critical pods in kube-system pause until a container of
+/// that namespace starts or ends on their node. An idle cluster costs less so.
 final class ProbeManager: Sendable {
     /// One probe of one run of a container.
     private struct Key: Hashable {
@@ -41,6 +43,8 @@ final class ProbeManager: Sendable {
     private let prober: Prober
     private let recorder: EventRecorder
     private let state: Confined<State>
+    /// The probes of system pods that have succeeded.
+    private let paused: WaitQueue
 
     init(
         _ simulation: Simulation, runtime: any RuntimeService, recorder: EventRecorder,
@@ -50,11 +54,17 @@ final class ProbeManager: Sendable {
         self.recorder = recorder
         prober = Prober(simulation: simulation, runtime: runtime, network: network)
         state = Confined(simulation, State())
+        paused = WaitQueue(simulation)
     }
 
     /// Called with a pod's uid when a probe's result has changed.
     func onChange(_ handler: @escaping @Sendable (String) -> Void) {
         state.value.onChange = handler
+    }
+
+    /// Lets the paused probes run again: a container of `pod` has started or ended.
+    func containerChanged(of pod: Pod) {
+        if pod.metadata.namespace == "kube-system" { paused.wakeAll() }
     }
 
     // MARK: - Answers
@@ -169,6 +179,11 @@ final class ProbeManager: Sendable {
                     state.value.resting[key.containerID]?.wakeAll()
                     return
                 }
+                if successes >= max(probe.successThreshold, 1), probe.httpGet != nil,
+                    pod.isCriticalSystemPod
+                {
+                    guard (try? await paused.wait()) != nil else { return }
+                }
             }
             guard await rest(for: period, key) else { return }
         }
@@ -229,5 +244,12 @@ final class ProbeManager: Sendable {
     /// Stops all probes when the kubelet stops.
     func stop() {
         for id in state.value.podOf.keys.sorted() { forget(id) }
+    }
+}
+
+extension Pod {
+    fileprivate var isCriticalSystemPod: Bool {
+        metadata.namespace == "kube-system"
+            && value["spec"]["priorityClassName"].string?.hasPrefix("system-") == true
     }
 }

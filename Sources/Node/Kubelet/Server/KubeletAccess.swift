@@ -1,3 +1,4 @@
+import Encoding
 import API
 import Client
 import Machine
@@ -11,7 +12,7 @@ import Simulation
 ///   /pods by bob ──▶ TokenReview or certificate ──▶ SubjectAccessReview: get nodes/pods,
 ///   nodes/proxy
 /// ```
-/// As with kubeadm, anonymous access is off and both reviews go to the API server.
+/// In kubeadm's configuration, anonymous access is off and both reviews go to the API server.
 /// Upstream: kubernetes pkg/kubelet/server/auth.go, cmd/kubelet/app/auth.go.
 struct KubeletAccess: Sendable {
     let context: KubeletContext
@@ -19,9 +20,16 @@ struct KubeletAccess: Sendable {
     /// The error response for a caller without access; nil if the request is allowed.
     func refusal(of request: APIRequest) async -> APIResponse? {
         let access = DelegatedAccess(client: context.client, holder: holder)
-        guard let user = await access.user(of: request) else {
+        var request = request
+        if !context.configuration.acceptsTokens { request.headers["Authorization"] = nil }
+        let isAnonymous =
+            request.peer.certificateChain.isEmpty && !DelegatedAccess.hasToken(request)
+        let fallback: DelegatedAccess.User? =
+            isAnonymous && context.configuration.acceptsAnonymous ? .anonymous : nil
+        guard let user = await access.user(of: request) ?? fallback else {
             return .text("Unauthorized", status: 401)
         }
+        if context.configuration.authorization == .alwaysAllow { return nil }
         let verb = Self.verbs[request.method] ?? ""
         let subresources = Self.subresources(of: request.path)
         for subresource in subresources
@@ -63,7 +71,7 @@ struct KubeletAccess: Sendable {
     }
 
     /// By a certificate of the authority in `clientCAFile`.
-    private func holder(of chain: [[UInt8]]) -> DelegatedAccess.User? {
+    func holder(of chain: [[UInt8]]) -> DelegatedAccess.User? {
         guard !chain.isEmpty,
             let file = try? context.configuration.hostFiles.read(
                 context.configuration.clientCAFile),

@@ -8,6 +8,13 @@ package import Simulation
 ///
 /// Upstream: kubernetes pkg/kubelet/server/server.go, pkg/kubelet/kubelet_pods.go.
 extension KubeletProcess {
+    /// Whether a client with this certificate passes authentication.
+    package func knows(_ chain: [[UInt8]]) -> Bool {
+        chain.isEmpty
+            ? context.configuration.acceptsAnonymous
+            : KubeletAccess(context: context).holder(of: chain) != nil
+    }
+
     /// The log of a container.
     package func logs(
         namespace: String, pod name: String, container: String, options: LogOptions

@@ -49,5 +49,11 @@ extension Process {
         throw CancellationError()
     }
 
+    /// Takes memory for a moment only, which no statistics show. **Throws** as `allocate`.
+    package func peak(at bytes: Int) throws(CancellationError) {
+        try allocate(bytes)
+        try allocate(-bytes)
+    }
+
     func releaseMemory() { machine.memory?.release(id) }
 }

@@ -43,7 +43,12 @@ struct CrictlProgram: Applet {
     }
 
     private func run(_ verb: String, _ options: Options, _ call: Call) async throws -> Int32 {
-        let tables = CrictlTables(runtime: runtime, options: options, now: call.simulation.now)
+        let namePattern = options["N"].flatMap(TextPattern.init)
+        if let text = options["N"], namePattern == nil {
+            return try await call.fail("FATA[0000] error parsing regexp: `\(text)`")
+        }
+        let tables = CrictlTables(
+            runtime: runtime, options: options, now: call.simulation.now, namePattern: namePattern)
         if let rows = tables.rows(of: verb) {
             try await call.printTable(rows, minimumWidth: 20, padding: 3)
             return 0

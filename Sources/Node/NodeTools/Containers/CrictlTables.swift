@@ -7,6 +7,8 @@ struct CrictlTables {
     let runtime: NodeRuntime
     let options: Options
     let now: SimulatedInstant
+    /// That of `--name`.
+    let namePattern: TextPattern?
 
     private typealias Row = (id: String, cells: [any CustomStringConvertible])
 
@@ -42,7 +44,7 @@ struct CrictlTables {
     }
 
     private func isSelected(name: String, in namespace: String, state: String) -> Bool {
-        (options["N"].map { name.contains($0) } ?? true) && [nil, namespace].contains(options["S"])
+        (namePattern?.isFound(in: name) ?? true) && [nil, namespace].contains(options["S"])
             && [nil, state.lowercased()].contains(options["s"]?.lowercased())
     }
 

@@ -75,6 +75,9 @@ package final class PacketRules: Sendable {
         state.value.flows.filter { $0.expiry > simulation.now }
     }
 
+    /// Whether something else than kube-proxy has written to the tables.
+    package var hasOtherWriters: Bool { state.value.hasOtherRules }
+
     /// Forgets everything, as a reboot does.
     func reset() { state.value = State() }
 

@@ -44,7 +44,8 @@ extension StandardPrograms {
         [
             ("tree", TreeProgram()), ("git", GitProgram()), ("column", LayoutPrograms.column),
             ("envsubst", LayoutPrograms.envsubst),
-        ] + PackageManager.names.map { ($0, PackageManager()) } + MissingPrograms.all
+        ] + PackageManager.names.map { ($0, PackageManager()) }
+        + AptHelper.names.map { ($0, AptHelper()) } + MissingPrograms.all
 
     /// The main programs of particular images; hosts do not have them.
     static let ofImages: [(String, any Program)] =

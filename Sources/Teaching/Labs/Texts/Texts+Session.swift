@@ -45,6 +45,11 @@ extension Texts {
             "step \(step) is still open: something is in the way; try: reset, then skip",
             "步骤 \(step) 仍未完成：受到之前操作的影响；请先 reset 再 skip")
     }
+    package func notSimulated(_ settings: [String], of owner: String) -> String {
+        pick(
+            "\(owner): accepted, not simulated: \(settings.joined(separator: ", "))",
+            "\(owner)：已接受，但未模拟：\(settings.joined(separator: "、"))")
+    }
     package func noSuchImage(_ name: String) -> String {
         pick(
             "no registry of this cluster has \(name); images lists what pods can run",
@@ -70,6 +75,11 @@ extension Texts {
         pick(
             "this step was too long for a stamp; in place of this screen, hand in the file that `kubarium submit \(lab.number)` writes",
             "这一步太长，无法生成 stamp；请提交 `kubarium submit \(lab.number)` 生成的文件，不要提交屏幕内容")
+    }
+    package func noStampAfterUpdate(_ lab: Lab) -> String {
+        pick(
+            "this attempt began in an earlier release and gets no stamps; hand in the file that `kubarium submit \(lab.number)` writes",
+            "这次尝试始于较早的版本，不会生成 stamp；请提交 `kubarium submit \(lab.number)` 生成的文件")
     }
     package var kubectlInContainer: String {
         pick(
@@ -150,6 +160,11 @@ extension Texts {
             "made with release \(release); some texts have been corrected since, so it is judged by "
                 + "what was typed",
             "由第 \(release) 版生成；此后部分输出已更正，因此按输入的命令评判")
+    }
+    package var earlierScreen: String {
+        pick(
+            "it shows outputs of release 1 or 2 that have been corrected since, and is judged by those",
+            "其中有第 1 版或第 2 版的输出，此后已更正；现按当时的输出评判")
     }
     package func otherCluster(_ nodes: Int) -> String {
         pick("the lab's cluster has \(nodes) nodes", "该实验的集群有 \(nodes) 个节点")

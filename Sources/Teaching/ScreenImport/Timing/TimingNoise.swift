@@ -18,6 +18,7 @@ enum TimingNoise {
             #"[IWEF]\d{4} \d\d:\d\d:\d\d\.\d{6} +\d+"#,  // klog, with a process number
             #"^[A-Z][a-z][a-z] \d\d \d\d:\d\d:\d\d"#,  // the journal
             #"\.\.\d{4}(?:_\d\d){5}"#,  // the folder of a projected volume
+            #"-\d{4}(?:-\d\d){5}/"#,  // the folder of kubeadm's backups
             #"\.174[0-9a-f]{13}"#,  // the name of an Event
             #"\b167[89]\d{6}(?:\.\d+)?\b"#,  // seconds since 1970
             #"(?:PID: |pid=|\w\[|^\[\d+\] )\d+"#,  // a process number

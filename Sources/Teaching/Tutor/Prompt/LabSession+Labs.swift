@@ -55,8 +55,11 @@ extension LabSession {
 
     /// Carries on `attempt`, whose recording this session has just replayed, as a new attempt.
     package func resume(_ attempt: Attempts.Kept) {
-        // Releases from 2 on replay alike, and the digests that are written now are this one's.
-        if state.plan.release > 1 { state.plan.release = Session.Defaults.release }
+        // The digests that are written now are this release's; the cluster acts as it did.
+        if (2..<Session.Defaults.release).contains(state.plan.release) {
+            state.plan.firstRelease = state.plan.behavior
+            state.plan.release = Session.Defaults.release
+        }
         if attempt.hasLearnersSeed { noteLearnersSeed() }
         resumeWorkspace(remembering: attempt.mirror)
         guard let lab = progress.lab, let attempts = store?.attempts(at: lab) else { return }

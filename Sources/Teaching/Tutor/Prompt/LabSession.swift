@@ -1,3 +1,4 @@
+import Settings
 package import Labs
 package import Cluster
 import ContainerRuntime
@@ -79,7 +80,8 @@ package final class LabSession {
 
     /// Makes the session, and replays what `recording` has.
     ///
-    /// `fresh` saves the boot; it must have the recording's seed and cluster. `known` is a lab that
+    /// `fresh` saves the boot, unless the recording began in an earlier release; it must have the
+    /// recording's seed and cluster. `known` is a lab that
     /// need not be read again if the recording opens it.
     ///
     /// **Throws** a sentence if the cluster cannot be made.
@@ -93,7 +95,7 @@ package final class LabSession {
         (texts, self.known) = (workbench.texts, known)
         (self.workspace, self.store, self.onShown) = (workspace, store, onShown)
         let made: LabWorkbench.FreshSession
-        if let fresh {
+        if let fresh, fresh.session.cluster.topology.behavior == workbench.topology.behavior {
             fresh.session.control.pace = recording.pace
             fresh.progress.spent = recording.spent
             made = fresh
@@ -321,6 +323,9 @@ package final class LabSession {
             let name = reference.familiar
             let isBuilt = session.cluster.machines.contains { $0.hasDockerImage(name) }
             say("## \(isBuilt ? texts.unpushedImage(name) : texts.noSuchImage(name))\n")
+        }
+        for (owner, settings) in session.cluster.settingNotes.take() {
+            say("## \(texts.notSimulated(settings, of: owner))\n")
         }
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }

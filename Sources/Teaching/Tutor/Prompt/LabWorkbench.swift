@@ -25,6 +25,9 @@ package struct LabWorkbench: Sendable {
         workbench.topology = Topology(
             nodeCount: recording.nodeCount, etcdMembers: recording.etcdMembers)
         workbench.topology.addOns = topology.addOns
+        if recording.behavior < Session.Defaults.release {
+            workbench.topology.behavior = recording.behavior
+        }
         workbench.topology.enableAdmissionPlugins = topology.enableAdmissionPlugins
         workbench.topology.disableAdmissionPlugins = topology.disableAdmissionPlugins
         return workbench

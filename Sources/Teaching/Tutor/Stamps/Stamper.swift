@@ -24,6 +24,11 @@ struct Stamper {
     ) -> String? {
         steps = progress.stepIndex
         if isBroken { return nil }
+        // A screen cannot tell that its cluster acts like an earlier release's.
+        if plan.behavior < Session.Defaults.release {
+            isBroken = true
+            return "## \(texts.noStampAfterUpdate(lab))\n"
+        }
         let spent = lab.steps.indices.filter {
             progress.spent.contains("\(lab.name)/\(lab.steps[$0].name)")
         }

@@ -17,7 +17,8 @@ enum CommandLineTarget {
     init(_ words: [String]) throws(Exit) {
         let (first, rest) = takeWord(from: words)
         guard let first else {
-            self = try Self.withoutCommand(words)
+            try Self.checkFlags(words, of: "etcdctl")
+            self = .help(Help.root)
             return
         }
         if first == "help" {
@@ -37,19 +38,20 @@ enum CommandLineTarget {
         guard let second, let place = match(second, among: places),
             let command = members.first(where: { $0.path == "\(name) \(place)" })
         else {
+            try Self.checkFlags(rest, of: name)
             self = .help(Help.group(name))
             return
         }
         self = .command(command, words: words)
     }
 
-    private static func withoutCommand(_ words: [String]) throws(Exit) -> CommandLineTarget {
+    /// Without a command that runs, only the global flags are known.
+    private static func checkFlags(_ words: [String], of name: String) throws(Exit) {
         do {
-            _ = try ParsedFlags(words, flags: globalFlags + [helpFlag(of: "etcdctl")])
+            _ = try ParsedFlags(words, flags: globalFlags + [helpFlag(of: name)])
         } catch {
             throw Exit(.error, lines: "Error: \(error.text)\n\n")
         }
-        return .help(Help.root)
     }
 
     private static func helpText(for words: [String]) -> String {

@@ -29,15 +29,16 @@ package enum EtcdctlCommand {
     /// Runs etcdctl; `resolve` finds the store behind each endpoint, or says why there is none.
     ///
     /// `arguments` are those after the program's name; `input` and `machine` are nil where nothing can
-    /// be read or written. `version` is what the program says of itself.
+    /// be read or written. `version` is what the program says of itself. A flag wins over a variable
+    /// that has its value of `presets`.
     package static func run(
-        arguments: [String], environment: [String: String] = [:],
+        arguments: [String], environment: [String: String] = [:], presets: [String: String] = [:],
         input: (any ByteSource)? = nil, output: any ByteSink, error: any ByteSink,
         machine: (any EtcdctlMachine)? = nil, simulation: Simulation,
         version: String = Defaults.version, resolve: @escaping EtcdResolver
     ) async -> Int32 {
         let invocation = Invocation(
-            environment: environment, input: input, output: output, error: error,
+            environment: environment, presets: presets, input: input, output: output, error: error,
             machine: machine, simulation: simulation, version: version, resolve: resolve)
         do throws(Exit) {
             try await invocation.run(arguments)
@@ -53,6 +54,7 @@ package enum EtcdctlCommand {
 /// One command line with everything around it.
 private struct Invocation: Sendable {
     let environment: [String: String]
+    let presets: [String: String]
     let input: (any ByteSource)?
     let output: any ByteSink
     let error: any ByteSink
@@ -130,7 +132,10 @@ private struct Invocation: Sendable {
             let upper = flag.name.uppercased().map { $0 == "-" ? "_" : $0 }
             let variable = "ETCDCTL_" + String(upper)
             guard let value = environment[variable], !value.isEmpty else { continue }
-            if flags.values[flag.name] != nil { throw shadowed(variable) }
+            if flags.values[flag.name] != nil {
+                if value == presets[variable] { continue }
+                throw shadowed(variable)
+            }
             do { try flags.setFromEnvironment(flag, value) } catch {
                 throw Exit(
                     .badArguments,

@@ -9,25 +9,36 @@ package import Simulation
 ///
 /// Upstream: etcd etcdutl/etcdutl/snapshot_command.go, defrag_command.go.
 ///
-/// Differs: etcdutl has no `backup`, `hashkv`, `migrate` or `version`, which have no use here.
+/// Differs: etcdutl has no `backup`, `hashkv` or `migrate`, which have no use here.
 package enum EtcdutlCommand {
-    /// Directories with the data of an etcd, where they are real.
+    /// Directories with the data of an etcd.
     package protocol Directories: Sendable {
+        /// Whether an etcd that starts on a restored directory goes on above all earlier revisions.
+        var bumpsRevision: Bool { get }
         /// Makes a data directory of a snapshot. **Throws** `.disk` with a sentence.
         func restore(_ snapshot: [UInt8], to directory: String) throws(EtcdError)
         /// **Throws** `.disk` with a sentence.
         func defragment(_ directory: String) throws(EtcdError)
     }
 
-    private static let flags = [
-        Flag("data-dir", .string, "", "Path to the output data directory"),
-        Flag(
-            "write-out", shorthand: "w", .string, "simple",
-            "set the output format (fields, json, protobuf, simple, table)"),
+    private static let flags =
+        [
+            Flag("data-dir", .string, "", "Path to the output data directory"),
+            Flag(
+                "write-out", shorthand: "w", .string, "simple",
+                "set the output format (fields, json, protobuf, simple, table)"),
+            Flag("skip-hash-check", .bool, "false", "Ignore snapshot integrity hash value"),
+            Flag("mark-compacted", .bool, "false", "Mark the latest revision as compacted"),
+            Flag("help", shorthand: "h", .bool, "false", "help for etcdutl"),
+        ] + (memberFlags + ["bump-revision"]).map { Flag($0, .string, "", "") }
+
+    /// What describes the new member. Here etcd takes that from its own flags when it starts.
+    private static let memberFlags = [
+        "name", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls",
     ]
 
-    /// Runs etcdutl with the words after its name; `directories` is nil where there are only
-    /// simulated files. Returns the exit code.
+    /// Runs etcdutl with the words after its name; `directories` is nil where there are none.
+    /// Returns the exit code.
     package static func run(
         arguments: [String], output: any ByteSink, error errorOutput: any ByteSink,
         files: any EtcdctlFiles,
@@ -51,8 +62,15 @@ package enum EtcdutlCommand {
         do { parsed = try ParsedFlags(arguments, flags: flags) } catch {
             throw Exit(.error, error.text)
         }
-        let words = parsed.arguments
+        let words = parsed.bool("help") ? [] : parsed.arguments
+        if let flag = ["bump-revision", "mark-compacted"].first(where: { parsed.values[$0] != nil }
+        ), directories?.bumpsRevision != true {
+            throw Exit(.error, "--\(flag) is not supported by Kubarium; leave it out")
+        }
         switch words.prefix(2) {
+        case ["version"]:
+            return
+                "etcdutl version: \(Defaults.version)\nAPI version: \(Defaults.version.prefix(3))\n"
         case ["snapshot", "status"]:
             guard words.count == 3 else {
                 throw Exit(.badArguments, "snapshot status requires exactly one argument")
@@ -62,11 +80,12 @@ package enum EtcdutlCommand {
             guard words.count == 3 else {
                 throw Exit(.badArguments, "snapshot restore requires exactly one argument")
             }
-            let directory = parsed.string("data-dir")
+            let (directory, name) = (parsed.string("data-dir"), parsed.string("name"))
             let snapshot = try read(words[2], files)
             try with(directories, "snapshot restore") { directories throws(EtcdError) in
                 try directories.restore(
-                    snapshot, to: directory.isEmpty ? "default.etcd" : directory)
+                    snapshot,
+                    to: directory.isEmpty ? (name.isEmpty ? "default" : name) + ".etcd" : directory)
             }
             return ""
         default: return try rest(words, parsed, directories)
@@ -144,4 +163,8 @@ package enum EtcdutlCommand {
         default: throw Exit(.badFeature, "unsupported output format")
         }
     }
+}
+
+extension EtcdutlCommand.Directories {
+    package var bumpsRevision: Bool { false }
 }

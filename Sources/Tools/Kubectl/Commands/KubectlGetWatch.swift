@@ -69,6 +69,8 @@ private struct WatchOutput {
     private var table: TablePrinter
     private var objects: ObjectPrinter
     private let printsTable: Bool
+    /// JSON has one line for each event.
+    private let printsLines: Bool
 
     init(_ invocation: Invocation, _ format: OutputFormat, _ mapping: ResourceMapping) {
         self.invocation = invocation
@@ -78,6 +80,7 @@ private struct WatchOutput {
         objects = ObjectPrinter(
             format, showsManagedFields: invocation.flags.bool("show-managed-fields"))
         if case .table = format { printsTable = true } else { printsTable = false }
+        if case .json = format { printsLines = showsEvents } else { printsLines = false }
     }
 
     /// The state from which the watch starts; nothing if there is none.
@@ -108,6 +111,7 @@ private struct WatchOutput {
         if showsEvents {
             object = ["type": .string(event), "object": ObjectPrinter.withoutManagedFields(object)]
         }
+        if printsLines { return try await invocation.printData(JSONWriter.text(object) + "\n") }
         try await invocation.printData(
             try objects.text(object, displayName: "\(mapping.kindName)/\(name)"))
     }

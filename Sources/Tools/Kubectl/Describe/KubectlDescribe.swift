@@ -148,7 +148,12 @@ struct Describer {
         ]
         if !info.namespace.isEmpty { selector.append("involvedObject.namespace=\(info.namespace)") }
         // A node's events carry its name in place of its uid.
-        if let uid = info.object["metadata"]["uid"].string, info.mapping.kind != "Node" {
+        // Those of a mirror pod carry the uid of the static pod.
+        let metadata = info.object["metadata"]
+        let mirrored =
+            info.mapping.kind == "Pod"
+            ? metadata["annotations"]["kubernetes.io/config.mirror"].string : nil
+        if let uid = mirrored ?? metadata["uid"].string, info.mapping.kind != "Node" {
             selector.append("involvedObject.uid=\(uid)")
         }
         let query = [("fieldSelector", selector.joined(separator: ",")), ("limit", "500")]

@@ -31,9 +31,15 @@ struct HostFactory {
         for name in ["docker", "podman", "nerdctl"] {
             programs[name] = { DockerProgram($1.docker) }
         }
-        programs["kubelet"] = { KubeletProgram(cluster: $0, node: $1) }
-        programs["kubeadm"] = { KubeadmProgram(cluster: $0, node: $1) }
         return programs
+    }
+
+    /// The programs of the packages kubelet and kubeadm of one version.
+    private static func packages(_ version: String) -> [(String, HostProgram.Maker)] {
+        [
+            ("kubelet", { KubeletProgram(cluster: $0, node: $1, version: version) }),
+            ("kubeadm", { KubeadmProgram(cluster: $0, node: $1, version: version) }),
+        ]
     }
 
     init(_ cluster: Cluster) throws {
@@ -45,11 +51,17 @@ struct HostFactory {
         system = try hostFiles.system(
             cluster.simulation,
             programs: StandardPrograms.hostNames + SystemPrograms.tools.map(\.0) + [
-                "mysql", "mysqldump", "psql",
+                "mysql", "mysqldump", "psql", "kubeadm", "kubelet",
             ] + Self.programs.keys.sorted())
         containerPrograms = SystemPrograms.catalog(of: cluster)
         for (name, make) in Self.programs {
             hostPrograms[name] = HostProgram(cluster: cluster, make: make)
+        }
+        for version in Topology.patchVersions {
+            for (name, make) in Self.packages(version) {
+                let program = cluster.topology.program(name, version)
+                hostPrograms[program] = HostProgram(cluster: cluster, make: make)
+            }
         }
         for (name, program) in CNIPlugins.programs(calico: try calico()) {
             // The prefix keeps the plugin `bridge` apart from bridge(8).
@@ -83,7 +95,9 @@ struct HostFactory {
 
     /// Calico's plugin annotates pods under its own identity.
     private func calico() throws -> CalicoPlugin {
-        let chain = try cluster.pki.authority.issue(commonName: "calico-cni", for: .client).chain
+        let chain = try cluster.pki.authority.issue(
+            commonName: "calico-cni", for: .client, lifetime: PKI.Defaults.authorityLifetime
+        ).chain
         return CalicoPlugin(ipam: ipam) { [cluster] sandbox in
             guard let host = sandbox.network.host else { return }
             let client = KubeClient(

@@ -69,12 +69,23 @@ struct HostFiles {
         if let tokens = topology.tokenFile {
             try files.put(StaticPods.tokenFile, tokens, mode: 0o600)
         }
-        try files.put("/etc/kubernetes/pki/ca.key", pki.authority.privateKeyPEM, mode: 0o600)
+        for (name, key) in [
+            ("ca", pki.authority.privateKeyPEM), ("etcd/ca", pki.etcdAuthority.privateKeyPEM),
+            ("front-proxy-ca", pki.frontProxyAuthority.privateKeyPEM),
+            ("sa", pki.serviceAccountKey.privateKeyPEM),
+        ] {
+            try files.put("/etc/kubernetes/pki/\(name).key", key, mode: 0o600)
+        }
+        try files.put("/etc/kubernetes/pki/sa.pub", pki.serviceAccountKey.publicKeyPEM, mode: 0o600)
+        // The kubelet would make them, and a data folder would then count the machine as changed.
+        for path in StaticPods.hostDirectories { try files.makeDirectory(path, withParents: true) }
         try putIdentity("apiserver", pki.apiServer, into: files)
         try putIdentity("apiserver-etcd-client", pki.apiServerEtcdClient, into: files)
         try putIdentity("apiserver-kubelet-client", pki.apiServerKubeletClient, into: files)
         if topology.etcdHosts.isEmpty {
             try putIdentity("etcd/server", pki.etcdServer, into: files)
+            try putIdentity("etcd/peer", pki.etcdPeer, into: files)
+            try EtcdDirectory(files: files, path: "/var/lib/etcd").markAsLive()
         }
         try putIdentity("etcd/healthcheck-client", pki.etcdHealthcheck, into: files)
         try files.put("/etc/kubernetes/pki/etcd/ca.crt", pki.etcdAuthority.certificatePEM)
@@ -87,13 +98,15 @@ struct HostFiles {
             let text = config("kubernetes-admin", admin)
             try files.put("/root/.kube/config", text, mode: 0o600)
         }
-        for (file, component) in [
-            ("controller-manager.conf", "kube-controller-manager"),
-            ("scheduler.conf", "kube-scheduler"),
+        for (file, name, user) in [
+            (
+                "controller-manager.conf", "kube-controller-manager",
+                "system:kube-controller-manager"
+            ),
+            ("scheduler.conf", "kube-scheduler", "system:kube-scheduler"),
+            ("super-admin.conf", "super-admin", "kubernetes-super-admin"),
         ] {
-            if let identity = pki.client(component) {
-                try putConfig(file, "system:\(component)", identity, into: files)
-            }
+            if let identity = pki.client(name) { try putConfig(file, user, identity, into: files) }
         }
     }
 

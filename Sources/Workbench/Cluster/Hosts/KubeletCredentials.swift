@@ -1,3 +1,4 @@
+import Settings
 import API
 import Client
 import Encoding
@@ -13,20 +14,22 @@ import Simulation
 ///   bootstrap token ─▶ CertificateSigningRequest ─▶ approved, signed ─▶ certificate ─▶ kubelet.conf
 /// ```
 /// Upstream: kubernetes pkg/kubelet/certificate/bootstrap/bootstrap.go.
-/// Differs: the kubelet does not rotate its certificate.
-struct KubeletCredentials {
+struct KubeletCredentials: Sendable {
     let cluster: Cluster
     let process: Process
     let log: KubeletLog
 
-    func client(_ options: KubeletOptions) async throws(KubeletStartError) -> KubeClient {
-        guard let path = options["kubeconfig"] else {
+    let settings: Settings
+
+    func client() async throws(KubeletStartError) -> KubeClient {
+        let bootstrap = settings.text("--bootstrap-kubeconfig")
+        guard let path = settings.text("--kubeconfig") else {
             return KubeClient(
                 transport: cluster.transport(from: process.network), simulation: process.simulation,
                 userAgent: "kubelet")
         }
         do { return try client(from: path) } catch {
-            guard let bootstrap = options["bootstrap-kubeconfig"] else {
+            guard let bootstrap else {
                 throw failure("unable to load kubeconfig: \(error.text)")
             }
             if process.files.exists(path) {
@@ -51,12 +54,39 @@ struct KubeletCredentials {
         }
     }
 
+    /// Gets a new certificate whenever four fifths of the last one's life are over, and shows it.
+    ///
+    /// Upstream: kubernetes client-go/util/certificate/certificate_manager.go.
+    func rotate(_ client: KubeClient) async {
+        guard let path = settings.text("--kubeconfig") else { return }
+        var earliest = process.simulation.now
+        while let config = try? KubectlProgram.config(at: path, cluster, process),
+            let own = CertificateVerifier.subject(
+                ofDER: KubeadmProgram.certificate(in: config.clientCertificate ?? []))
+        {
+            let due = own.notBefore.advanced(by: own.notBefore.duration(to: own.notAfter) * 0.8)
+            do { try await process.simulation.sleep(until: max(due, earliest)) } catch { return }
+            earliest = process.simulation.now.advanced(by: Defaults.rotationPause)
+            do {
+                let identity = try await requestCertificate(config, storingAt: path)
+                (client.transport as? ComponentTransport)?.show(identity.chain)
+            } catch {
+                log.error(
+                    "certificate_manager.go:596",
+                    "Failed while requesting a signed certificate from the control plane",
+                    ["err": (error as? Status)?.message ?? "\(error)"])
+            }
+        }
+    }
+
     private func client(from path: String) throws(KubectlError) -> KubeClient {
         try KubectlProgram.client(
             KubectlProgram.config(at: path, cluster, process), cluster, process)
     }
 
+    @discardableResult
     private func requestCertificate(_ bootstrap: KubectlConfig, storingAt path: String) async throws
+        -> Identity
     {
         let client = try KubectlProgram.client(bootstrap, cluster, process)
         let key = process.simulation.random("kubelet keys").bytes(32)
@@ -76,10 +106,12 @@ struct KubeletCredentials {
             request = try await client.get(name: request.metadata.name)
         }
         let signed = String(decoding: Base64.decode(request.certificate ?? "") ?? [], as: UTF8.self)
+        let identity = Identity(chain: PEM.decode(signed, type: "CERTIFICATE"), privateKey: key)
         try KubeletFiles.store(
-            Identity(chain: PEM.decode(signed, type: "CERTIFICATE"), privateKey: key),
+            identity,
             server: bootstrap.server,
             authority: bootstrap.certificateAuthority ?? [], at: path, in: process.files)
+        return identity
     }
 
     private func failure(_ text: String) -> KubeletStartError {

@@ -82,6 +82,7 @@ enum KubeletFiles {
             kind: KubeletConfiguration
             logging:
               verbosity: 0
+            rotateCertificates: true
             staticPodPath: /etc/kubernetes/manifests
 
             """

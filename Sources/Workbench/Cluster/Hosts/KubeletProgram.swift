@@ -1,3 +1,4 @@
+import Settings
 import API
 import Client
 import ContainerRuntime
@@ -17,28 +18,31 @@ struct KubeletProgram: Program {
     let cluster: Cluster
     let node: ClusterNode
 
+    let version: String
+
     func run(_ process: Process) async -> Int32 {
-        let version = cluster.topology.kubernetesVersion
-        if process.arguments.contains("--version") {
-            try? await process.output.write("Kubernetes \(version)\n")
-            return 0
-        }
         process.endOnRequest()
         return await KubeletLog.writing(to: process) { log in
             do throws(KubeletStartError) {
-                let options = try KubeletOptions(process.arguments.dropFirst())
+                var options = try KubeletOptions(
+                    Array(process.arguments.dropFirst()), notes: cluster.settingNotes)
+                if let answer = options.settings.answer(version: "Kubernetes \(version)") {
+                    try? await process.output.write(answer)
+                    return 0
+                }
                 var configuration = configuration(process, log)
                 try options.apply(to: &configuration)
                 log.info("server.go:529", "Kubelet version", ["kubeletVersion": version])
                 try check(configuration)
                 let health = try listenForHealthChecks(process)
-                let client = try await KubeletCredentials(
-                    cluster: cluster, process: process, log: log
-                ).client(options)
-                await run(
-                    KubeletProcess(
-                        configuration: configuration, client: client, runtime: node.runtime), health
-                )
+                let credentials = KubeletCredentials(
+                    cluster: cluster, process: process, log: log, settings: options.settings)
+                let client = try await credentials.client()
+                let kubelet = KubeletProcess(
+                    configuration: configuration, client: client, runtime: node.runtime)
+                await run(kubelet, health) { [rotates = configuration.rotatesCertificate] in
+                    if rotates { await credentials.rotate(client) }
+                }
                 return 0
             } catch {
                 log.error("run.go:72", "command failed", ["err": error.text])
@@ -53,7 +57,7 @@ struct KubeletProgram: Program {
             hostNetwork: node.network)
         configuration.bootCount = node.bootCount
         configuration.secondsFromUTC = cluster.topology.hostSecondsFromUTC
-        configuration.kubeletVersion = cluster.topology.kubernetesVersion
+        configuration.kubeletVersion = version
         configuration.podDirectories = node.podDirectories
         (configuration.log, configuration.web) = (log, WebClient(process: process))
         return configuration
@@ -81,11 +85,14 @@ struct KubeletProgram: Program {
     }
 
     /// Runs the kubelet, and serves its port with a self-signed certificate.
-    private func run(_ kubelet: KubeletProcess, _ health: Listener) async {
+    private func run(
+        _ kubelet: KubeletProcess, _ health: Listener, rotate: @escaping @Sendable () async -> Void
+    ) async {
         node.kubelet = kubelet
         defer { node.kubelet = nil }
         await withTaskGroup(of: Void.self) { tasks in
             tasks.addTask { await kubelet.run() }
+            tasks.addTask { await rotate() }
             tasks.addTask {
                 await HTTPServer(cluster.simulation) { _, _ in .health(isHealthy: true, "ok") }
                     .serve(health)
@@ -93,11 +100,11 @@ struct KubeletProgram: Program {
             guard
                 let identity = try? Identity.selfMade(
                     for: node.plan.name, addresses: [node.plan.address.description],
-                    cluster.simulation)
+                    cluster.simulation), let listener = try? node.network.listen(Node.kubeletPort)
             else { return }
-            await APIListener(certificateChain: identity.chain, port: Node.kubeletPort).run(
-                on: node.network
-            ) { await kubelet.answer($0) }
+            await APIListener(cluster.simulation) { identity.chain }.serve(listener) {
+                await kubelet.answer($0)
+            }
         }
     }
 }

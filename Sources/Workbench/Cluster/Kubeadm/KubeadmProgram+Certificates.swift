@@ -1,43 +1,112 @@
+import API
+import Client
+import Encoding
 import Kubectl
 import Machine
 import PKI
 import Simulation
 import Userland
 
-/// `kubeadm certs check-expiration`: reads the certificates below `/etc/kubernetes`.
+/// `kubeadm certs`: shows and renews the certificates below `/etc/kubernetes`.
 ///
-/// Differs: the master has no `super-admin.conf`, no etcd peer certificate and no keys of CAs.
+/// Upstream: kubernetes cmd/kubeadm/app/cmd/certs.go.
 extension KubeadmProgram {
-    func checkExpiration(_ call: Call) async throws {
-        let leaves = [
-            "admin.conf", "apiserver", "apiserver-etcd-client", "apiserver-kubelet-client",
-            "controller-manager.conf",
-            "etcd/healthcheck-client", "etcd/server", "front-proxy-client", "scheduler.conf",
-        ]
+    private static let pki = "/etc/kubernetes/pki/"
+
+    func checkExpiration(_ arguments: [String], _ call: Call) async throws {
+        _ = try Options(arguments, "")
+        _ = try await configurationOrDefault("check-expiration", call)
+        let leaves = KubeadmCertificate.all.map {
+            row($0.file, issuer: $0.authority.replacing("/", with: "-"), call)
+        }
         try await call.printTable(
             ["CERTIFICATE\tEXPIRES\tRESIDUAL TIME\tCERTIFICATE AUTHORITY\tEXTERNALLY MANAGED"]
-                + leaves.map { row($0, withIssuer: true, call) }, padding: 3)
+                + leaves,
+            padding: 3)
         try await call.print("")
         try await call.printTable(
             ["CERTIFICATE AUTHORITY\tEXPIRES\tRESIDUAL TIME\tEXTERNALLY MANAGED"]
-                + ["ca", "etcd/ca", "front-proxy-ca"].map { row($0, withIssuer: false, call) },
+                + ["ca", "etcd/ca", "front-proxy-ca"].map { row($0, issuer: nil, call) },
             padding: 3)
     }
 
-    private func row(_ file: String, withIssuer: Bool, _ call: Call) -> String {
+    private func row(_ file: String, issuer: String?, _ call: Call) -> String {
         let name = file.replacing("/", with: "-")
-        let pem =
-            file.hasSuffix(".conf")
-            ? try? KubectlProgram.config(at: "/etc/kubernetes/" + file, cluster, call.process)
-                .clientCertificate
-            : try? node.files.read("/etc/kubernetes/pki/\(file).crt")
-        guard let subject = CertificateVerifier.subject(ofDER: Self.certificate(in: pem ?? []))
-        else { return "!MISSING! \(name)\t\t\t\t" }
-        let issuer = subject.issuerCommonName == "kubernetes" ? "ca" : subject.issuerCommonName
+        guard let subject = subject(of: file, call) else { return "!MISSING! \(name)\t\t\t\t" }
         let times = [
             TimeFormat.render(CivilTime(subject.notAfter), "%b %d, %Y %H:%M UTC"),
             Self.residual(call.simulation.now.duration(to: subject.notAfter)),
         ]
-        return ([name] + times + (withIssuer ? [issuer] : []) + ["no"]).joined(separator: "\t")
+        return ([name] + times + (issuer.map { [$0] } ?? []) + ["no"]).joined(separator: "\t")
+    }
+
+    private func subject(of file: String, _ call: Call) -> CertificateVerifier.Subject? {
+        let pem =
+            file.hasSuffix(".conf")
+            ? try? KubectlProgram.config(at: "/etc/kubernetes/" + file, cluster, call.process)
+                .clientCertificate
+            : try? node.files.read("\(Self.pki)\(file).crt")
+        return CertificateVerifier.subject(ofDER: Self.certificate(in: pem ?? []))
+    }
+
+    func renew(_ arguments: [String], _ call: Call) async throws {
+        let options = try Options(arguments, "c:", long: ["config": "c"])
+        let chosen = KubeadmCertificate.all.filter {
+            options.operands == ["all"] || options.operands == [$0.name]
+        }
+        guard !chosen.isEmpty else {
+            let names = KubeadmCertificate.all.map(\.name).joined(separator: ", ")
+            throw ClusterError("name what to renew: all, \(names)")
+        }
+        let configuration =
+            if let path = options["c"] { try configuration(inFile: path, call) } else {
+                try await configurationOrDefault("renew", call)
+            }
+        for certificate in chosen {
+            let isThere = try renew(certificate, as: configuration, call)
+            let text = "certificate \(certificate.title)"
+            try await call.print(isThere ? text + " renewed" : "MISSING! " + text)
+        }
+        guard chosen.count > 1 else { return }
+        try await call.print([
+            "",
+            "Done renewing certificates. You must restart the kube-apiserver, kube-controller-manager, "
+                + "kube-scheduler and etcd, so that they can use the new certificates.",
+        ])
+    }
+
+    /// Replaces a certificate by one with a new key and the same names; false if it is missing.
+    @discardableResult
+    func renew(_ certificate: KubeadmCertificate, as configuration: Value, _ call: Call) throws
+        -> Bool
+    {
+        guard let old = subject(of: certificate.file, call) else { return false }
+        let authorityFile = Self.pki + certificate.authority
+        guard let authorityPEM = node.files.text(authorityFile + ".crt"),
+            let key = node.files.text(authorityFile + ".key"),
+            let authority = try? CertificateAuthority(
+                certificatePEM: authorityPEM, keyPEM: key, simulation: call.simulation)
+        else {
+            throw ClusterError(
+                "error loading CA \(certificate.authority): \(authorityFile).crt and .key are no pair"
+            )
+        }
+        let lifetime = configuration["certificateValidityPeriod"].string.flatMap(GoDuration.parse)
+        let identity = try authority.issue(
+            commonName: old.commonName, organizations: old.organizations, names: old.dnsNames,
+            addresses: old.addresses, for: certificate.purpose,
+            lifetime: lifetime ?? PKI.Defaults.leafLifetime)
+        guard certificate.isKubeconfig else {
+            try node.files.put(
+                "\(Self.pki)\(certificate.file).key", identity.privateKeyPEM, mode: 0o600)
+            try node.files.put("\(Self.pki)\(certificate.file).crt", identity.certificatePEM)
+            return true
+        }
+        let path = "/etc/kubernetes/" + certificate.file
+        let text = KubeconfigText(
+            server: try KubectlProgram.config(at: path, cluster, call.process).server,
+            authorityPEM: authorityPEM, user: old.commonName, identity: identity)
+        try node.files.put(path, text.yaml, mode: 0o600)
+        return true
     }
 }

@@ -19,7 +19,7 @@ extension KubeadmProgram {
         let config: KubectlConfig
         do {
             config = try KubectlProgram.config(
-                at: options["k"] ?? "/etc/kubernetes/admin.conf", cluster, call.process)
+                at: options["k"] ?? Self.adminKubeconfig, cluster, call.process)
         } catch {
             throw ClusterError("failed to load admin kubeconfig: \(error.text)")
         }

@@ -4,7 +4,7 @@ import Kubectl
 import Machine
 import Userland
 
-/// `kubeadm`: adds a machine to the cluster, removes it, and shows tokens and certificates.
+/// `kubeadm`: adds and removes machines, keeps tokens and certificates, and upgrades.
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/cmd.
 struct KubeadmProgram: Applet {
@@ -13,11 +13,16 @@ struct KubeadmProgram: Applet {
           token create [TOKEN] [--ttl DURATION] [--description TEXT] [--print-join-command]
           token list | token delete TOKEN | token generate
           join HOST:PORT --token TOKEN --discovery-token-ca-cert-hash sha256:HASH
-          reset [-f] | certs check-expiration | config images list | version
+          certs check-expiration | certs renew all|NAME
+          upgrade plan [VERSION] | upgrade node
+          upgrade apply VERSION [-y] [-f] [--etcd-upgrade=false] [--certificate-renewal=false]
+          reset [-f] | config images list | version
         """
 
     let cluster: Cluster
     let node: ClusterNode
+    /// That of the installed package.
+    let version: String
 
     func main(_ call: Call) async throws -> Int32 {
         do {
@@ -35,16 +40,18 @@ struct KubeadmProgram: Applet {
 
     private func run(_ call: Call) async throws {
         let rest = Array(call.arguments.dropFirst())
-        switch call.arguments.first {
+        let asksForHelp = rest.contains { ["-h", "--help"].contains($0) }
+        switch asksForHelp ? "help" : call.arguments.first {
         case "token": try await token(rest, call)
         case "join": try await join(rest, call)
         case "reset": try await reset(rest, call)
-        case "certs" where rest == ["check-expiration"]: try await checkExpiration(call)
-        case "config" where rest == ["images", "list"]:
-            try await call.print(
-                SystemImages.names(cluster.topology).filter { $0.hasPrefix("registry.k8s.io") })
+        case "certs" where rest.first == "check-expiration": try await checkExpiration(rest, call)
+        case "certs" where rest.first == "renew": try await renew(Array(rest.dropFirst()), call)
+        case "upgrade": try await upgrade(rest, call)
+        case "config" where rest.starts(with: ["images", "list"]):
+            let options = try Options(rest, "k:", long: ["kubernetes-version": "k"])
+            try await call.print(SystemImages.ofKubeadm(options["k"] ?? version))
         case "version":
-            let version = cluster.topology.kubernetesVersion
             try await call.print(
                 rest.last?.hasSuffix("short") == true
                     ? version : "kubeadm version: &version.Info{GitVersion:\"\(version)\"}")

@@ -1,10 +1,13 @@
+import AddOnSupport
 import PodNetwork
 
 /// What kubeadm and Calico's installer create in a new cluster: DNS, kube-proxy, the pod network.
 enum AddOnManifests {
     /// YAML of all objects, in the order in which they are created.
     static func yaml(_ topology: Topology) -> String {
-        [access, dns(topology), proxy(topology), calico].joined(separator: "---\n")
+        AddOn.lines(
+            of: [access, dns(topology), proxy(topology), calico].joined(separator: "---\n"),
+            asOfRelease2: !topology.has(.addOnManifests))
     }
 
     private static let access = """
@@ -118,7 +121,11 @@ enum AddOnManifests {
                    ttl 30
                 }
                 forward . /etc/resolv.conf
-                cache 30
+                cache 30 #-
+                cache 30 { #+
+                   disable success \(topology.clusterDomain) #+
+                   disable denial \(topology.clusterDomain) #+
+                } #+
                 loop
                 reload
                 loadbalance
@@ -160,7 +167,14 @@ enum AddOnManifests {
               - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
               containers:
               - name: coredns
-                image: registry.k8s.io/coredns/coredns:v1.12.1
+                image: registry.k8s.io/coredns/coredns:v1.12.1 #-
+                image: \(SystemImages.dns) #+
+                livenessProbe: #+
+                  httpGet: {path: /health, port: liveness-probe} #+
+                  initialDelaySeconds: 60 #+
+                  timeoutSeconds: 5 #+
+                  failureThreshold: 5 #+
+                readinessProbe: {httpGet: {path: /ready, port: readiness-probe}} #+
                 args: ["-conf", /etc/coredns/Corefile]
                 imagePullPolicy: IfNotPresent
                 resources: {limits: {memory: 170Mi}, requests: {cpu: 100m, memory: 70Mi}}
@@ -168,6 +182,8 @@ enum AddOnManifests {
                 - {containerPort: 53, name: dns, protocol: UDP}
                 - {containerPort: 53, name: dns-tcp, protocol: TCP}
                 - {containerPort: 9153, name: metrics, protocol: TCP}
+                - {containerPort: 8080, name: liveness-probe, protocol: TCP} #+
+                - {containerPort: 8181, name: readiness-probe, protocol: TCP} #+
                 volumeMounts:
                 - {name: config-volume, mountPath: /etc/coredns, readOnly: true}
               volumes:

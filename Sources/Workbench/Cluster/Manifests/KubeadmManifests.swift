@@ -12,27 +12,7 @@ enum KubeadmManifests {
         metadata: {name: kubeadm-config, namespace: kube-system}
         data:
           ClusterConfiguration: |
-            apiServer: {}
-            apiVersion: kubeadm.k8s.io/v1beta4
-            caCertificateValidityPeriod: 87600h0m0s
-            certificateValidityPeriod: 8760h0m0s
-            certificatesDir: /etc/kubernetes/pki
-            clusterName: kubernetes
-            controllerManager: {}
-            dns: {}
-            encryptionAlgorithm: RSA-2048
-            etcd:
-              local:
-                dataDir: /var/lib/etcd
-            imageRepository: registry.k8s.io
-            kind: ClusterConfiguration
-            kubernetesVersion: \(topology.kubernetesVersion)
-            networking:
-              dnsDomain: \(topology.clusterDomain)
-              podSubnet: \(topology.podNetwork)
-              serviceSubnet: \(topology.serviceNetwork)
-            proxy: {}
-            scheduler: {}
+            \(clusterConfiguration(topology).replacing("\n", with: "\n    "))
         ---
         apiVersion: v1
         kind: ConfigMap
@@ -51,6 +31,32 @@ enum KubeadmManifests {
             preferences: {}
             users: null
 
+        """
+    }
+
+    static func clusterConfiguration(_ topology: Topology) -> String {
+        """
+        apiServer: {}
+        apiVersion: kubeadm.k8s.io/v1beta4
+        caCertificateValidityPeriod: 87600h0m0s
+        certificateValidityPeriod: 8760h0m0s
+        certificatesDir: /etc/kubernetes/pki
+        clusterName: kubernetes
+        controllerManager: {}
+        dns: {}
+        encryptionAlgorithm: RSA-2048
+        etcd:
+          local:
+            dataDir: /var/lib/etcd
+        imageRepository: registry.k8s.io
+        kind: ClusterConfiguration
+        kubernetesVersion: \(topology.kubernetesVersion)
+        networking:
+          dnsDomain: \(topology.clusterDomain)
+          podSubnet: \(topology.podNetwork)
+          serviceSubnet: \(topology.serviceNetwork)
+        proxy: {}
+        scheduler: {}
         """
     }
 }

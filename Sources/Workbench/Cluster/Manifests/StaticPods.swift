@@ -1,80 +1,176 @@
+import API
 import Encoding
-import Foundation
+import Machine
 import PodNetwork
+import Userland
 
 /// The control plane's pods, as kubeadm writes them to `/etc/kubernetes/manifests`.
+///
+/// Source: `kubeadm init --dry-run` of Kubernetes 1.34.
 enum StaticPods {
     static let directory = "/etc/kubernetes/manifests"
+    /// Where the API server finds the tokens that somebody has chosen.
+    static let tokenFile = "\(pki)/tokens.csv"
+    private static let pki = "/etc/kubernetes/pki"
 
     /// File names and texts; the kubelet of the control plane runs what it finds.
     static func manifests(_ topology: Topology) -> [(file: String, yaml: String)] {
-        components(topology).map { ($0.name + ".yaml", $0.yaml()) }
+        components(topology).map { pod in
+            (pod.name + ".yaml", (topology.has(.kubeadmManifests) ? pod : pod.asOfRelease2).yaml)
+        }
     }
 
-    /// The pods that `topology` has; a text is made only when it is asked for.
-    static func components(_ topology: Topology) -> [(name: String, yaml: () -> String)] {
-        let address = topology.controlPlane.address.description
-        var all: [(name: String, yaml: () -> String)] = []
-        if topology.etcdHosts.isEmpty { all.append(("etcd", { etcd(address, topology) })) }
-        all.append(("kube-apiserver", { apiServer(address, topology) }))
-        all.append(("kube-controller-manager", { controllerManager(topology) }))
-        if topology.hasNodes { all.append(("kube-scheduler", { scheduler(topology) })) }
-        return all
+    /// The pods that `topology` has. **Order**: as kubeadm upgrades them.
+    static func components(_ topology: Topology) -> [StaticPod] {
+        (topology.etcdHosts.isEmpty ? [etcd(topology)] : [])
+            + [apiServer(topology), controllerManager(topology)]
+            + (topology.hasNodes ? [scheduler(topology)] : [])
     }
 
-    private static func etcd(_ address: String, _ topology: Topology) -> String {
-        pod(
-            component: "etcd", image: "registry.k8s.io/etcd:3.6.8-0", cpu: "100m", memory: "100Mi",
-            annotation: "kubeadm.kubernetes.io/etcd.advertise-client-urls: https://\(address):2379",
-            command: [
-                "etcd", "--advertise-client-urls=https://\(address):2379",
-                "--cert-file=/etc/kubernetes/pki/etcd/server.crt", "--client-cert-auth=true",
-                "--data-dir=/var/lib/etcd", "--key-file=/etc/kubernetes/pki/etcd/server.key",
-                "--listen-client-urls=https://127.0.0.1:2379,https://\(address):2379",
-                "--name=\(topology.controlPlane.name)",
-            ] + chosenFlags(ofEtcd: topology) + [
-                "--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt"
+    /// The directories of the host that the pods mount, besides Kubernetes' own.
+    static var hostDirectories: [String] { (trustMounts + [volumePlugins]).map(\.path) }
+
+    private static let trustMounts: [StaticPod.Mount] = [
+        .init("ca-certs", "/etc/ssl/certs"), .init("etc-ca-certificates", "/etc/ca-certificates"),
+        .init("usr-local-share-ca-certificates", "/usr/local/share/ca-certificates"),
+        .init("usr-share-ca-certificates", "/usr/share/ca-certificates"),
+    ]
+    private static let volumePlugins = StaticPod.Mount(
+        "flexvolume-dir", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec", isReadOnly: false)
+
+    private static func etcd(_ topology: Topology) -> StaticPod {
+        let (name, address) = (topology.controlPlane.name, topology.controlPlane.address)
+        let (client, peer) = ("https://\(address):2379", "https://\(address):2380")
+        return StaticPod(
+            name: "etcd", image: SystemImages.etcd, requests: ["cpu": "100m", "memory": "100Mi"],
+            annotations: ["kubeadm.kubernetes.io/etcd.advertise-client-urls": client],
+            flags: [
+                "--advertise-client-urls=\(client)", "--cert-file=\(pki)/etcd/server.crt",
+                "--client-cert-auth=true", "--data-dir=/var/lib/etcd",
+                "--key-file=\(pki)/etcd/server.key",
+                "--listen-client-urls=https://127.0.0.1:2379,\(client)", "--name=\(name)",
+                "--trusted-ca-file=\(pki)/etcd/ca.crt",
+            ] + chosenFlags(ofEtcd: topology),
+            laterFlags: [
+                "--feature-gates=InitialCorruptCheck=true", "--initial-advertise-peer-urls=\(peer)",
+                "--initial-cluster=\(name)=\(peer)", "--listen-metrics-urls=http://127.0.0.1:2381",
+                "--listen-peer-urls=\(peer)", "--peer-cert-file=\(pki)/etcd/peer.crt",
+                "--peer-client-cert-auth=true", "--peer-key-file=\(pki)/etcd/peer.key",
+                "--peer-trusted-ca-file=\(pki)/etcd/ca.crt", "--snapshot-count=10000",
+                "--watch-progress-notify-interval=5s",
             ],
-            mounts: [("etcd-data", "/var/lib/etcd"), ("etcd-certs", "/etc/kubernetes/pki/etcd")])
+            mounts: [
+                .init("etcd-data", "/var/lib/etcd", isReadOnly: false),
+                .init("etcd-certs", "\(pki)/etcd", isReadOnly: false),
+            ],
+            probes: .init(
+                port: 2381, scheme: "HTTP", liveness: "/livez", readiness: "/readyz",
+                startup: "/readyz"))
     }
 
-    private static func apiServer(_ address: String, _ topology: Topology) -> String {
-        pod(
-            component: "kube-apiserver",
-            image: "registry.k8s.io/kube-apiserver:\(topology.kubernetesVersion)", cpu: "250m",
-            annotation: "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: "
-                + "\(address):\(topology.apiPort)",
-            command: withChosenFlags(
-                topology,
-                in: [
-                    "kube-apiserver", "--advertise-address=\(address)", "--allow-privileged=true",
-                    "--authorization-mode=" + topology.authorizationModes.joined(separator: ","),
-                    "--client-ca-file=/etc/kubernetes/pki/ca.crt",
-                    "--etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt",
-                    "--etcd-servers=" + topology.etcdURLs.joined(separator: ","),
-                    "--secure-port=\(topology.apiPort)",
-                    "--service-account-issuer=https://kubernetes.default.svc.\(topology.clusterDomain)",
-                    "--service-account-key-file=/etc/kubernetes/pki/sa.pub",
-                    "--service-account-signing-key-file=/etc/kubernetes/pki/sa.key",
-                    "--service-cluster-ip-range=\(topology.serviceNetwork)",
-                    "--tls-cert-file=/etc/kubernetes/pki/apiserver.crt",
-                    "--tls-private-key-file=/etc/kubernetes/pki/apiserver.key",
-                ]), mounts: [("k8s-certs", "/etc/kubernetes/pki")])
+    private static func apiServer(_ topology: Topology) -> StaticPod {
+        let address = topology.controlPlane.address.description
+        return StaticPod(
+            name: "kube-apiserver", image: image("kube-apiserver", topology),
+            requests: ["cpu": "250m"],
+            annotations: [
+                "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint":
+                    "\(address):\(topology.apiPort)"
+            ],
+            flags: [
+                "--advertise-address=\(address)", "--allow-privileged=true",
+                "--authorization-mode=" + topology.authorizationModes.joined(separator: ","),
+                "--client-ca-file=\(pki)/ca.crt", "--etcd-cafile=\(pki)/etcd/ca.crt",
+                "--etcd-servers=" + topology.etcdURLs.joined(separator: ","),
+                "--secure-port=\(topology.apiPort)",
+                "--service-account-issuer=https://kubernetes.default.svc.\(topology.clusterDomain)",
+                "--service-account-key-file=\(pki)/sa.pub",
+                "--service-account-signing-key-file=\(pki)/sa.key",
+                "--service-cluster-ip-range=\(topology.serviceNetwork)",
+                "--tls-cert-file=\(pki)/apiserver.crt",
+                "--tls-private-key-file=\(pki)/apiserver.key",
+            ] + chosenFlags(ofAPIServer: topology),
+            laterFlags: [
+                "--enable-bootstrap-token-auth=true",
+                "--etcd-certfile=\(pki)/apiserver-etcd-client.crt",
+                "--etcd-keyfile=\(pki)/apiserver-etcd-client.key",
+                "--kubelet-client-certificate=\(pki)/apiserver-kubelet-client.crt",
+                "--kubelet-client-key=\(pki)/apiserver-kubelet-client.key",
+                "--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname",
+                "--proxy-client-cert-file=\(pki)/front-proxy-client.crt",
+                "--proxy-client-key-file=\(pki)/front-proxy-client.key",
+                "--requestheader-allowed-names=front-proxy-client",
+                "--requestheader-client-ca-file=\(pki)/front-proxy-ca.crt",
+                "--requestheader-extra-headers-prefix=X-Remote-Extra-",
+                "--requestheader-group-headers=X-Remote-Group",
+                "--requestheader-username-headers=X-Remote-User",
+            ],
+            mounts: (trustMounts + [.init("k8s-certs", pki)]).sorted(),
+            // AlwaysAllow turns anonymous requests off, and the kubelet's probes are such.
+            probes: topology.authorizationModes.contains("AlwaysAllow")
+                ? nil
+                : .init(
+                    host: address, port: topology.apiPort, liveness: "/livez", readiness: "/readyz",
+                    startup: "/livez"))
     }
 
-    /// Where the API server finds the tokens that somebody has chosen.
-    static let tokenFile = "/etc/kubernetes/pki/tokens.csv"
+    private static func controllerManager(_ topology: Topology) -> StaticPod {
+        let kubeconfig = "/etc/kubernetes/controller-manager.conf"
+        // At the default of 20 requests a second, 5,000 pods would take over four minutes.
+        let limits = topology.isLarge ? ["--kube-api-burst=100", "--kube-api-qps=100"] : []
+        return StaticPod(
+            name: "kube-controller-manager", image: image("kube-controller-manager", topology),
+            requests: ["cpu": "200m"],
+            flags: limits + [
+                "--bind-address=127.0.0.1", "--cluster-cidr=\(topology.podNetwork)",
+                "--kubeconfig=\(kubeconfig)", "--leader-elect=true", "--root-ca-file=\(pki)/ca.crt",
+                "--service-account-private-key-file=\(pki)/sa.key",
+                "--use-service-account-credentials=true",
+            ],
+            laterFlags: delegation(kubeconfig) + [
+                "--allocate-node-cidrs=true", "--client-ca-file=\(pki)/ca.crt",
+                "--cluster-name=kubernetes", "--cluster-signing-cert-file=\(pki)/ca.crt",
+                "--cluster-signing-key-file=\(pki)/ca.key",
+                "--controllers=*,bootstrapsigner,tokencleaner",
+                "--requestheader-client-ca-file=\(pki)/front-proxy-ca.crt",
+                "--service-cluster-ip-range=\(topology.serviceNetwork)",
+            ],
+            mounts: (trustMounts + [
+                volumePlugins, .init("k8s-certs", pki), .kubeconfig(kubeconfig),
+            ])
+            .sorted(),
+            probes: .init(
+                port: Defaults.controllerManagerPort, liveness: "/healthz", startup: "/healthz"))
+    }
+
+    private static func scheduler(_ topology: Topology) -> StaticPod {
+        let kubeconfig = "/etc/kubernetes/scheduler.conf"
+        return StaticPod(
+            name: "kube-scheduler", image: image("kube-scheduler", topology),
+            requests: ["cpu": "100m"],
+            flags: [
+                "--bind-address=127.0.0.1", "--kubeconfig=\(kubeconfig)", "--leader-elect=true",
+            ],
+            laterFlags: delegation(kubeconfig), mounts: [.kubeconfig(kubeconfig)],
+            probes: .init(
+                port: Defaults.schedulerPort, liveness: "/livez", readiness: "/readyz",
+                startup: "/livez"))
+    }
+
+    private static func image(_ name: String, _ topology: Topology) -> String {
+        "registry.k8s.io/\(name):\(topology.kubernetesVersion)"
+    }
+
+    private static func delegation(_ kubeconfig: String) -> [String] {
+        ["--authentication-kubeconfig=\(kubeconfig)", "--authorization-kubeconfig=\(kubeconfig)"]
+    }
+
+    // MARK: - Kubarium's command line
 
     /// The flags that the pods have because of options on Kubarium's command line.
     static func chosenFlags(_ topology: Topology) -> [(component: String, flag: String)] {
         (topology.etcdHosts.isEmpty ? chosenFlags(ofEtcd: topology) : []).map { ("etcd", $0) }
             + chosenFlags(ofAPIServer: topology).map { ("kube-apiserver", $0) }
-    }
-
-    /// Puts the flags that somebody has chosen in their place: kubeadm sorts flags by name.
-    private static func withChosenFlags(_ topology: Topology, in command: [String]) -> [String] {
-        let all = command.dropFirst() + chosenFlags(ofAPIServer: topology)
-        return Array(command.prefix(1)) + all.sorted()
     }
 
     private static func chosenFlags(ofEtcd topology: Topology) -> [String] {
@@ -93,70 +189,33 @@ enum StaticPods {
         return flags
     }
 
-    private static func controllerManager(_ topology: Topology) -> String {
-        // At the default of 20 requests a second, 5,000 pods would take over four minutes.
-        let limits = topology.isLarge ? ["--kube-api-burst=100", "--kube-api-qps=100"] : []
-        return pod(
-            component: "kube-controller-manager",
-            image: "registry.k8s.io/kube-controller-manager:\(topology.kubernetesVersion)",
-            cpu: "200m",
-            command: [
-                "kube-controller-manager", "--bind-address=127.0.0.1",
-                "--cluster-cidr=\(topology.podNetwork)",
-            ] + limits + [
-                "--kubeconfig=/etc/kubernetes/controller-manager.conf", "--leader-elect=true",
-                "--root-ca-file=/etc/kubernetes/pki/ca.crt",
-                "--service-account-private-key-file=/etc/kubernetes/pki/sa.key",
-                "--use-service-account-credentials=true",
-            ],
-            mounts: [
-                ("k8s-certs", "/etc/kubernetes/pki"),
-                ("kubeconfig", "/etc/kubernetes/controller-manager.conf"),
-            ])
-    }
+    // MARK: - Releases 1 and 2
 
-    private static func scheduler(_ topology: Topology) -> String {
-        pod(
-            component: "kube-scheduler",
-            image: "registry.k8s.io/kube-scheduler:\(topology.kubernetesVersion)", cpu: "100m",
-            command: [
-                "kube-scheduler", "--bind-address=127.0.0.1",
-                "--kubeconfig=/etc/kubernetes/scheduler.conf", "--leader-elect=true",
-            ], mounts: [("kubeconfig", "/etc/kubernetes/scheduler.conf")])
-    }
+    /// The flags that releases 1 and 2 read.
+    private static let flagsOfRelease2 = [
+        "etcd": "quota-backend-bytes",
+        "kube-apiserver": "audit-log-path audit-policy-file authorization-mode "
+            + "disable-admission-plugins enable-admission-plugins encryption-provider-config "
+            + "event-ttl token-auth-file v",
+        "kube-controller-manager": "bind-address kube-api-burst kube-api-qps leader-elect "
+            + "terminated-pod-gc-threshold v",
+        "kube-scheduler": "bind-address config kubeconfig leader-elect v",
+    ]
 
-    /// What the four have in common.
-    private static func pod(
-        component: String, image: String, cpu: String, memory: String? = nil,
-        annotation: String? = nil, command: [String], mounts: [(name: String, path: String)]
-    ) -> String {
-        var lines = ["apiVersion: v1", "kind: Pod", "metadata:"]
-        if let annotation { lines += ["  annotations:", "    " + quoted(annotation)] }
-        lines += ["  labels:", "    component: \(component)", "    tier: control-plane"]
-        lines += ["  name: \(component)", "  namespace: kube-system", "spec:", "  containers:"]
-        lines += ["  - command:"] + command.map { "    - \($0)" }
-        lines += ["    image: \(image)", "    imagePullPolicy: IfNotPresent"]
-        lines += [
-            "    name: \(component)", "    resources:", "      requests:", "        cpu: \(cpu)",
-        ]
-        if let memory { lines.append("        memory: \(memory)") }
-        lines.append("    volumeMounts:")
-        for mount in mounts {
-            lines += ["    - mountPath: \(mount.path)", "      name: \(mount.name)"]
-        }
-        lines += ["  hostNetwork: true", "  priorityClassName: system-node-critical"]
-        lines.append("  volumes:")
-        for mount in mounts {
-            let type = mount.name == "kubeconfig" ? "FileOrCreate" : "DirectoryOrCreate"
-            lines += ["  - hostPath:", "      path: \(mount.path)", "      type: \(type)"]
-            lines.append("    name: \(mount.name)")
-        }
-        return lines.joined(separator: "\n") + "\n"
-    }
-
-    /// `key: value` with the value in quotes, since it holds a colon.
-    private static func quoted(_ annotation: String) -> String {
-        guard let end = annotation.range(of: ": ") else { return annotation }
-        return annotation[..<end.lowerBound] + ": \"" + annotation[end.upperBound...] + "\""
+    /// The flags that `program` runs with. Before `Correction.kubeadmManifests` these are kubeadm's on
+    /// the master, and of its own only those that were read then.
+    static func wordsAsRead(
+        _ words: [String], by program: String, _ process: Process, _ cluster: Cluster
+    ) -> [String] {
+        guard !cluster.topology.has(.kubeadmManifests),
+            process.network === cluster.controlPlane.network,
+            let names = flagsOfRelease2[program]?.parts(between: " "),
+            let pod = components(cluster.topology).first(where: { $0.name == program })
+        else { return words }
+        let usual = pod.allFlags.filter { flag in !names.contains { flag.hasPrefix("--\($0)=") } }
+        return usual
+            + names.filter { !process.flag($0).isEmpty }.map {
+                "--\($0)=" + process.flag($0).joined(separator: ",")
+            }
     }
 }

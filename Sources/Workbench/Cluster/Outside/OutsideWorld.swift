@@ -1,3 +1,5 @@
+import Ingress
+import AddOnSupport
 import Encoding
 import PKI
 import PodNetwork
@@ -30,6 +32,7 @@ final class OutsideWorld: Sendable {
     private let simulation: Simulation
     private let router: NetworkNamespace
     private let hosts: [Host]
+    private let addOns: [AddOn]
 
     /// A site with what it needs to be reached.
     private struct Host: Sendable {
@@ -38,9 +41,12 @@ final class OutsideWorld: Sendable {
         var identity: Identity
     }
 
-    init(_ network: SimulatedNetwork, nameServer: IPv4Address) throws(ClusterError) {
+    init(_ network: SimulatedNetwork, _ topology: Topology) throws(ClusterError) {
+        addOns =
+            AddOns.all.map { $0.fitting(topology) }
+            + (topology.has(.addOnManifests) ? [.ingressNginxOnBareMetal] : [])
         simulation = network.simulation
-        router = network.makeHost("router", addresses: [nameServer])
+        router = network.makeHost("router", addresses: [topology.nameServer])
         do {
             let authority = try PublicAuthority.make()
             var hosts: [Host] = []
@@ -75,8 +81,8 @@ final class OutsideWorld: Sendable {
             }
             for host in hosts {
                 let name = host.site.name
-                serve(try host.namespace.listen(443), identity: host.identity) {
-                    PublicSite(AddOns.all).answer($0.path, at: $0.headers["Host"] ?? name)
+                serve(try host.namespace.listen(443), identity: host.identity) { [addOns] in
+                    PublicSite(addOns).answer($0.path, at: $0.headers["Host"] ?? name)
                         ?? host.site.answer($0)
                 }
                 serve(try host.namespace.listen(80), identity: nil) { request in

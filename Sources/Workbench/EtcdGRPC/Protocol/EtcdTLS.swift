@@ -13,8 +13,9 @@ enum EtcdTLS {
     /// A server that takes clients with a certificate of one of `authorities` (DER) only.
     ///
     /// **Throws** NIOSSL's error if certificate or key cannot be read.
-    static func serverContext(_ identity: Identity, authorities: [[UInt8]]) throws -> NIOSSLContext
-    {
+    static func serverContext(
+        _ identity: Identity, authorities: [[UInt8]], offersHTTP1: Bool = false
+    ) throws -> NIOSSLContext {
         let chain = try identity.chain.map {
             NIOSSLCertificateSource.certificate(try NIOSSLCertificate(bytes: $0, format: .der))
         }
@@ -22,7 +23,8 @@ enum EtcdTLS {
         var settings = TLSConfiguration.makeServerConfiguration(
             certificateChain: chain, privateKey: .privateKey(key))
         settings.minimumTLSVersion = .tlsv12
-        settings.applicationProtocols = ["h2"]
+        // A client that can speak both is no client of gRPC.
+        settings.applicationProtocols = offersHTTP1 ? ["http/1.1", "h2"] : ["h2"]
         settings.certificateVerification = .noHostnameVerification
         settings.trustRoots = .certificates(
             try authorities.map { try NIOSSLCertificate(bytes: $0, format: .der) })

@@ -24,16 +24,19 @@ package final class EtcdGRPCServer: Sendable {
     /// certificate of one of `authorities` (DER) only.
     ///
     /// `service` is asked for, in the simulation, with every request; `members` are where a list of
-    /// members leads.
+    /// members leads. `pages` answers clients of HTTP/1.1.
     ///
     /// **Throws** a sentence if the port or the identity cannot be used.
     package init(
         simulation: Simulation, identity: Identity, authorities: [[UInt8]], port: Int,
-        members: ServedMembers = ServedMembers(),
+        members: ServedMembers = ServedMembers(), pages: PlainAnswer.Source? = nil,
         service: @escaping @Sendable () -> any EtcdService
     ) throws(EtcdGRPCError) {
         let tls: NIOSSLContext
-        do { tls = try EtcdTLS.serverContext(identity, authorities: authorities) } catch {
+        do {
+            tls = try EtcdTLS.serverContext(
+                identity, authorities: authorities, offersHTTP1: pages != nil)
+        } catch {
             throw EtcdGRPCError("cannot use etcd's certificate: \(error)")
         }
         let loop = MultiThreadedEventLoopGroup.singleton.next()
@@ -41,7 +44,8 @@ package final class EtcdGRPCServer: Sendable {
         let names = ClientNames()
         let transport = HTTP2ServerTransport.Custom(
             listenerFactory: LoopbackListener(
-                loop: loop, tls: tls, names: names, port: port, bound: bound),
+                loop: loop, tls: tls, names: names, port: port, bound: bound,
+                entrance: SimulationEntrance(simulation: simulation), pages: pages),
             config: Self.configuration)
         let server = GRPCServer(
             transport: transport,

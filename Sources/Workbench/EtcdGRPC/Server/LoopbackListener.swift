@@ -12,6 +12,8 @@ struct LoopbackListener: HTTP2ServerTransport.ListenerFactory {
     let port: Int
     /// Gets the port on which it listens, or why it cannot.
     let bound: EventLoopPromise<Int>
+    let entrance: SimulationEntrance
+    let pages: PlainAnswer.Source?
 
     var eventLoopGroup: any EventLoopGroup { loop }
 
@@ -30,6 +32,7 @@ struct LoopbackListener: HTTP2ServerTransport.ListenerFactory {
                         let operations = channel.pipeline.syncOperations
                         try operations.addHandler(NIOSSLServerHandler(context: tls))
                         try operations.addHandler(HandshakeObserver(names))
+                        if let pages { try operations.addHandler(ProtocolSwitch(entrance, pages)) }
                         try operations.addHandler(PingAnswerer(behindPreface: true))
                     }.flatMap {
                         connectionConfigurator.configure(

@@ -88,8 +88,13 @@ struct PortLink: Sendable {
         let connection: any ByteChannel
         do { connection = try await ports.connect(to: number) } catch { return error.message }
         let (input, simulation) = (input, simulation)
+        let isTLS = Confined<Bool?>(simulation, nil)
         let upload = simulation.spawn("port input") {
             while let bytes = try? await input.read(upTo: Defaults.streamReadBytes) {
+                // A handshake record of TLS, and in it a ClientHello.
+                isTLS.value =
+                    isTLS.value ?? (bytes.starts(with: [22, 3]) && bytes.dropFirst(5).first == 1)
+                if isTLS.value == true { break }
                 guard (try? await connection.write(bytes)) != nil else { break }
             }
             connection.closeWriting()
@@ -100,8 +105,14 @@ struct PortLink: Sendable {
             connection.closeReading()
         }
         while let bytes = try? await connection.read(upTo: Defaults.streamReadBytes) {
-            guard await send(bytes) else { break }
+            guard isTLS.value != true, await send(bytes) else { break }
         }
-        return nil
+        return isTLS.value == true ? Self.noTLS : nil
     }
+
+    /// Differs: `kubectl port-forward` from outside carries no TLS, because servers in the cluster only
+    /// pretend to encrypt. It says so.
+    private static let noTLS =
+        "TLS through port-forward is not supported by Kubarium; forward a plain HTTP port, or ask "
+        + "through the API server: kubectl get --raw /api/v1/namespaces/NAMESPACE/pods/https:POD:PORT/proxy/"
 }

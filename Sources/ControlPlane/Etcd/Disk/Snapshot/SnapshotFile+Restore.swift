@@ -20,11 +20,10 @@ extension EtcdProcess {
         let disk = try SQLiteDisk(
             directory: directory,
             origin: DiskOrigin(seed: simulation.seed, start: simulation.now))
-        var batch = DiskBatch(settings: contents.settings)
-        batch.change.records = contents.records
-        batch.change.granted = contents.leases.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
-        batch.header.revision = contents.header.revision
-        batch.header.compactRevision = contents.header.compactRevision
+        var batch = DiskBatch(contents)
+        (batch.header.raftTerm, batch.header.raftIndex) = (
+            DiskHeader().raftTerm, DiskHeader().raftIndex
+        )
         batch.header.instant = simulation.now
         do { try disk.commit(batch) } catch {
             disk.close()

@@ -58,6 +58,17 @@ package struct SiteProgram: Applet {
             ? "nginx/" + (process.environment["NGINX_VERSION"] ?? "1.29.3") : "Apache/2.4.65 (Unix)"
     }
 
+    /// What the server logs when it is ready.
+    private func startLine(_ process: Process) -> String {
+        let (now, id) = (CivilTime(process.simulation.now), process.id)
+        return isNginx
+            ? TimeFormat.render(now, "%Y/%m/%d %H:%M:%S")
+                + " [notice] \(id)#\(id): start worker processes"
+            : TimeFormat.render(now, "[%a %b %d %H:%M:%S.000000 %Y]")
+                + " [mpm_event:notice] [pid \(id):tid \(id)] AH00489: \(product(process)) configured -- "
+                + "resuming normal operations"
+    }
+
     private func serve(_ servers: Confined<[SiteConfiguration]>, _ process: Process) async throws {
         let listeners = try Set(servers.value.flatMap(\.ports)).sorted().map { port in
             guard let listener = try? process.listen(port) else {
@@ -66,9 +77,7 @@ package struct SiteProgram: Applet {
             }
             return listener
         }
-        let stamp = TimeFormat.render(CivilTime(process.simulation.now), "%Y/%m/%d %H:%M:%S")
-        try? await process.error.write(
-            "\(stamp) [notice] \(process.id)#\(process.id): start worker processes\n")
+        try? await process.error.write(startLine(process) + "\n")
         await withDiscardingTaskGroup { group in
             for listener in listeners {
                 let port = listener.local.port

@@ -23,8 +23,8 @@ enum MissingPrograms {
             "pip pip3 npm go java mvn make gcc",
             "write a shell script, or use: images add NAME --like nginx"
         ),
-        ("snap brew apt-mark apt-key", "use apt-get install"),
-        ("apt-cache", "use apt-get list; each package has one version"),
+        ("snap brew apt-key", "use apt-get install"),
+
         (
             "gpg add-apt-repository",
             "its packages need no keys or repositories; use apt-get install"

@@ -2,7 +2,7 @@ import Machine
 
 /// `apt-get`, `apt`, `yum`, `dnf` and `apk`: install the programs that Kubarium has.
 ///
-/// Differs: package managers download nothing, have one version of each package, and say so.
+/// Differs: package managers download nothing, and say so. Only kubeadm and kubelet have several versions.
 struct PackageManager: Applet {
     static let usage = "update | list | install PACKAGE... | remove PACKAGE..."
     static let names = ["apt-get", "apt", "yum", "dnf", "apk"]
@@ -42,6 +42,12 @@ struct PackageManager: Applet {
     func main(_ call: Call) async throws -> Int32 {
         let words = call.arguments.filter { !$0.hasPrefix("-") }
         guard let command = words.first else { throw AppletFailure("", showsUsage: true) }
+        let versioned = KubernetesPackages(call)
+        let named = words.dropFirst().compactMap(KubernetesPackages.parse)
+        if ["list", "search"].contains(command), let versioned, !named.isEmpty {
+            for package in named { try await versioned.list(package.name) }
+            return 0
+        }
         if ["list", "search"].contains(command) {
             try await call.print(
                 (Self.packages.keys + Self.single).sorted().filter {
@@ -53,10 +59,13 @@ struct PackageManager: Applet {
             throw AppletFailure("Permission denied: are you root?", status: 100)
         }
         switch command {
+        case "install", "add":
+            for word in words.dropFirst() { try await install(word, call) }
+        case "update" where !named.isEmpty, "upgrade" where !named.isEmpty, "downgrade":
+            for word in words.dropFirst() { try await install(word, call) }
         case "update", "upgrade", "makecache", "clean", "autoremove":
             try await call.print(
                 "Nothing to do: Kubarium's packages are built in. See: \(call.name) list")
-        case "install", "add": for word in words.dropFirst() { try await install(word, call) }
         case "remove", "purge", "del":
             for program in try words.dropFirst().flatMap({ try programs(of: $0, call) }) {
                 for path in ["/bin/", "/usr/bin/"].map({ $0 + program })
@@ -88,6 +97,11 @@ struct PackageManager: Applet {
     }
 
     private func install(_ package: String, _ call: Call) async throws {
+        if let (name, version) = KubernetesPackages.parse(package),
+            let versioned = KubernetesPackages(call)
+        {
+            return try await versioned.install(name, version)
+        }
         guard !Self.unneeded.contains(package) else {
             return try await call.print(
                 "Skipped \(package): Kubarium's packages need no keys or repositories.")

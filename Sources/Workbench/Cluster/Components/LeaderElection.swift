@@ -19,11 +19,11 @@ struct LeaderElection: Sendable {
 
     init(
         _ configuration: LeaderElector.Configuration, _ process: Process, client: KubeClient,
-        byDefault: Bool = true,
+        isWanted: Bool,
         farewell: (source: String, text: String)
     ) {
         (self.process, self.configuration, self.farewell) = (process, configuration, farewell)
-        let isWanted = process.isOn("leader-elect") ?? byDefault
+
         elector =
             isWanted
             ? LeaderElector(configuration, client: client) { line in
@@ -32,21 +32,21 @@ struct LeaderElection: Sendable {
             : nil
     }
 
-    /// Whether it still waits until another is gone.
-    var isWaiting: Bool { elector.map { !$0.isLeader } ?? false }
+    /// Whether it has reached the API server, and waits until another is gone.
+    var isWaiting: Bool { elector?.isFollower ?? false }
 
     var metrics: MetricFamily {
         var family = MetricFamily(
             "leader_election_master_status", .gauge, labels: ["name"],
             help: "[ALPHA] Whether this process is the leader (1) or waits (0), by lease.")
-        if elector != nil { family.set(isWaiting ? 0 : 1, [configuration.lease]) }
+        if let elector { family.set(elector.isLeader ? 1 : 0, [configuration.lease]) }
         return family
     }
 
     /// Runs `work` until the process ends.
     ///
     /// **Throws** when the lease is lost: the process must end, since another may work already.
-    func run(_ work: @escaping @Sendable () async -> Void) async throws(ClusterError) {
+    func run(_ work: @escaping @Sendable () async -> Void) async throws(ComponentExit) {
         guard let elector else { return await work() }
         if configuration.releasesLease {
             // Handle these signals, so that the lease is released before the process exits.
@@ -55,7 +55,7 @@ struct LeaderElection: Sendable {
             }
         }
         guard await elector.run(work) == .lost else { return }
-        throw ClusterError(
-            Klog.line(.error, at: process.simulation.now, farewell.source, farewell.text))
+        throw ComponentExit(
+            line: Klog.line(.error, at: process.simulation.now, farewell.source, farewell.text))
     }
 }

@@ -1,3 +1,4 @@
+import Client
 import API
 import Encoding
 import PodNetwork
@@ -24,6 +25,13 @@ final class RequestCounter: Sendable {
     /// A way to the server whose requests are counted.
     func counting(_ transport: any APITransport) -> any APITransport {
         CountedTransport(base: transport, counter: self)
+    }
+
+    /// `client` with its requests counted.
+    func counting(_ client: KubeClient) -> KubeClient {
+        KubeClient(
+            transport: counting(client.transport), simulation: client.simulation,
+            userAgent: client.userAgent, headers: client.headers)
     }
 
     private struct CountedTransport: APITransport {

@@ -7,10 +7,10 @@ import Simulation
 /// `kube-controller-manager --use-service-account-credentials` makes them.
 ///
 /// The account is created and its token asked for with the manager's own identity, at the first
-/// request; a new token is asked for when the old one has little left.
+/// request; a new token is asked for when the old one has little left or is refused.
 final class ControllerCredentials: APITransport, Sendable {
     private let account: String
-    private let base: ComponentTransport
+    private let base: any APITransport
     private let manager: KubeClient
     private let state: Confined<State>
 
@@ -20,7 +20,7 @@ final class ControllerCredentials: APITransport, Sendable {
     }
 
     /// `base` carries no identity of its own; `manager` may create accounts and tokens.
-    init(account: String, base: ComponentTransport, manager: KubeClient) {
+    init(account: String, base: any APITransport, manager: KubeClient) {
         (self.account, self.base, self.manager) = (account, base, manager)
         state = Confined(manager.simulation, State(renewal: manager.simulation.now))
     }
@@ -32,7 +32,9 @@ final class ControllerCredentials: APITransport, Sendable {
         } catch {
             throw .unreachable("cannot get a token for \(account): \(error.message)")
         }
-        return try await base.send(request)
+        let response = try await base.send(request)
+        if response.status == 401 { state.value.token = nil }
+        return response
     }
 
     private func currentToken() async throws(Status) -> String {

@@ -1,24 +1,37 @@
-import Cluster
 import Etcd
 import Etcdctl
-import Machine
+package import Machine
 import PKI
 import PodNetwork
 import Simulation
 
-/// etcdctl as a program of the master.
-///
-/// etcd takes only clients with a certificate of its own authority, as kubeadm sets it up.
+/// etcdctl as a program of the master or of a container.
 ///
 /// Differs: an older etcdctl release only reports its own version number; its commands and texts
 /// are those of 3.6.
-struct EtcdctlProgram: Program {
-    let cluster: Cluster
-    var version = Etcd.Defaults.version
+package struct EtcdctlProgram: Program {
+    private let cluster: Cluster
+    private let version: String
 
-    func run(_ process: Process) async -> Int32 {
+    package init(cluster: Cluster, version: String = Etcd.Defaults.version) {
+        (self.cluster, self.version) = (cluster, version)
+    }
+
+    /// What the master's `.bashrc` exports. kubeadm sets none of them, so a flag wins over these values.
+    package static func presets(_ topology: Topology) -> [(name: String, value: String)] {
+        [
+            ("ETCDCTL_ENDPOINTS", topology.etcdURLs.joined(separator: ",")),
+            ("ETCDCTL_CACERT", "/etc/kubernetes/pki/etcd/ca.crt"),
+            ("ETCDCTL_CERT", "/etc/kubernetes/pki/etcd/healthcheck-client.crt"),
+            ("ETCDCTL_KEY", "/etc/kubernetes/pki/etcd/healthcheck-client.key"),
+            ("ETCDCTL_API", "3"),
+        ]
+    }
+
+    package func run(_ process: Process) async -> Int32 {
         await EtcdctlCommand.run(
             arguments: Array(process.arguments.dropFirst()), environment: process.variables,
+            presets: Dictionary(uniqueKeysWithValues: Self.presets(cluster.topology)),
             input: process.input, output: process.output, error: process.error,
             machine: ProcessMachine(process: process), simulation: process.simulation,
             version: version
@@ -30,25 +43,21 @@ struct EtcdctlProgram: Program {
     private func connect(
         to endpoint: EtcdEndpoint, _ process: Process
     ) async throws(EtcdConnectionError) -> any EtcdService {
-        let dialing = "transport: Error while dialing: dial tcp \(endpoint.hostAndPort): "
-        guard let address = ServerAddress("https://" + endpoint.hostAndPort),
-            let remote = address.endpoint(in: process.files)
-        else {
-            throw .unreachable(dialing + "lookup failed: no such host")
+        var dialer = EtcdDialer(cluster: cluster, process: process)
+        // Without any file there is no TLS configuration that the flag could change.
+        let takesAny = endpoint.skipsVerification && Self.hasFiles(endpoint)
+        dialer.authorities = takesAny ? nil : try pem(endpoint.cacert, process)
+        dialer.chain = try pem(endpoint.cert, process)
+        if let remote = ServerAddress(endpoint.hostAndPort)?.endpoint(in: process.files) {
+            // The connection takes its time; `dial` says what has become of it.
+            try? await process.network.connect(to: remote).close()
         }
         do {
-            let connection = try await process.network.connect(to: remote)
-            connection.close()
-        } catch { throw .unreachable(dialing + "connect: connection refused") }
-        guard address.port == 2379, let server = cluster.etcdServer(at: remote.address) else {
-            throw .unreachable("error reading server preface: EOF")
-        }
-        // etcd closes a connection that does not begin with a TLS handshake.
-        guard Self.usesTLS(endpoint) else {
-            throw .unreachable("error reading server preface: EOF")
-        }
-        let name = try authenticate(endpoint, address, server.identity, process)
-        return server.service.acting(as: EtcdCaller(commonName: name))
+            let (port, caller) = try dialer.dial(
+                endpoint.hostAndPort, usesTLS: Self.usesTLS(endpoint))
+            return caller.map { port.service.acting(as: EtcdCaller(commonName: $0)) }
+                ?? port.service
+        } catch { throw .unreachable(error.description) }
     }
 
     /// The endpoint's scheme decides; without one, whether there are files for TLS.
@@ -61,38 +70,6 @@ struct EtcdctlProgram: Program {
 
     private static func hasFiles(_ endpoint: EtcdEndpoint) -> Bool {
         [endpoint.cacert, endpoint.cert, endpoint.key].contains { !$0.isEmpty }
-    }
-
-    /// Both sides of mutual TLS: the server's certificate for the client and the other way round.
-    ///
-    /// Returns the common name in the client's certificate.
-    private func authenticate(
-        _ endpoint: EtcdEndpoint, _ address: ServerAddress, _ server: Identity,
-        _ process: Process
-    ) throws(EtcdConnectionError) -> String {
-        let now = process.simulation.now
-        // Without any file there is no TLS configuration that the flag could change.
-        if !(endpoint.skipsVerification && Self.hasFiles(endpoint)) {
-            let roots = try pem(endpoint.cacert, process)
-            do {
-                try CertificateVerifier(roots: roots).verifyServer(
-                    chain: server.chain, hostname: address.host, now: now)
-            } catch {
-                throw .unreachable(
-                    "transport: authentication handshake failed: tls: failed to verify "
-                        + "certificate: x509: certificate signed by unknown authority")
-            }
-        }
-        let chain = try pem(endpoint.cert, process)
-        let authority = PEM.decode(
-            cluster.pki.etcdAuthority.certificatePEM, type: "CERTIFICATE")
-        do {
-            return try CertificateVerifier(roots: authority).verifyClient(chain: chain, now: now)
-                .commonName
-        } catch {
-            let reason = chain.isEmpty ? "certificate required" : "unknown certificate authority"
-            throw .unreachable("error reading server preface: remote error: tls: \(reason)")
-        }
     }
 
     private func pem(
@@ -108,12 +85,37 @@ struct EtcdctlProgram: Program {
     }
 }
 
-/// etcdutl as a program of the master, for the snapshots there.
-struct EtcdutlProgram: Program {
-    func run(_ process: Process) async -> Int32 {
-        await EtcdutlCommand.run(
+/// etcdutl as a program of the master or of a container.
+package struct EtcdutlProgram: Program {
+    package init() {}
+
+    package func run(_ process: Process) async -> Int32 {
+        let machine = ProcessMachine(process: process)
+        return await EtcdutlCommand.run(
             arguments: Array(process.arguments.dropFirst()), output: process.output,
-            error: process.error, files: ProcessMachine(process: process))
+            error: process.error, files: machine, directories: machine)
+    }
+}
+
+extension ProcessMachine: EtcdutlCommand.Directories {
+    var bumpsRevision: Bool { true }
+
+    func restore(_ snapshot: [UInt8], to directory: String) throws(EtcdError) {
+        _ = try SnapshotStatus(of: snapshot)
+        let path = process.resolve(directory)
+        guard !process.files.exists(path) || (try? process.files.list(path)) == [] else {
+            throw .disk("data-dir \"\(directory)\" not empty or could not be read")
+        }
+        do { try EtcdDirectory(files: process.files, path: path).write(snapshot) } catch {
+            throw .disk("mkdir \(directory): \(error.text.lowercased())")
+        }
+    }
+
+    /// A snapshot has no free pages, so there is nothing to give back.
+    func defragment(_ directory: String) throws(EtcdError) {
+        if EtcdDirectory(files: process.files, path: process.resolve(directory)).isEmpty {
+            throw .disk("etcd: there are no data in \(directory)")
+        }
     }
 }
 

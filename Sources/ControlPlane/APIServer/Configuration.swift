@@ -1,0 +1,58 @@
+package import API
+package import PKI
+
+extension APIServerProcess {
+    /// What the server's flags, and the files that they name, decide.
+    package struct Configuration: Sendable {
+        /// DER of the CAs that client certificates are checked against.
+        package var clientAuthorities: [[UInt8]]
+        /// Signs service-account tokens.
+        package var tokenKey: SignedTokenKey
+        /// The public keys whose service-account tokens are accepted.
+        package var tokenPublicKeys: [[UInt8]]
+        /// The `iss` of tokens.
+        package var issuer = "https://kubernetes.default.svc.cluster.local"
+        package var serviceCIDR = "10.96.0.0/12"
+        package var nodePorts = 30_000...32_767
+        package var advertiseAddress = "192.168.2.204"
+        package var port = 6443
+        /// The machine it runs on.
+        package var hostname = "server4-master"
+        /// What `/version` shows.
+        package var version = Schema.kubernetesVersion
+        /// Authenticates users by a static token file.
+        package var tokenFile = TokenFileAuthenticator()
+        package var acceptsBootstrapTokens = true
+        /// Whether a request without credentials goes on to authorization.
+        package var acceptsAnonymous = true
+        /// DER of the CAs of front proxies, whose user headers are trusted.
+        package var frontProxyAuthorities: [[UInt8]] = []
+        /// **Order**: as they are asked.
+        package var authorizationModes: [AuthorizationMode] = [.node, .rbac]
+        /// Admission plugins to enable in addition to the default ones, by upstream's names.
+        package var enableAdmissionPlugins: [String] = []
+        /// Default admission plugins to disable.
+        package var disableAdmissionPlugins: [String] = []
+        /// **Unit**: seconds for which pods stay on such a node, unless they say otherwise.
+        package var tolerationSeconds = (notReady: 300, unreachable: 300)
+        /// The built-in resources that are served.
+        package var catalog = ResourceCatalog.shared
+        /// The resources of an extension API server, as CustomResourceDefinitions; nil for
+        /// kube-apiserver. An extension API server has no admission plugins.
+        package var extensionDefinitions: [Value]?
+        /// How long Events are kept (`--event-ttl`); nil for an hour.
+        package var eventTimeToLive: Duration?
+        /// Which resources are encrypted in etcd.
+        package var encryption = StorageEncryption()
+        /// Nil for no audit log.
+        package var audit: AuditLog?
+        /// Hears why a client certificate was refused.
+        package var onBadCertificate: @Sendable (CertificateVerifier.Failure) async -> Void = { _ in
+        }
+
+        package init(clientAuthority: [UInt8]?, tokenKey: SignedTokenKey) {
+            (clientAuthorities, self.tokenKey) = (clientAuthority.map { [$0] } ?? [], tokenKey)
+            tokenPublicKeys = [tokenKey.publicKey]
+        }
+    }
+}

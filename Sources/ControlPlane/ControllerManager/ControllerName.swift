@@ -1,0 +1,98 @@
+import Encoding
+
+/// The controllers that Kubarium has, as `--controllers` names them without `-controller`.
+///
+/// Upstream: kubernetes cmd/kube-controller-manager/names/controller_names.go.
+package enum ControllerName: String, CaseIterable, Sendable {
+    case attachDetach = "persistentvolume-attach-detach"
+    case attributesClassProtection = "volumeattributesclass-protection"
+    case autoscaler = "horizontal-pod-autoscaler"
+    case binder = "persistentvolume-binder"
+    case bootstrapSigner = "bootstrap-signer"
+    case certificateApproving = "certificatesigningrequest-approving"
+    case certificateSigning = "certificatesigningrequest-signing"
+    case claimProtection = "persistentvolumeclaim-protection"
+    case clusterRoleAggregation = "clusterrole-aggregation"
+    case cronjob, daemonset, deployment, disruption, endpoints, endpointslice, job, namespace
+    case endpointSliceMirroring = "endpointslice-mirroring"
+    case ephemeralVolume = "ephemeral-volume"
+    case garbageCollector = "garbage-collector"
+    case nodeIPAM = "node-ipam"
+    case nodeLifecycle = "node-lifecycle"
+    case podGarbageCollector = "pod-garbage-collector"
+    case replicaset, replicationcontroller, resourceclaim, resourcequota, serviceaccount
+    case rootCAPublisher = "root-ca-certificate-publisher"
+    case serviceAccountToken = "serviceaccount-token"
+    case statefulset, ttl
+    case taintEviction = "taint-eviction"
+    case tokenCleaner = "token-cleaner"
+    case ttlAfterFinished = "ttl-after-finished"
+    case volumeProtection = "persistentvolume-protection"
+
+    /// The name that upstream accepts besides the long one.
+    private var alias: String? {
+        switch self {
+        case .attachDetach: "attachdetach"
+        case .autoscaler: "horizontalpodautoscaling"
+        case .bootstrapSigner: "bootstrapsigner"
+        case .certificateApproving: "csrapproving"
+        case .certificateSigning: "csrsigning"
+        case .claimProtection: "pvc-protection"
+        case .endpoints: "endpoint"
+        case .endpointSliceMirroring: "endpointslicemirroring"
+        case .garbageCollector: "garbagecollector"
+        case .nodeIPAM: "nodeipam"
+        case .nodeLifecycle: "nodelifecycle"
+        case .podGarbageCollector: "podgc"
+        case .resourceclaim: "resource-claim-controller"
+        case .rootCAPublisher: "root-ca-cert-publisher"
+        case .tokenCleaner: "tokencleaner"
+        case .volumeProtection: "pv-protection"
+        case .taintEviction, .attributesClassProtection: nil
+        default: rawValue
+        }
+    }
+
+    /// The names of upstream's other controllers.
+    private static let others =
+        [
+            "cloud-node-lifecycle", "csrcleaner", "persistentvolume-expander", "route", "service",
+            "storage-version-gc",
+        ]
+        + [
+            "certificatesigningrequest-cleaner", "cloud-node-lifecycle", "device-taint-eviction",
+            "kube-apiserver-serving-clustertrustbundle-publisher",
+            "legacy-serviceaccount-token-cleaner", "node-route", "persistentvolume-expander",
+            "podcertificaterequest-cleaner", "selinux-warning", "service-cidr", "service-lb",
+            "storage-version-migrator", "storageversion-garbage-collector",
+            "validatingadmissionpolicy-status",
+        ].map { $0 + "-controller" }
+
+    /// Upstream's message for a name that it does not know.
+    package struct Unknown: Error, CustomStringConvertible { package let description: String }
+
+    /// The controllers that the items of `--controllers` start, and the items that name one which
+    /// Kubarium lacks. The first item that names a controller decides about it.
+    package static func selection(_ items: [String]) throws(Unknown) -> (
+        running: Set<ControllerName>, unsimulated: [String]
+    ) {
+        var (decided, unsimulated) = ([ControllerName: Bool](), [String]())
+        for item in items where item != "*" {
+            let name = String(item.trimmingPrefix("-"))
+            if let known = allCases.first(where: {
+                [$0.rawValue + "-controller", $0.alias].contains(name)
+            }) {
+                decided[known] = decided[known] ?? (name == item)
+            } else if others.contains(name) {
+                unsimulated.append(item)
+            } else {
+                throw Unknown(
+                    description: "\(GoText.quoted(name)) is not in the list of known controllers")
+            }
+        }
+        let running = allCases.filter {
+            decided[$0] ?? (items.contains("*") && ![.bootstrapSigner, .tokenCleaner].contains($0))
+        }
+        return (Set(running), unsimulated)
+    }
+}

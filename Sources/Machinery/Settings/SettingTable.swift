@@ -1,0 +1,92 @@
+import Encoding
+package import GoCommandLine
+
+/// All flags and configuration fields of one program, and what Kubarium does with each.
+///
+/// ```
+/// [acts]      --secure-port:int  maxPods:int     takes effect; a name without dashes is a field
+///             --max-pods:int>maxPods             a flag that sets a field
+/// [accepted]  --profiling:bool                   is announced as not simulated,
+///             --storage-backend=etcd3            unless it has the value that describes Kubarium
+/// ```
+/// A setting without a `SettingKind` takes any text.
+package struct SettingTable: Sendable {
+    /// The library with which the real program reads its flags; each has its own messages.
+    package enum Dialect: Sendable {
+        case cobra
+        /// pflag, called by the kubelet itself.
+        case kubelet
+        /// Go's package `flag`.
+        case standard
+    }
+
+    package let program: String
+    let dialect: Dialect
+    /// **Order**: as in the table.
+    package let settings: [Setting]
+    let flags: [Setting]
+    private let positions: [String: Int]
+
+    init(_ program: String, _ dialect: Dialect = .cobra, _ text: String) {
+        var settings: [Setting] = []
+        var acts = true
+        for bytes in text.utf8.split(whereSeparator: { $0 <= UInt8(ascii: " ") }) {
+            switch String(Substring(bytes)) {
+            case "[acts]": acts = true
+            case "[accepted]": acts = false
+            case let word: settings.append(Setting(word, acts: acts))
+            }
+        }
+        (self.program, self.dialect, self.settings) = (program, dialect, settings)
+        flags = settings.filter(\.isFlag)
+        positions = Dictionary(zip(settings.map(\.key), 0...)) { first, _ in first }
+    }
+
+    /// The setting `--flag` or `field.path`.
+    package subscript(key: String) -> Setting? { positions[key].map { settings[$0] } }
+
+    /// Whether fields lie below `path`.
+    func hasFields(below path: String) -> Bool {
+        settings.contains { $0.key.hasPrefix(path + ".") }
+    }
+
+    /// The tables of all programs.
+    package static let all = [etcd, apiServer, controllerManager, scheduler, kubelet, proxy]
+}
+
+/// One flag or field of a `SettingTable`.
+package struct Setting: FlagDefinition {
+    /// `--flag` or `field.path`.
+    package let key: String
+    /// The flag without its dashes.
+    package let name: String
+    let kind: SettingKind
+    /// Whether the program reads it.
+    package let acts: Bool
+    /// The value that says what Kubarium does anyway.
+    package let fixedValue: String?
+    /// The field that this flag sets.
+    package let field: String?
+
+    fileprivate init(_ word: String, acts: Bool) {
+        func split(_ text: String, at mark: String) -> (String, String?) {
+            text.splitOnce(mark).map { ($0.0, $0.1) } ?? (text, nil)
+        }
+        let (head, fixedValue) = split(word, at: "=")
+        let (typed, field) = split(head, at: ">")
+        let (key, kindName) = split(typed, at: ":")
+        guard let kind = SettingKind(rawValue: kindName ?? "text") else {
+            preconditionFailure("the setting \(word) has no known kind")
+        }
+        (self.key, self.kind, self.acts) = (key, kind, acts)
+        (self.fixedValue, self.field) = (fixedValue, field)
+        name = key.hasPrefix("--") ? String(key.dropFirst(2)) : key
+    }
+
+    var isFlag: Bool { key.hasPrefix("--") }
+
+    package var shorthand: Character? { name == "v" ? "v" : name == "help" ? "h" : nil }
+    /// `SettingKind` checks the value.
+    package var syntax: FlagSyntax { .text }
+    package var valueIfBare: String? { kind == .bool ? "true" : nil }
+}

@@ -1,0 +1,120 @@
+import API
+import Encoding
+import Machine
+
+/// The packages kubeadm, kubelet and kubectl of a host, which have several versions and can be held.
+///
+/// The program of a version is called `kubelet-v1.36.4` in the host's catalog, and `kubelet` for the
+/// version that the cluster starts with.
+///
+/// Differs: all versions of the package kubectl install the same program.
+struct KubernetesPackages {
+    static let names = ["kubeadm", "kubectl", "kubelet"]
+    private static let holds = "/var/lib/dpkg/held"
+    private let call: Call
+    /// Without `v`. **Order**: ascending.
+    let versions: [String]
+
+    /// Nil in a container.
+    init?(_ call: Call) {
+        let others = call.process.machine.programs.names.filter { $0.hasPrefix("kubeadm-v") }
+        if others.isEmpty { return nil }
+        self.call = call
+        versions = (others + [Schema.kubernetesVersion]).map { String($0.drop { !$0.isNumber }) }
+            .sorted()
+    }
+
+    /// The package and the version in `kubeadm=1.36.4-1.1`, `kubeadm-1.36.*` or `kubeadm`; nil for
+    /// another package.
+    static func parse(_ word: String) -> (name: String, version: String)? {
+        guard let name = names.first(where: word.hasPrefix) else { return nil }
+        let rest = word.dropFirst(name.count)
+        guard rest.isEmpty || rest.first == "=" || rest.first == "-" else { return nil }
+        return (name, String(rest.dropFirst().prefix { $0 != "-" && $0 != "*" }))
+    }
+
+    /// The version of the program that is there.
+    func installed(_ name: String) -> String? {
+        guard let text = call.files.text("/usr/bin/" + name) else { return nil }
+        if name == "kubectl" { return versions.last }
+        return versions.first { text.hasSuffix("-v\($0)\n") }
+            ?? String(Schema.kubernetesVersion.dropFirst())
+    }
+
+    /// Installs the newest version that begins with `wanted`.
+    func install(_ name: String, _ wanted: String) async throws {
+        guard let version = versions.last(where: { $0.hasPrefix(wanted) }) else {
+            throw AppletFailure(
+                "Version '\(wanted)' for '\(name)' was not found; there are "
+                    + versions.joined(separator: ", "), status: 100)
+        }
+        guard name != "kubectl" else {
+            return try await call.print(
+                "kubectl stays Kubarium's built-in one, \(versions.last ?? "").")
+        }
+        guard installed(name) != version else {
+            return try await call.print("\(name) is already the version \(version)-1.1.")
+        }
+        if held.contains(name), !call.arguments.contains("--allow-change-held-packages") {
+            throw AppletFailure(
+                "\(name) is held; release it with: apt-mark unhold \(name)", status: 100)
+        }
+        let program =
+            call.process.machine.programs["\(name)-v\(version)"] == nil
+            ? name : "\(name)-v\(version)"
+        for path in ["/bin/", "/usr/bin/"].map({ $0 + name }) {
+            try call.attempt(path) { () throws(FileError) in
+                try call.files.put(path, "#!program \(program)\n", mode: 0o755)
+            }
+        }
+        try await call.print("Setting up \(name) (\(version)-1.1) ...")
+    }
+
+    /// Prints the versions of `name`, the newest first.
+    func list(_ name: String) async throws {
+        try await call.print(
+            versions.reversed().map {
+                "   \(name) | \($0)-1.1 | Kubarium" + ($0 == installed(name) ? " [installed]" : "")
+            })
+    }
+
+    var held: [String] {
+        (call.files.text(Self.holds) ?? "").parts(between: "\n", omittingEmpty: true)
+    }
+
+    func setHeld(_ name: String, _ isHeld: Bool) throws {
+        let names = (held.filter { $0 != name } + (isHeld ? [name] : [])).sorted()
+        try call.attempt(Self.holds) { () throws(FileError) in
+            try call.files.put(Self.holds, names.map { $0 + "\n" }.joined())
+        }
+    }
+}
+
+/// `apt-mark` and `apt-cache`, for `KubernetesPackages`.
+struct AptHelper: Applet {
+    static let usage = "hold|unhold PACKAGE... | showhold | madison|policy PACKAGE..."
+    static let names = ["apt-mark", "apt-cache"]
+
+    func main(_ call: Call) async throws -> Int32 {
+        let names = call.arguments.dropFirst()
+        guard let packages = KubernetesPackages(call),
+            names.allSatisfy(KubernetesPackages.names.contains)
+        else {
+            throw AppletFailure(
+                "only kubeadm, kubectl and kubelet of a node have versions; see: apt-get list")
+        }
+        switch (call.name, call.arguments.first) {
+        case ("apt-mark", "showhold"): try await call.print(packages.held)
+        case ("apt-mark", "hold"), ("apt-mark", "unhold"):
+            let holds = call.arguments[0] == "hold"
+            for name in names {
+                try packages.setHeld(name, holds)
+                try await call.print(holds ? "\(name) set on hold." : "Canceled hold on \(name).")
+            }
+        case ("apt-cache", "madison"), ("apt-cache", "policy"):
+            for name in names { try await packages.list(name) }
+        default: throw AppletFailure("", showsUsage: true)
+        }
+        return 0
+    }
+}

@@ -1,0 +1,177 @@
+import API
+import APIServer
+import Client
+import Encoding
+import Etcd
+import Etcdctl
+import Machine
+import PKI
+import PodNetwork
+import Settings
+import Simulation
+
+/// The program `kube-apiserver`.
+///
+/// Upstream: kubernetes cmd/kube-apiserver/app/server.go.
+/// Differs: kube-apiserver exits when its etcd starts again with other data, or where it cannot reach
+/// it. Upstream's fails its liveness probe, or serves from stale caches until somebody restarts it.
+struct APIServerComponent: Component {
+    static let table = SettingTable.apiServer
+    static let leastMemory = 128 << 20
+    let start: ComponentStart
+
+    init(_ start: ComponentStart) { self.start = start }
+
+    private var cluster: Cluster { start.cluster }
+
+    func run() async throws {
+        await start.announceUnsimulated()
+        let configuration = try await configuration()
+        let (certificate, etcdClient) = (try ServingCertificate(start), try etcdClient())
+        let kubelets = KubeletDirectory(
+            cluster: cluster, simulation: cluster.simulation,
+            kubeletClient: try start.identity(
+                "--kubelet-client-certificate", "--kubelet-client-key",
+                context: "problem initializing API group \"\": ")?.chain ?? [],
+            frontProxyClient: try start.identity(
+                "--proxy-client-cert-file", "--proxy-client-key-file")?.chain ?? [])
+        // The port stays closed until the server is ready.
+        try start.listenSecurely(on: configuration.port).close()
+        await start.log(.info, "server.go:150", "Version: \(start.version)")
+        let etcd = try await connect(etcdClient)
+        let server = APIServerProcess(
+            simulation: cluster.simulation, store: etcd?.clusterService ?? cluster.etcd,
+            configuration: configuration, kubelets: kubelets, webhooks: cluster.webhooks)
+        announceFields(of: server)
+        defer { if cluster.apiServer === server { cluster.apiServer = nil } }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { await server.run() }
+            group.addTask { try await serve(APIPort(server, certificate)) }
+            if let etcd { group.addTask { try await follow(etcd, etcdClient) } }
+            defer { group.cancelAll() }
+            try await group.next()
+        }
+    }
+
+    private func serve(_ port: APIPort) async throws {
+        try await port.server.waitUntilReady()
+        let listener = try start.listenSecurely(on: port.server.configuration.port)
+        listener.offer.value = port
+        if cluster.apiServer == nil { cluster.apiServer = port.server }
+        await start.log(.info, "secure_serving.go:211", "Serving securely on \(listener.local)")
+        await APIListener(cluster.simulation, certificateChain: { port.certificate.chain })
+            .serve(listener) { await port.server.handle($0) }
+    }
+
+    /// Tells the prompt about fields that are stored but not simulated.
+    private func announceFields(of server: APIServerProcess) {
+        for fields in UnsimulatedFields.all {
+            server.registry.onNewSpec(of: fields.resource) {
+                [notes = cluster.settingNotes] object in
+                guard object["metadata"]["namespace"] != "kube-system" else { return }
+                for name in fields.used(by: object) { notes.announce(name, of: fields.kind) }
+            }
+        }
+    }
+
+    // MARK: - etcd
+
+    private func etcdClient() throws -> EtcdDialer {
+        var dialer = EtcdDialer(cluster: cluster, process: start.process)
+        dialer.chain = try start.identity("--etcd-certfile", "--etcd-keyfile")?.chain ?? []
+        dialer.authorities = try start.authorities("--etcd-cafile")
+        if etcdURLs.isEmpty { throw ClusterError("--etcd-servers must be specified") }
+        if cluster.etcdGroup != nil, Set(etcdURLs) != Set(cluster.topology.etcdURLs) {
+            start.settings.announce("--etcd-servers without some members")
+        }
+        return dialer
+    }
+
+    private var etcdURLs: [String] { start.settings.list("--etcd-servers") ?? [] }
+
+    /// The first of `--etcd-servers` that answers; each failure goes to the log.
+    private func dial(_ dialer: EtcdDialer) async -> EtcdPort? {
+        for url in etcdURLs {
+            let address = url.splitOnce("://")?.1 ?? url
+            do {
+                return try dialer.dial(address, usesTLS: !url.hasPrefix("http://")).port
+            } catch {
+                await start.log(
+                    .warning, "logging.go:55",
+                    "[core] grpc: addrConn.createTransport failed to connect to {Addr: "
+                        + "\(GoText.quoted(address))}. Err: connection error: desc = "
+                        + GoText.quoted(error.description))
+            }
+        }
+        return nil
+    }
+
+    /// Tries with gRPC's back-off. Nil where the flag is not read (`Correction.kubeadmManifests`).
+    private func connect(_ dialer: EtcdDialer) async throws -> EtcdPort? {
+        guard cluster.topology.has(.kubeadmManifests) else { return nil }
+        let simulation = cluster.simulation
+        let deadline = simulation.now.advanced(by: Defaults.etcdDialTimeout)
+        var pause = Duration.seconds(1)
+        while simulation.now < deadline {
+            if let port = await dial(dialer) { return port }
+            try await simulation.sleep(until: min(simulation.now.advanced(by: pause), deadline))
+            pause = pause * 1.6
+        }
+        throw ClusterError("context deadline exceeded")
+    }
+
+    /// **Throws** when etcd has started anew, and is no longer the one that `first` was.
+    private func follow(_ first: EtcdPort, _ dialer: EtcdDialer) async throws {
+        while true {
+            try await cluster.etcdStarts.wait()
+            guard let port = await dial(dialer) else {
+                throw ClusterError("lost the connection to etcd")
+            }
+            if port.dataNumber != first.dataNumber {
+                throw ClusterError("etcd has other data now; the caches must be filled again")
+            }
+        }
+    }
+}
+
+/// What the API server's listener offers to components, which send whole messages.
+final class APIPort: Sendable {
+    let server: APIServerProcess
+    let certificate: ServingCertificate
+
+    init(_ server: APIServerProcess, _ certificate: ServingCertificate) {
+        (self.server, self.certificate) = (server, certificate)
+    }
+}
+
+/// The API server's own certificate, which it reads again when the files change.
+final class ServingCertificate: Sendable {
+    private let start: ComponentStart
+    private let loaded: Confined<(text: String?, chain: [[UInt8]])>
+    private static let flags = ("--tls-cert-file", "--tls-private-key-file")
+
+    init(_ start: ComponentStart) throws {
+        self.start = start
+        let simulation = start.process.simulation
+        let identity =
+            try start.identity(Self.flags.0, Self.flags.1)
+            ?? Identity.selfMade(for: "localhost", addresses: ["127.0.0.1"], simulation)
+        loaded = Confined(simulation, (Self.text(start), identity.chain))
+    }
+
+    /// DER, leaf first. Files that are no pair leave the last good certificate in place.
+    var chain: [[UInt8]] {
+        TypedWork.apart {
+            let text = Self.text(start)
+            if text != loaded.value.text, let new = try? start.identity(Self.flags.0, Self.flags.1)
+            {
+                loaded.value = (text, new.chain)
+            }
+            return loaded.value.chain
+        }
+    }
+
+    private static func text(_ start: ComponentStart) -> String? {
+        start.settings.text(flags.0).flatMap { try? start.read($0) }
+    }
+}

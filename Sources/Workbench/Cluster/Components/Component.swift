@@ -1,0 +1,193 @@
+import API
+import Client
+import Encoding
+import Kubectl
+import Machine
+import PKI
+import PodNetwork
+import Settings
+import Simulation
+import Userland
+
+/// A program of the cluster's own, whose flags a `SettingTable` declares.
+protocol Component: Sendable {
+    static var table: SettingTable { get }
+    init(_ start: ComponentStart)
+    /// Runs until the task is cancelled. **Throws** why it ends before that.
+    func run() async throws
+
+    /// The least that it needs to start; a lower limit gets it killed. **Unit**: bytes.
+    static var leastMemory: Int { get }
+    /// The words that are read as flags.
+    static func words(of process: Process, in cluster: Cluster) -> [String]
+    /// What `--version` prints.
+    static func versionText(_ version: String) -> String
+    /// The last line of the log, for an error that `run` has thrown.
+    static func lastLine(_ error: String, at now: SimulatedInstant) -> String
+}
+
+extension Component {
+    static var leastMemory: Int { 10 << 20 }
+    static func words(of process: Process, in cluster: Cluster) -> [String] {
+        Array(process.arguments.dropFirst())
+    }
+
+    static func versionText(_ version: String) -> String { "Kubernetes " + version }
+
+    static func lastLine(_ error: String, at now: SimulatedInstant) -> String {
+        Klog.line(.error, at: now, "run.go:72", Klog.structured("command failed", ["err": error]))
+    }
+}
+
+/// Ends a component with a line that is whole already.
+struct ComponentExit: Error {
+    let line: String
+}
+
+/// Runs a component as a container's program.
+struct ComponentRunner<Kind: Component>: Program {
+    let cluster: Cluster
+    /// That of the image.
+    let version: String
+
+    func run(_ process: Process) async -> Int32 {
+        process.endOnRequest()
+        let settings: Settings
+        do {
+            let words = Kind.words(of: process, in: cluster)
+            settings = try Settings(
+                Kind.table, StaticPods.wordsAsRead(words, by: Kind.table.program, process, cluster),
+                notes: cluster.settingNotes)
+        } catch {
+            try? await process.error.write(error.text + "\n")
+            return error.status
+        }
+        if let answer = settings.answer(version: Kind.versionText(version)) {
+            try? await process.output.write(answer)
+            return 0
+        }
+        do { try process.peak(at: Kind.leastMemory) } catch { return 137 }
+        let start = ComponentStart(
+            cluster: cluster, process: process, settings: settings, version: version)
+        let log = settings.int("--v").map {
+            Klog.Output(verbosity: $0, process.simulation, to: process.error)
+        }
+        do { try await Klog.$output.withValue(log) { try await Kind(start).run() } } catch {
+            if error is CancellationError { return 0 }
+            let text = (error as? KubectlError)?.text ?? (error as? Status)?.message ?? "\(error)"
+            let line = (error as? ComponentExit)?.line
+            await start.write(line ?? Kind.lastLine(text, at: process.simulation.now))
+            return 1
+        }
+        return 0
+    }
+}
+
+/// One start of a component: its settings, and the files and ports that they name.
+struct ComponentStart: Sendable {
+    let cluster: Cluster
+    let process: Process
+    var settings: Settings
+    let version: String
+
+    // MARK: - The log
+
+    func write(_ line: String) async { try? await process.error.write(line + "\n") }
+
+    func log(_ severity: Klog.Severity, _ source: String, _ text: String) async {
+        await write(Klog.line(severity, at: process.simulation.now, source, text))
+    }
+
+    /// Tells the log and the prompt which settings are not simulated. **Order** After the file is added.
+    func announceUnsimulated() async {
+        for key in settings.announceUnsimulated() {
+            let text = Klog.structured(
+                "This setting is not simulated by Kubarium", ["setting": key])
+            await log(.warning, "options.go:1", text)
+        }
+    }
+
+    // MARK: - Files
+
+    /// **Throws** Go's message, after `context`.
+    func read(_ path: String, context: String = "") throws(ClusterError) -> String {
+        do throws(FileError) {
+            let bytes = try process.files.read(process.resolve(path))
+            return SavedText.decode(bytes) ?? String(decoding: bytes, as: UTF8.self)
+        } catch {
+            let call = error == .isDirectory ? "read" : "open"
+            throw ClusterError("\(context)\(call) \(path): \(error.text.lowercased())")
+        }
+    }
+
+    /// The certificate and the key in the files that two flags name; nil without both flags.
+    func identity(_ certificateFlag: String, _ keyFlag: String, context: String = "")
+        throws(ClusterError) -> Identity?
+    {
+        let (certificate, key) = (settings.text(certificateFlag), settings.text(keyFlag))
+        if certificate == nil, key == nil { return nil }
+        let texts = (
+            try read(certificate ?? "", context: context), try read(key ?? "", context: context)
+        )
+        do { return try Identity(certificatePEM: texts.0, keyPEM: texts.1) } catch {
+            throw ClusterError(context + error.description)
+        }
+    }
+
+    /// DER of the certificates in the file that `flag` names; none without the flag.
+    func authorities(_ flag: String, context: String = "") throws(ClusterError) -> [[UInt8]] {
+        guard let path = settings.text(flag) else { return [] }
+        let found = PEM.decode(try read(path, context: context), type: "CERTIFICATE")
+        guard found.isEmpty else { return found }
+        throw ClusterError(
+            context + "error loading CA bundle for \(GoText.quoted("client-ca-bundle::" + path)): "
+                + "data does not contain any valid RSA or ECDSA certificates")
+    }
+
+    // MARK: - The network
+
+    /// The kubeconfig at `path`.
+    func kubeconfig(_ path: String, context: String = "") throws(ClusterError) -> KubectlConfig {
+        if process.files.text(process.resolve(path))?.isEmpty == true { throw Self.noConfiguration }
+        do { return try KubectlProgram.config(at: path, cluster, process) } catch {
+            throw ClusterError(context + error.text)
+        }
+    }
+
+    /// A client with `config`, or else with the pod's service account.
+    func client(_ config: KubectlConfig?) throws -> KubeClient {
+        if let config {
+            return try KubectlProgram.client(config, cluster, process, version: version)
+        }
+        guard hasServiceAccount else { throw Self.noConfiguration }
+        return SystemPrograms.inClusterClient(cluster, process, direct: false)
+    }
+
+    var hasServiceAccount: Bool { process.files.exists(ServiceAccountTransport.tokenFile) }
+
+    private static let noConfiguration = ClusterError(
+        "invalid configuration: no configuration has been provided, try setting "
+            + "KUBERNETES_MASTER environment variable")
+
+    /// **Throws** Go's message.
+    func listen(_ port: Int, on address: IPv4Address) throws(ClusterError) -> Listener {
+        do { return try process.listen(port, on: address) } catch {
+            let why = error == .addressInUse ? "address already in use" : error.text.lowercased()
+            throw ClusterError("listen tcp \(address):\(port): bind: \(why)")
+        }
+    }
+
+    /// Listens where `--bind-address` and `--secure-port` say.
+    func listenSecurely(on port: Int) throws(ClusterError) -> Listener {
+        let address = settings.text("--bind-address").flatMap { IPv4Address($0) } ?? .any
+        guard (1...65_535).contains(port) else {
+            throw ClusterError(
+                "--secure-port \(port) must be between 1 and 65535, inclusive. "
+                    + "It cannot be turned off with 0")
+        }
+        do { return try listen(port, on: address) } catch {
+            throw ClusterError(
+                "failed to create listener: failed to listen on \(address):\(port): \(error)")
+        }
+    }
+}

@@ -1,0 +1,209 @@
+import Userland
+import API
+import Encoding
+import Etcd
+import Machine
+import PKI
+import PodNetwork
+import Settings
+import Simulation
+
+/// The program `etcd`. On the master's network it serves `Cluster.store`, elsewhere a store of its own.
+///
+/// Upstream: etcd server/embed/config.go, etcd.go.
+struct EtcdComponent: Component {
+    static let table = SettingTable.etcd
+    let start: ComponentStart
+
+    init(_ start: ComponentStart) { self.start = start }
+
+    private var cluster: Cluster { start.cluster }
+    private var settings: Settings { start.settings }
+
+    /// `ETCD_DATA_DIR` stands for `--data-dir`.
+    static func words(of process: Process, in cluster: Cluster) -> [String] {
+        table.settings.filter { $0.name != "version" }.compactMap { flag in
+            let variable = "ETCD_" + flag.name.uppercased().replacing("-", with: "_")
+            return process.environment[variable].map { "\(flag.key)=\($0)" }
+        } + process.arguments.dropFirst()
+    }
+
+    static func versionText(_: String) -> String { "etcd Version: " + Etcd.Defaults.version }
+
+    static func lastLine(_ error: String, at now: SimulatedInstant) -> String {
+        line("fatal", at: now, "etcdmain/etcd.go:183", "discovery failed", ["error": error])
+    }
+
+    private static func line(
+        _ level: String, at now: SimulatedInstant, _ caller: String, _ message: String,
+        _ fields: KeyValuePairs<String, String>
+    ) -> String {
+        var entry: Value = [
+            "level": .string(level), "ts": .string(CivilTime(now).rfc3339(fractionDigits: 6)),
+            "caller": .string(caller), "msg": .string(message),
+        ]
+        for (name, value) in fields { entry[name] = .string(value) }
+        return JSONWriter.text(entry)
+    }
+
+    private func log(
+        _ level: String, _ caller: String, _ message: String,
+        _ fields: KeyValuePairs<String, String>
+    ) async {
+        await start.write(Self.line(level, at: cluster.simulation.now, caller, message, fields))
+    }
+
+    func run() async throws {
+        for key in settings.announceUnsimulated() {
+            await log("warn", "etcdmain/config.go:1", "not simulated by Kubarium", ["setting": key])
+        }
+        let advertised = settings.list("--advertise-client-urls")
+        if advertised == nil, settings.has("--listen-client-urls") {
+            throw ClusterError(
+                "--advertise-client-urls is required when --listen-client-urls is set explicitly")
+        }
+        let (peerTLS, clientTLS) = (try tls("--peer-", requiresClients: true), try tls("--"))
+        let peers = try listen(
+            "--listen-peer-urls", "peer", peerTLS, default: Defaults.etcdPeerPort)
+        let clients = try listen(
+            "--listen-client-urls", "client", clientTLS, default: Defaults.etcdPort)
+        let metrics = try listen("--listen-metrics-urls", "metrics", clientTLS, default: nil)
+        let name = settings.text("--name") ?? "default"
+        let path = start.process.resolve(settings.text("--data-dir") ?? name + ".etcd")
+        let directory = EtcdDirectory(files: start.process.files, path: path)
+        try checkMembers(name, isNew: directory.isEmpty)
+        await log(
+            "info", "etcdmain/etcd.go:73", "starting an etcd server",
+            ["name": name, "data-dir": path])
+        let member = try open(directory)
+        let isClusters = member === cluster.store
+        try member.start(
+            quotaBytes: settings.int("--quota-backend-bytes").map(Int64.init), name: name,
+            clientURL: advertised?.first)
+        defer {
+            if !isClusters, let file = try? member.snapshotFile() { try? directory.write(file) }
+            member.stop()
+        }
+        let service = isClusters ? cluster.etcd : member
+        for (listener, tls) in clients {
+            listener.offer.value = EtcdPort(
+                service: service, clusterService: service, tls: tls,
+                dataNumber: isClusters ? cluster.storeReplacements.value : -1)
+            await log(
+                "info", "embed/serve.go:283", "serving client traffic",
+                ["address": "\(listener.local)"])
+        }
+        if isClusters { cluster.etcdStarts.wakeAll() }
+        await withTaskGroup(of: Void.self) { group in
+            for (ports, hasKeys) in [(clients, true), (peers + metrics, false)] {
+                let pages = EtcdHTTP(service: service, hasKeys: hasKeys)
+                for (listener, tls) in ports { group.addTask { await serve(pages, listener, tls) } }
+            }
+        }
+    }
+
+    // MARK: - Ports
+
+    /// The certificates that the flags beginning with `prefix` name; nil without them.
+    private func tls(_ prefix: String, requiresClients: Bool = false) throws -> EtcdTLS? {
+        let identity = try start.identity(prefix + "cert-file", prefix + "key-file")
+        let authorities = try start.authorities(prefix + "trusted-ca-file")
+        let asks = requiresClients || settings.bool("--client-cert-auth") == true
+        return identity.map {
+            EtcdTLS(
+                chain: $0.chain, clientAuthorities: asks || !authorities.isEmpty ? authorities : nil
+            )
+        }
+    }
+
+    private func listen(_ flag: String, _ kind: String, _ tls: EtcdTLS?, default port: Int?) throws
+        -> [(listener: Listener, tls: EtcdTLS?)]
+    {
+        let urls = settings.list(flag) ?? port.map { ["http://localhost:\($0)"] } ?? []
+        return try urls.map { url in
+            guard let place = ServerAddress(url),
+                let address = place.host == "localhost" ? .loopback : IPv4Address(place.host)
+            else { throw ClusterError("expected IP in URL for binding (\(url))") }
+            if place.isSecure, tls == nil {
+                let prefix = kind == "peer" ? "--peer-" : "--"
+                throw ClusterError(
+                    "TLS key/cert (\(prefix)cert-file, \(prefix)key-file) must be provided for "
+                        + "\(kind) url \(url) with HTTPS scheme")
+            }
+            return (try start.listen(place.port, on: address), place.isSecure ? tls : nil)
+        }
+    }
+
+    private func serve(_ pages: EtcdHTTP, _ listener: Listener, _ tls: EtcdTLS?) async {
+        let simulation = cluster.simulation
+        let options = tls.map {
+            TLSServerOptions(certificateChain: $0.chain, requestsClientCertificate: true)
+        }
+        await HTTPServer(simulation, tls: options) { request, connection in
+            let chain = connection.tlsSession?.peerCertificateChain ?? []
+            // A client without a good certificate gets no answer.
+            do { _ = try tls?.name(ofClient: chain, now: simulation.now) } catch {
+                return HTTPResponse(status: 0)
+            }
+            return await pages.answer(request.method, request.path, body: request.body)
+        }.serve(listener)
+    }
+
+    // MARK: - Data
+
+    /// A directory that has data knows its members; only a new one takes them from the flags.
+    private func checkMembers(_ name: String, isNew: Bool) throws {
+        let own = settings.list("--initial-advertise-peer-urls") ?? ["http://localhost:2380"]
+        guard let list = settings.text("--initial-cluster"), isNew else { return }
+        let members = list.parts(between: ",").compactMap { $0.splitOnce("=") }
+        let urls = members.filter { $0.0 == name }.map(\.1)
+        if urls.isEmpty {
+            throw ClusterError(
+                "couldn't find local name \(GoText.quoted(name)) in the initial cluster configuration"
+            )
+        }
+        guard Set(urls) == Set(own) else {
+            throw ClusterError(
+                "--initial-cluster has \(name)=\(urls[0]) but missing from "
+                    + "--initial-advertise-peer-urls=\(own.joined(separator: ","))")
+        }
+        if urls.count < members.count {
+            settings.announce("--initial-cluster with several members")
+        }
+    }
+
+    /// A member with the data of `directory`.
+    private func open(_ directory: EtcdDirectory) throws -> EtcdMember {
+        let store = cluster.store
+        do {
+            guard start.process.network === cluster.controlPlane.network, !store.isRunning,
+                cluster.etcdGroup == nil
+            else {
+                let member = try EtcdMember(simulation: cluster.simulation, dataDirectory: nil)
+                try member.replaceData(by: directory.snapshot())
+                return member
+            }
+            if cluster.isOnExternalStore || !cluster.topology.has(.kubeadmManifests) {
+                return store
+            }
+            if !directory.isLive { try replaceStore(by: directory.snapshot()) }
+            try directory.show(store)
+            return store
+        } catch let error as FileError {
+            throw ClusterError(
+                "cannot access data directory: \(directory.path): \(error.text.lowercased())")
+        }
+    }
+
+    /// Keeps the store's data in its own directories, and then gives it those of `snapshot`.
+    private func replaceStore(by snapshot: [UInt8]?) throws {
+        if let snapshot { _ = try SnapshotStatus(of: snapshot) }
+        let own = try cluster.store.snapshotFile()
+        for directory in EtcdDirectory.live(in: cluster.controlPlane.files) {
+            try directory.write(own)
+        }
+        if let problem = cluster.saveDisks() { throw ClusterError(problem) }
+        try cluster.store.replaceData(by: snapshot)
+        cluster.storeReplacements.value += 1
+    }
+}

@@ -1,0 +1,58 @@
+import API
+import Client
+import Machine
+import PodNetwork
+import Proxy
+import Settings
+import Simulation
+
+/// The program `kube-proxy`.
+///
+/// Upstream: kubernetes cmd/kube-proxy/app/server.go.
+struct ProxyComponent: Component {
+    static let table = SettingTable.proxy
+    /// The last version that has mode userspace.
+    static let oldVersion = "v1.25.16"
+    let start: ComponentStart
+
+    init(_ start: ComponentStart) { self.start = start }
+
+    func run() async throws {
+        var start = start
+        let (cluster, process, host) = (start.cluster, start.process, start.process.network)
+        guard host.host == nil else { throw ClusterError("kube-proxy needs hostNetwork: true") }
+        if let path = start.settings.text("--config") {
+            // The file replaces the flags.
+            start.settings.dropFlagsForFields()
+            for name in try add(start.read(path, context: "failed complete: "), to: &start.settings)
+            {
+                let problem = "strict decoding error: unknown field \"\(name)\""
+                let text = Klog.structured(
+                    "Using lenient decoding as strict decoding failed", ["err": problem])
+                await start.log(.info, "options.go:465", text)
+            }
+        }
+        await start.announceUnsimulated()
+        var configuration = try ProxyConfiguration(
+            start.settings,
+            modes: [.iptables, .ipvs, start.version == Self.oldVersion ? .userspace : .nftables],
+            serviceCIDR: cluster.topology.serviceNetwork)
+        configuration.rewritesAlways = !cluster.topology.has(.proxyRepair)
+        let log = Klog.output ?? Klog.Output(verbosity: 0, process.simulation, to: process.error)
+        await Klog.$output.withValue(log) {
+            await KubeProxyProcess(
+                configuration,
+                client: SystemPrograms.inClusterClient(cluster, process, direct: true),
+                host: host, nodeName: host.name
+            ).run()
+        }
+    }
+
+    /// Returns the fields that kube-proxy does not know.
+    private func add(_ text: String, to settings: inout Settings) throws -> [String] {
+        do { return try settings.add(file: Manifest.documents(text).first ?? [:]) } catch {
+            let why = (error as? SettingError)?.text ?? "\(error)"
+            throw ClusterError("failed complete: failed to decode: " + why)
+        }
+    }
+}

@@ -1,0 +1,32 @@
+/// What a release has corrected so that a replay of an earlier session would take another course.
+///
+/// A session keeps the behaviour of the release in which it began (docs/reference/releases.md).
+package enum Correction: Sendable {
+    /// The scheduler spreads the pods of an owner or a Service.
+    case defaultSpreading
+    /// The administrator is in `kubeadm:cluster-admins`, not in `system:masters`.
+    case adminGroup
+    /// The static pods have all of kubeadm's flags, mounts and probes, and run on what those say.
+    case kubeadmManifests
+    /// kube-proxy repairs flushed rules after an hour, and moves no other rule.
+    case proxyRepair
+    /// Add-ons have upstream's labels, ports and probes.
+    case addOnManifests
+    /// CoreDNS's `cache`, `loadbalance` and `loop` act.
+    case dnsPlugins
+
+    /// The first release that has it.
+    fileprivate var release: Int {
+        switch self {
+        case .defaultSpreading, .adminGroup, .kubeadmManifests, .proxyRepair, .addOnManifests,
+            .dnsPlugins:
+            3
+        }
+    }
+}
+
+extension Topology {
+    package func has(_ correction: Correction) -> Bool {
+        behavior.map { $0 >= correction.release } ?? true
+    }
+}

@@ -1,0 +1,63 @@
+import Etcd
+import Machine
+import Simulation
+
+/// A data directory of etcd on a simulated machine.
+///
+/// ```
+///   member/snap/db has bytes       a snapshot: restored, copied, or left by another start
+///   member/wal/… alone             live: its data are those of `Cluster.store`
+///   neither                        empty
+/// ```
+/// The cluster has one store. Before that takes other data, its own go into the live directories.
+///
+/// Differs: the file `member/snap/db` of a running etcd shows the size 0. Reading it gives a snapshot.
+struct EtcdDirectory {
+    let files: FileSystem
+    let path: String
+
+    private static let log = "/member/wal/0000000000000000-0000000000000000.wal"
+    /// What holds no data directory, or is made when it is read.
+    private static let unsearched: Set = ["/dev", "/proc", "/run", "/sys", "/var/log/pods"]
+    private var database: String { path + "/member/snap/db" }
+
+    /// Whether etcd has never used it.
+    var isEmpty: Bool { !hasSnapshot && !files.exists(path + Self.log) }
+    var isLive: Bool { !hasSnapshot && !isEmpty }
+    private var hasSnapshot: Bool { ((try? files.stat(database))?.size ?? 0) > 0 }
+
+    /// Nil if it is empty or live.
+    func snapshot() throws(FileError) -> [UInt8]? { hasSnapshot ? try files.read(database) : nil }
+
+    /// Makes it a directory with the data of `snapshot`.
+    func write(_ snapshot: [UInt8]) throws(FileError) {
+        try markAsLive()
+        try files.write(database, snapshot, mode: 0o600)
+    }
+
+    /// Makes it live.
+    func markAsLive() throws(FileError) {
+        try files.makeDirectory(path + "/member/snap", withParents: true, mode: 0o700)
+        if files.exists(database) { try files.remove(database) }
+        if !files.exists(path + Self.log) { try files.put(path + Self.log, "", mode: 0o600) }
+    }
+
+    /// Makes it live, so that a copy of it has the data that `store` has then.
+    func show(_ store: EtcdMember) throws(FileError) {
+        try markAsLive()
+        try files.addGenerated(database, mode: 0o600) { (try? store.snapshotFile()) ?? [] }
+    }
+
+    /// The live directories of a machine, wherever they have been moved.
+    static func live(in files: FileSystem) -> [EtcdDirectory] {
+        var (found, waiting) = ([EtcdDirectory](), [""])
+        while let path = waiting.popLast() {
+            let directory = EtcdDirectory(files: files, path: path)
+            if directory.isLive { found.append(directory) }
+            waiting += ((try? files.list(path + "/")) ?? []).map { "\(path)/\($0)" }.filter {
+                !unsearched.contains($0) && (try? files.linkStat($0))?.kind == .directory
+            }
+        }
+        return found
+    }
+}

@@ -1,0 +1,94 @@
+import Encoding
+import Etcd
+import Machine
+import PKI
+import PodNetwork
+import Simulation
+
+/// What a client port of etcd offers: clients in the cluster call the service, without gRPC.
+struct EtcdPort: Sendable {
+    var service: any EtcdService
+    /// What an API server uses: for a member of a group, the whole group.
+    var clusterService: any EtcdService
+    /// Nil for a port without TLS.
+    var tls: EtcdTLS?
+    /// Differs between two starts if the second has other data.
+    var dataNumber = 0
+}
+
+/// The certificates of a port of etcd.
+struct EtcdTLS: Sendable {
+    var chain: [[UInt8]]
+    /// DER of the CAs of which a client must have a certificate; nil if it needs none.
+    var clientAuthorities: [[UInt8]]?
+
+    /// The common name of a client. **Throws** the alert that it gets.
+    func name(ofClient chain: [[UInt8]], now: SimulatedInstant) throws(ClusterError) -> String? {
+        guard let clientAuthorities else { return nil }
+        if chain.isEmpty { throw ClusterError("certificate required") }
+        do {
+            return try CertificateVerifier(roots: clientAuthorities)
+                .verifyClient(chain: chain, now: now).commonName
+        } catch {
+            throw ClusterError(
+                error == .expired ? "expired certificate" : "unknown certificate authority")
+        }
+    }
+}
+
+/// Connects etcdctl or an API server to an etcd, with both sides of mutual TLS.
+struct EtcdDialer: Sendable {
+    let cluster: Cluster
+    let process: Process
+    /// The client's own certificate.
+    var chain: [[UInt8]] = []
+    /// DER of the CAs that it trusts; nil if it takes any server.
+    var authorities: [[UInt8]]? = []
+
+    /// The etcd at `HOST:PORT`, and what it calls this client. **Throws** gRPC's words.
+    func dial(_ hostAndPort: String, usesTLS: Bool) throws(ClusterError) -> (
+        port: EtcdPort, caller: String?
+    ) {
+        let dialing = "transport: Error while dialing: dial tcp \(hostAndPort): "
+        guard let address = ServerAddress("https://" + hostAndPort),
+            let remote = address.endpoint(in: process.files)
+        else { throw ClusterError(dialing + "lookup failed: no such host") }
+        let offer: (any Sendable)?
+        do { offer = try process.network.offer(at: remote) } catch {
+            throw ClusterError(dialing + "connect: connection refused")
+        }
+        let preface = "error reading server preface: "
+        guard let port = offer as? EtcdPort ?? cluster.portOfEtcdGroup(at: remote) else {
+            throw ClusterError(preface + "EOF")
+        }
+        let handshake = "transport: authentication handshake failed: "
+        guard let tls = port.tls else {
+            guard usesTLS else { return (port, nil) }
+            throw ClusterError(handshake + "tls: first record does not look like a TLS handshake")
+        }
+        // etcd closes a connection that does not begin with a TLS handshake.
+        guard usesTLS else { throw ClusterError(preface + "EOF") }
+        let now = process.simulation.now
+        if let authorities {
+            do {
+                try CertificateVerifier(roots: authorities).verifyServer(
+                    chain: tls.chain, hostname: address.host, now: now)
+            } catch { throw ClusterError(handshake + error.goText) }
+        }
+        do { return (port, try tls.name(ofClient: chain, now: now)) } catch {
+            throw ClusterError(preface + "remote error: tls: \(error)")
+        }
+    }
+}
+
+extension Cluster {
+    /// The client port of the member of `etcdGroup` at `endpoint`.
+    func portOfEtcdGroup(at endpoint: PodNetwork.Endpoint) -> EtcdPort? {
+        guard endpoint.port == Defaults.etcdPort, let seat = etcdGroup?.seat(at: endpoint.address),
+            let identity = pki.etcdMember(seat.host.name)
+        else { return nil }
+        return EtcdPort(
+            service: seat.member, clusterService: etcd,
+            tls: EtcdTLS(chain: identity.chain, clientAuthorities: [pki.etcdAuthority.certificate]))
+    }
+}

@@ -1,0 +1,55 @@
+import PKI
+
+/// A certificate that kubeadm keeps below `/etc/kubernetes`, in a pair of files or in a kubeconfig.
+struct KubeadmCertificate {
+    /// Below `pki` and without an extension, or a kubeconfig's name.
+    let file: String
+    /// The `file` of its CA.
+    let authority: String
+    let purpose: CertificateAuthority.Purpose
+    /// The static pod that is restarted for it at an upgrade; nil for a person's.
+    let component: String?
+    /// As `kubeadm certs renew` calls it, after `certificate `.
+    let title: String
+
+    /// As kubeadm's commands call it.
+    var name: String { file.replacing("/", with: "-") }
+    var isKubeconfig: Bool { file.hasSuffix(".conf") }
+
+    private init(
+        _ file: String, _ component: String?, _ title: String, by authority: String = "ca",
+        for purpose: CertificateAuthority.Purpose = .client
+    ) {
+        (self.file, self.component, self.title) = (file, component, title)
+        (self.authority, self.purpose) = (authority, purpose)
+    }
+
+    private static let embedded = "embedded in the kubeconfig file for the"
+
+    /// **Order**: by name.
+    static let all: [KubeadmCertificate] = [
+        .init("admin.conf", nil, "\(embedded) admin to use and for kubeadm itself"),
+        .init("apiserver", "kube-apiserver", "for serving the Kubernetes API", for: .server),
+        .init(
+            "apiserver-etcd-client", "kube-apiserver", "the apiserver uses to access etcd",
+            by: "etcd/ca"),
+        .init(
+            "apiserver-kubelet-client", "kube-apiserver", "for the API server to connect to kubelet"
+        ),
+        .init(
+            "controller-manager.conf", "kube-controller-manager",
+            "\(embedded) controller manager to use"),
+        .init(
+            "etcd/healthcheck-client", "etcd", "for liveness probes to healthcheck etcd",
+            by: "etcd/ca"),
+        .init(
+            "etcd/peer", "etcd", "for etcd nodes to communicate with each other", by: "etcd/ca",
+            for: .serverAndClient),
+        .init("etcd/server", "etcd", "for serving etcd", by: "etcd/ca", for: .serverAndClient),
+        .init(
+            "front-proxy-client", "kube-apiserver", "for the front proxy client",
+            by: "front-proxy-ca"),
+        .init("scheduler.conf", "kube-scheduler", "\(embedded) scheduler manager to use"),
+        .init("super-admin.conf", nil, "\(embedded) super-admin"),
+    ]
+}

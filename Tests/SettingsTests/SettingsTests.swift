@@ -1,0 +1,66 @@
+import API
+import Simulation
+import Testing
+
+@testable import Settings
+
+@Suite("Flags and fields")
+struct SettingsTests {
+    private let notes = SettingNotes(Simulation(seed: 1))
+
+    private func settings(_ table: SettingTable, _ line: String) throws -> Settings {
+        try Settings(table, line.split(separator: " ").map(String.init), notes: notes)
+    }
+
+    @Test(
+        "no table has a key twice, or a flag for a field that it lacks",
+        arguments: SettingTable.all.map(\.program))
+    func tables(_ program: String) throws {
+        let table = try #require(SettingTable.all.first { $0.program == program })
+        #expect(Set(table.settings.map(\.key)).count == table.settings.count)
+        #expect(table.settings.compactMap(\.field).allSatisfy { table[$0]?.acts == true })
+    }
+
+    @Test("a value may follow as a word, an underscore is a dash, and lists add up")
+    func spellings() throws {
+        let read = try settings(
+            .apiServer, "--secure_port 7443 --anonymous-auth --etcd-servers=a,b --etcd-servers=c")
+        #expect(read.int("--secure-port") == 7443 && read.bool("--anonymous-auth") == true)
+        #expect(read.list("--etcd-servers") == ["a", "b", "c"])
+        #expect(try settings(.etcd, "-name a --data-dir=b").text("--name") == "a")
+    }
+
+    @Test("a flag wins over its field, and unknown fields are returned")
+    func fields() throws {
+        var read = try settings(.kubelet, "--max-pods=5")
+        let unknown = try read.add(
+            file: ["maxPods": 7, "clusterDomain": "a", "authorization": ["mod": "x"], "maxPod": 1])
+        #expect(read.int("maxPods") == 5 && read.text("clusterDomain") == "a")
+        #expect(unknown == ["authorization.mod", "maxPod"])
+        #expect(throws: SettingError.self) { try read.add(file: ["maxPods": "many"]) }
+    }
+
+    @Test("a setting that does not act is announced once, unless its value is what Kubarium does")
+    func announcing() throws {
+        let read = try settings(.apiServer, "--allow-privileged=true --profiling=true --v=2")
+        for _ in 0..<2 { #expect(read.announceUnsimulated() == ["--profiling"]) }
+        #expect(
+            notes.take().map { [$0.owner] + $0.settings } == [["kube-apiserver", "--profiling"]])
+        #expect(notes.take().isEmpty)
+    }
+
+    @Test("a field of an object counts only with a value that would change something")
+    func objects() {
+        let ports: Value = [["protocol": "TCP"], ["protocol": "SCTP"]]
+        let pod: Value = [
+            "spec": [
+                "hostPID": true, "hostIPC": false, "imagePullSecrets": [],
+                "containers": [["ports": [["protocol": "TCP"]]]],
+                "initContainers": [["ports": ports]],
+            ]
+        ]
+        #expect(
+            UnsimulatedFields.all[0].used(by: pod)
+                == ["spec.hostPID", "spec.initContainers[].ports[].protocol: SCTP"])
+    }
+}
