@@ -17,7 +17,7 @@ expect 'is running at' k cluster-info
 expect 'Ready' k get nodes -o wide
 expect 'Running' k get pods -A
 expect '^server5-node1  *[0-9]' k get node server5-node1 --server-print=false
-expect 'kubeadm:cluster-admins' k auth whoami
+expect 'system:masters' k auth whoami
 expect '\*\.\*' k auth can-i --list
 refuse 'NotFound' k get pod nope
 refuse "doesn't have a resource type" k get nonsense
