@@ -38,6 +38,15 @@ extension AddOn {
             manifest: manifest())
     }
 
+    /// That of the Deployment and of the Service.
+    private static let controllerMetadata = #"""
+        metadata: {name: ingress-nginx-controller, namespace: ingress-nginx} #-
+        metadata: #+
+          name: ingress-nginx-controller #+
+          namespace: ingress-nginx #+
+          labels: {\#(labels)} #+
+        """#
+
     private static let source = #"""
         apiVersion: v1
         kind: Namespace
@@ -53,11 +62,7 @@ extension AddOn {
         ---
         apiVersion: apps/v1
         kind: Deployment
-        metadata: {name: ingress-nginx-controller, namespace: ingress-nginx} #-
-        metadata: #+
-          name: ingress-nginx-controller #+
-          namespace: ingress-nginx #+
-          labels: {\#(labels)} #+
+        \#(controllerMetadata)
         spec:
           selector:
             matchLabels: {app: ingress-nginx-controller}
@@ -78,11 +83,7 @@ extension AddOn {
         ---
         apiVersion: v1
         kind: Service
-        metadata: {name: ingress-nginx-controller, namespace: ingress-nginx} #-
-        metadata: #+
-          name: ingress-nginx-controller #+
-          namespace: ingress-nginx #+
-          labels: {\#(labels)} #+
+        \#(controllerMetadata)
         spec:
           type: LoadBalancer
           # Only the controller's node accepts outside clients, and keeps their address.
