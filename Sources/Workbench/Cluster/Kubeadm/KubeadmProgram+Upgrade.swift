@@ -100,6 +100,15 @@ extension KubeadmProgram {
             "Note: Before you can perform this upgrade, you have to update kubeadm to \(target).")
     }
 
+    /// The value of a flag that is true unless it is given.
+    private static func isOn(_ text: String?) throws -> Bool {
+        guard let text else { return true }
+        guard let value = GoText.bool(text) else {
+            throw ClusterError("strconv.ParseBool: parsing \(GoText.quoted(text)): invalid syntax")
+        }
+        return value
+    }
+
     private static func tag(_ image: String) -> String { image.splitOnce(":")?.1 ?? "" }
 
     // MARK: - apply and node
@@ -205,10 +214,11 @@ extension KubeadmProgram {
             "kube-controller-manager": configuration["controllerManager"],
             "kube-scheduler": configuration["scheduler"],
         ]
-        let renewed = options["r"] == "false" ? [] : KubeadmCertificate.all
+        let renewed = try Self.isOn(options["r"]) ? KubeadmCertificate.all : []
+        let upgradesEtcd = try Self.isOn(options["e"])
         var replaced: [(path: String, text: String)] = []
         for pod in StaticPods.components(topology)
-        where pod.name != "etcd" || options["e"] != "false" {
+        where pod.name != "etcd" || upgradesEtcd {
             try await call.print("[upgrade/staticpods] Preparing for \"\(pod.name)\" upgrade")
             let own = renewed.filter { $0.component == pod.name }
             for certificate in own {
