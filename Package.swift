@@ -90,8 +90,11 @@ let machinery: [Target] =
     + component(
         "Template", in: "Machinery", imports: ["API", "Encoding", "Simulation"],
         testdata: ["testdata"])
+    + component("Patterns", in: "Machinery")
     + component(
-        "JQ", in: "Machinery", imports: ["API", "Encoding", "Simulation"], testdata: ["testdata"])
+        "JQ", in: "Machinery", imports: ["API", "Encoding", "Patterns", "Simulation"],
+        testdata: ["testdata"])
+    + component("Editors", in: "Machinery", imports: ["Encoding", "Patterns"])
     + component("GoCommandLine", in: "Machinery", imports: ["Encoding", "Simulation"], tests: nil)
     + component(
         "Settings", in: "Machinery", imports: ["API", "Encoding", "GoCommandLine", "Simulation"])
@@ -146,7 +149,9 @@ let node: [Target] =
     + component("Machine", in: "Node", imports: ["Encoding", "PodNetwork", "Simulation"])
     + component(
         "Userland", in: "Node",
-        imports: ["API", "Encoding", "Machine", "PKI", "PodNetwork", "Simulation"],
+        imports: [
+            "API", "Editors", "Encoding", "Machine", "PKI", "Patterns", "PodNetwork", "Simulation",
+        ],
         testdata: ["testdata"])
     + component(
         "ContainerRuntime", in: "Node",
@@ -188,13 +193,13 @@ let addOns: [Target] =
 let tools: [Target] =
     component(
         "Kubectl", in: "Tools",
-        imports: ["API", "Client", "Encoding", "GoCommandLine", "Simulation", "Template"],
+        imports: ["API", "Client", "Encoding", "GoCommandLine", "PKI", "Simulation", "Template"],
         tests: ["TestSupport"])
     + component(
         "Etcdctl", in: "Tools", imports: ["Encoding", "Etcd", "GoCommandLine", "Simulation"],
         testdata: ["testdata"])
     + component(
-        "Helm", in: "Tools", imports: onMachine + ["PublicFiles", "Template"], tests: nil)
+        "Helm", in: "Tools", imports: onMachine + ["PKI", "PublicFiles", "Template"], tests: nil)
     + component(
         "Docker", in: "Tools", imports: onMachine + ["CNI", "ContainerRuntime", "Template"],
         tests: nil)
@@ -257,14 +262,13 @@ let workbench: [Target] =
         "Session", in: "Workbench",
         imports: [
             "API", "AddOnSupport", "Client", "Cluster", "Encoding", "Etcd", "Etcdctl", "Machine",
-            "PKI",
-            "PodNetwork", "Simulation", "Transcript", "UserFiles", "Userland",
+            "PKI", "PodNetwork", "Simulation", "Transcript", "UserFiles", "Userland",
         ], tests: ["TestSupport"], testdata: ["testdata"])
     + component(
         "REPL", in: "Workbench",
         imports: [
-            "API", "APIServer", "CReadline", "Cluster", "Encoding", "Etcdctl", "Grading", "Kubectl",
-            "Labs", "Machine", "Session", "Simulation", "Tutor", "UserFiles", "Userland",
+            "API", "APIServer", "CReadline", "Cluster", "Editors", "Encoding", "Etcdctl", "Grading",
+            "Kubectl", "Labs", "Machine", "Session", "Simulation", "Tutor", "UserFiles", "Userland",
         ], tests: ["TestSupport"])
     // The labs travel as resources when this package is a dependency of another.
     + component(

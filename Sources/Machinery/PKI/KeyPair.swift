@@ -20,6 +20,27 @@ extension Identity {
         }
         self.init(chain: chain, privateKey: raw)
     }
+
+    /// Why Go's `tls.X509KeyPair` refuses a certificate and a key of any kind; nil if it does not.
+    package static func problem(certificatePEM: String, keyPEM: String) -> String? {
+        guard
+            let leaf = PEM.decode(certificatePEM, type: "CERTIFICATE").first.flatMap({
+                try? Certificate(derEncoded: $0)
+            })
+        else {
+            return "tls: failed to find any PEM data in certificate input"
+        }
+        guard keyPEM.contains("PRIVATE KEY-----") else {
+            return "tls: failed to find any PEM data in key input"
+        }
+        let key =
+            PEM.ed25519PrivateKey(keyPEM).flatMap {
+                try? Curve25519.Signing.PrivateKey(rawRepresentation: $0)
+            }.map { Certificate.PrivateKey($0) }
+            ?? (try? Certificate.PrivateKey(pemEncoded: keyPEM))
+        return key.map { $0.publicKey == leaf.publicKey } == false
+            ? "tls: private key does not match public key" : nil
+    }
 }
 
 extension CertificateAuthority {

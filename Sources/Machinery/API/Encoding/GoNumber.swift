@@ -25,11 +25,18 @@ package enum GoNumber {
         return (number < 0 ? "-" : "") + String(whole) + (digits > 0 ? "." + places : "")
     }
 
-    /// As `strconv.FormatFloat(number, 'g', -1, 64)`, which go-yaml uses.
+    /// The shortest digits, with an exponent from 1e21 on, as a number comes out of JSON.
     package static func shortest(_ number: Double) -> String {
         let (_, digits, exponent) = parts(number)
         let isPlain = exponent >= -4 && exponent < max(21, digits.count)
         return isPlain ? plain(number) : scientific(number, exponentDigitsMin: 2)
+    }
+
+    /// As Go's `%v` and `%g`: with an exponent from a million on.
+    package static func general(_ number: Double) -> String {
+        guard number.isFinite else { return number.isNaN ? "NaN" : number < 0 ? "-Inf" : "+Inf" }
+        return (-4..<6).contains(parts(number).exponent)
+            ? plain(number) : scientific(number, exponentDigitsMin: 2)
     }
 
     /// The sign, the significant digits and the decimal exponent of the first of them.

@@ -197,9 +197,11 @@ extension JSONPathParser {
         {
             return try nested("." + text.dropFirst().dropLast())
         }
+        // Upstream reads `[]` as the first item.
+        if text.isEmpty { return [.index(0)] }
         let bounds = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         guard bounds.count <= 3, bounds.allSatisfy({ $0.isEmpty || Int32($0) != nil }),
-            !text.contains("+"), !text.isEmpty
+            !text.contains("+")
         else { throw JSONPathError("invalid array index \(text)") }
         let numbers = bounds.map { Int32($0).map { Int($0) } }
         if numbers.count == 1, let index = numbers[0] { return [.index(index)] }

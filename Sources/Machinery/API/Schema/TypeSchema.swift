@@ -155,4 +155,13 @@ package indirect enum FieldType: Hashable, Sendable {
     case array(FieldType)
     /// An object whose members all have this type.
     case map(FieldType)
+
+    /// The named type of the field, or of its items.
+    package var objectName: String? {
+        switch self {
+        case .object(let name): name
+        case .array(let inner), .map(let inner): inner.objectName
+        default: nil
+        }
+    }
 }

@@ -1,0 +1,61 @@
+import Encoding
+
+/// The size of a terminal, in characters.
+package struct ScreenSize: Equatable, Sendable {
+    package var columns: Int
+    package var rows: Int
+
+    package init(columns: Int = 80, rows: Int = 24) { (self.columns, self.rows) = (columns, rows) }
+}
+
+/// The screen contents that a program wants drawn.
+package struct Picture {
+    /// From the top; each at most as wide as the screen.
+    package var rows: [String]
+    /// Those shown with dark and light exchanged.
+    package var marked: Set<Int>
+    package var cursor: (row: Int, column: Int)?
+
+    package init(rows: [String], marked: Set<Int> = [], cursor: (row: Int, column: Int)? = nil) {
+        (self.rows, self.marked, self.cursor) = (rows, marked, cursor)
+    }
+}
+
+extension Character {
+    /// What an editor shows for it in `column`: a tab as blanks, a control character as `^M`.
+    package func shown(at column: Int, tabStop: Int = 8) -> String {
+        if self == "\t" { return String(repeating: " ", count: tabStop - column % tabStop) }
+        guard let code = unicodeScalars.first?.value, columns == 0 || (0x80..<0xa0).contains(code)
+        else { return String(self) }
+        return code < 128 ? "^\(Unicode.Scalar(UInt8(code) ^ 64))" : "<\(String(code, radix: 16))>"
+    }
+}
+
+extension Sequence<Character> {
+    /// The line as an editor shows it.
+    package func shown(tabStop: Int = 8) -> String {
+        var (text, column) = ("", 0)
+        for character in self {
+            let piece = character.shown(at: column, tabStop: tabStop)
+            text += piece
+            column += piece.width
+        }
+        return text
+    }
+}
+
+extension String {
+    /// How many columns of a screen it takes.
+    var width: Int { reduce(0) { $0 + $1.columns } }
+
+    /// Cut to `columns` of a screen, and filled up with blanks if `isFilled`.
+    package func fitted(to columns: Int, isFilled: Bool = false) -> String {
+        var (text, used) = ("", 0)
+        for character in self {
+            if used + character.columns > columns { break }
+            text.append(character)
+            used += character.columns
+        }
+        return isFilled ? text + String(repeating: " ", count: Swift.max(0, columns - used)) : text
+    }
+}

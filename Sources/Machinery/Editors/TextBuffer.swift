@@ -1,0 +1,126 @@
+/// A place in a text: the line from 0, and how many characters stand before it there.
+package struct Position: Comparable, Sendable {
+    package var row: Int
+    package var column: Int
+
+    package init(_ row: Int, _ column: Int) { (self.row, self.column) = (row, column) }
+
+    package static func < (left: Position, right: Position) -> Bool {
+        (left.row, left.column) < (right.row, right.column)
+    }
+}
+
+/// A text being edited: its lines, the cursor, and the earlier states for undo.
+///
+/// It always has a line. A file whose lines all end as on Windows keeps that.
+package struct TextBuffer {
+    package typealias Line = [Character]
+
+    private struct State {
+        var lines: [Line]
+        /// The one empty line stands for a file without any.
+        var isEmpty: Bool
+        var version = 0
+        var cursor = Position(0, 0)
+    }
+
+    private static let undoLevels = 1000
+
+    private var state: State
+    private var (earlier, later) = ([State](), [State]())
+    private var (lastVersion, savedVersion) = (0, 0)
+    /// Whether the next change belongs to the same step of undo as the last.
+    private var isInStep = false
+    package var cursor = Position(0, 0)
+    package var isFromWindows: Bool
+    /// Whether saving would change bytes that are not UTF-8.
+    package let isLossy: Bool
+
+    package init(_ contents: [UInt8]) {
+        var parts = contents.split(separator: 10, omittingEmptySubsequences: false)
+        let isFromWindows = parts.count > 1 && parts.dropLast().allSatisfy { $0.last == 13 }
+        if parts.count > 1, parts.last?.isEmpty == true { parts.removeLast() }
+        state = State(
+            lines: parts.map {
+                Array(
+                    String(
+                        decoding: $0.dropLast(isFromWindows && $0.last == 13 ? 1 : 0), as: UTF8.self
+                    ))
+            }, isEmpty: contents.isEmpty)
+        (self.isFromWindows, isLossy) = (
+            isFromWindows, String(validating: contents, as: UTF8.self) == nil
+        )
+    }
+
+    package var lines: [Line] { state.lines }
+    /// The cursor's line.
+    package var line: Line { state.lines[cursor.row] }
+    package var isModified: Bool { state.version != savedVersion }
+    var isEmpty: Bool { state.isEmpty }
+    /// Changes with every change of the text.
+    var version: Int { state.version }
+
+    /// The text as a file holds it; the last line gets its newline, as manifests want it.
+    package var contents: [UInt8] {
+        state.isEmpty ? [] : lines.flatMap { String($0).utf8 + (isFromWindows ? [13, 10] : [10]) }
+    }
+
+    package mutating func saved() { savedVersion = state.version }
+
+    // MARK: - Changing
+
+    /// Lets the next change begin a new step of undo.
+    package mutating func endStep() { isInStep = false }
+
+    package mutating func replace(rows: Range<Int>, with new: [Line]) {
+        if !exchange(&isInStep, with: true) {
+            state.cursor = cursor
+            earlier = earlier.suffix(Self.undoLevels) + [state]
+            later = []
+        }
+        state.lines.replaceSubrange(rows, with: new)
+        lastVersion += 1
+        (state.isEmpty, state.version) = (state.lines.isEmpty, lastVersion)
+        if state.isEmpty { state.lines = [[]] }
+        cursor.row = min(cursor.row, lines.count - 1)
+    }
+
+    /// The lines of the text from `start` up to `end`.
+    package func text(from start: Position, to end: Position) -> [Line] {
+        (start.row...end.row).map {
+            Array(
+                lines[$0].prefix($0 == end.row ? end.column : .max).dropFirst(
+                    $0 == start.row ? start.column : 0))
+        }
+    }
+
+    /// Puts `new`, which has at least one line, in the place of that text; returns where it ends.
+    @discardableResult
+    package mutating func replace(from start: Position, to end: Position, with new: [Line])
+        -> Position
+    {
+        let (joined, last) = splicing(from: start, to: end, with: new)
+        replace(rows: start.row..<end.row + 1, with: joined)
+        return last
+    }
+
+    /// The whole lines that such a change gives, and where the new text ends.
+    func splicing(from start: Position, to end: Position, with new: [Line]) -> ([Line], Position) {
+        var joined = new
+        joined[0] = lines[start.row].prefix(start.column) + joined[0]
+        let last = Position(start.row + joined.count - 1, joined[joined.count - 1].count)
+        joined[joined.count - 1] += lines[end.row].dropFirst(end.column)
+        return (joined, last)
+    }
+
+    /// Takes a step back, or forward again; false if there is none. The cursor goes to where it began.
+    package mutating func undo(isForward: Bool = false) -> Bool {
+        guard let other = isForward ? later.popLast() : earlier.popLast() else { return false }
+        state.cursor = other.cursor
+        if isForward { earlier.append(state) } else { later.append(state) }
+        (state, isInStep) = (other, false)
+        cursor.row = min(other.cursor.row, lines.count - 1)
+        cursor.column = min(other.cursor.column, line.count)
+        return true
+    }
+}

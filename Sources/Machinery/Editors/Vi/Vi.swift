@@ -1,0 +1,306 @@
+/// The editor vi, as Vim has it: takes keys, and says what the screen shows.
+///
+/// ```
+///   insert ◀─ i a o c ─ normal ─ v V Ctrl-V ─▶ visual
+///       └────── Esc ────▶ │ ▲
+///                 : / ?   ▼ │ Enter
+///                     command line
+/// ```
+/// In normal and visual mode keys are collected until they make a whole command. `.` and macros type keys again.
+///
+/// Differs: `vi` is Vim without plugins: no colours, no indentation by file type, one file and one window. What it
+/// lacks is refused by name in its last line.
+package final class Vi {
+    /// The files that `:w`, `:r` and `:e!` reach. A failure is a sentence for the last line.
+    package struct Files {
+        let read: (_ name: String) -> [UInt8]?
+        let write: (_ name: String, _ contents: [UInt8]) -> String?
+
+        package init(
+            read: @escaping (String) -> [UInt8]?, write: @escaping (String, [UInt8]) -> String?
+        ) { (self.read, self.write) = (read, write) }
+    }
+
+    enum Shape { case characters, lines, block }
+
+    enum Mode {
+        case normal
+        case visual(Shape)
+        case insert
+        /// The typed line, with its `:`.
+        case commandLine(String)
+    }
+
+    struct Register {
+        var lines: [TextBuffer.Line]
+        var shape: Shape
+    }
+
+    /// Why a command stops.
+    enum Failure: Error {
+        /// It needs more keys.
+        case incomplete
+        /// It cannot be done here; Vim beeps.
+        case impossible
+        case error(String)
+
+        static func unsupported(_ what: String) -> Failure {
+            .error("\(what) is not supported by Kubarium")
+        }
+    }
+
+    /// What `.` does again.
+    struct Change {
+        var count: Int?
+        var register: Character?
+        var keys: [Key]
+        /// How much was selected: further lines, and columns.
+        var selection: (shape: Shape, rows: Int, columns: Int)?
+    }
+
+    /// Bounds on what keys may do, since macros can call themselves.
+    static let (keysMax, linesMax, lineLengthMax) = (2_000_000, 200_000, 1 << 20)
+
+    var name: String
+    let files: Files
+    var buffer: TextBuffer
+    var mode = Mode.normal
+    var settings = ViSettings()
+    var pending: [Key] = []
+    /// The other end of the selection.
+    var anchor = Position(0, 0)
+    var lastSelection: (shape: Shape, anchor: Position, cursor: Position)?
+    /// The screen column that `j` and `k` aim at; `Int.max` after `$`.
+    var wantedColumn: Int?
+    var registers: [Character: Register] = [:]
+    var marks: [Character: Position] = [:]
+    /// The rows that `:g` has still to visit.
+    var globalRows: [Int]?
+    var lastChange: Change?
+    var lastSearch: (pattern: String, isForward: Bool)?
+    var lastSubstitution: (pattern: String, replacement: String)?
+    var lastFind: (key: Character, target: Character)?
+    var insertion = Insertion()
+    var macros: [Character: [Key]] = [:]
+    var recording: (name: Character, keys: [Key])?
+    var history: [String] = []
+    var showsMatches = true
+    var isReadOnly: Bool
+    var (top, size) = (0, ScreenSize())
+    var (replayDepth, keysLeft) = (0, Vi.keysMax)
+    /// What the last line says.
+    package var message = ""
+    /// Whether that is an error.
+    package internal(set) var hasFailed = false
+    /// Set once the editor has been left.
+    package internal(set) var exitCode: Int32?
+
+    /// `contents` is nil for a new file.
+    package init(_ name: String, contents: [UInt8]?, files: Files) {
+        (self.name, self.files, buffer) = (name, files, TextBuffer(contents ?? []))
+        isReadOnly = buffer.isLossy
+        message = contents.map { summary(name, $0) } ?? "\"\(name)\" [New]"
+        cursor = firstNonBlank(0)
+    }
+
+    func summary(_ name: String, _ contents: [UInt8]) -> String {
+        "\"\(name)\" " + (buffer.isFromWindows ? "[dos] " : "")
+            + (buffer.isLossy ? "[not UTF-8] [readonly] " : "")
+            + "\(contents.count { $0 == 10 })L, \(contents.count)B"
+    }
+
+    var cursor: Position {
+        get { buffer.cursor }
+        set { buffer.cursor = newValue }
+    }
+    var lines: [TextBuffer.Line] { buffer.lines }
+    var line: TextBuffer.Line { buffer.line }
+    var lastRow: Int { lines.count - 1 }
+
+    /// Takes a key; false once the editor has been left.
+    @discardableResult
+    package func press(_ key: Key) -> Bool {
+        recording?.keys.append(key)
+        reporting { () throws(Failure) in try take(key) }
+        return exitCode == nil
+    }
+
+    /// Runs a line of `~/.vimrc`, or one that `-c` or `+` gives.
+    package func run(command: String) {
+        let kept = message
+        reporting { () throws(Failure) in try execute(command) }
+        if message.isEmpty { message = kept }
+    }
+
+    private func reporting(_ body: () throws(Failure) -> Void) {
+        (hasFailed, keysLeft) = (false, Self.keysMax)
+        if case .normal = mode, pending.isEmpty { message = "" }
+        do { try body() } catch {
+            if case .error(let text) = error { (message, hasFailed) = (text, true) }
+        }
+        if case .insert = mode { return }
+        buffer.endStep()
+        settle()
+    }
+
+    func take(_ key: Key) throws(Failure) {
+        keysLeft -= 1
+        guard keysLeft > 0, replayDepth < 100 else { throw .error("E169: Command too recursive") }
+        let isNormal = if case .normal = mode { true } else { false }
+        switch (key, mode) {
+        case (.paste(let lines), .commandLine): return try replay(lines[0].map(Key.character))
+        case (.paste, .normal), (.paste, .visual):
+            return try replay(
+                pending.isEmpty ? [.character(isNormal ? "i" : "c"), key, .escape] : [])
+        default: break
+        }
+        switch mode {
+        case .insert: return try insert(key)
+        case .commandLine(let typed): return try type(key, after: typed)
+        case .normal, .visual: pending.append(key)
+        }
+        var keys = KeyQueue(exchange(&pending, with: []))
+        do { try command(&keys) } catch .incomplete { return pending = keys.all }
+        if case .insert = mode { return }
+        settle()
+    }
+
+    /// Types `keys` as one step of undo, up to the first that fails.
+    func replay(_ keys: [Key]) throws(Failure) {
+        replayDepth += 1
+        defer { replayDepth -= 1 }
+        for key in keys where exitCode == nil { try take(key) }
+    }
+
+    /// Puts the cursor on a character; only a selection may take in the line's end.
+    func settle() {
+        cursor.row = max(0, min(cursor.row, lastRow))
+        anchor.row = min(anchor.row, lastRow)
+        let mayPass = if case .visual = mode { true } else { false }
+        cursor.column = max(0, min(cursor.column, line.count - (mayPass ? 0 : 1)))
+    }
+
+    /// Changes whole lines; marks move with theirs.
+    func replace(rows: Range<Int>, with new: [TextBuffer.Line]) throws(Failure) {
+        guard lines.count + new.count - rows.count <= max(Self.linesMax, lines.count),
+            new.allSatisfy({ $0.count <= Self.lineLengthMax })
+        else { throw .unsupported("a text of this size") }
+        keysLeft -= new.reduce(0) { $0 + $1.count } / 256
+        buffer.replace(rows: rows, with: new)
+        guard new.count != rows.count else { return }
+        func moved(_ row: Int) -> Int? {
+            row >= rows.upperBound
+                ? row + new.count - rows.count : row < rows.lowerBound + new.count ? row : nil
+        }
+        marks = marks.compactMapValues { mark in moved(mark.row).map { Position($0, mark.column) } }
+        globalRows = globalRows?.compactMap(moved)
+    }
+
+    /// Changes the text from `start` up to `end`; returns where the new text ends.
+    @discardableResult
+    func replace(from start: Position, to end: Position, with new: [TextBuffer.Line])
+        throws(Failure) -> Position
+    {
+        let (joined, last) = buffer.splicing(from: start, to: end, with: new)
+        try replace(rows: start.row..<end.row + 1, with: joined)
+        return last
+    }
+
+    // MARK: - Columns
+
+    func firstNonBlank(_ row: Int) -> Position {
+        Position(row, min(lines[row].indent.count, max(0, lines[row].count - 1)))
+    }
+
+    func width(_ text: some Sequence<Character>) -> Int {
+        text.shown(tabStop: settings.tabStop).width
+    }
+
+    /// The screen column in which the character at `position` begins.
+    func screenColumn(_ position: Position) -> Int {
+        width(lines[position.row].prefix(position.column))
+    }
+
+    /// The character of `row` that covers a screen column; the line's length if it is too short.
+    func position(_ row: Int, atScreenColumn wanted: Int) -> Position {
+        var used = 0
+        let index = lines[row].firstIndex {
+            used += $0.shown(at: used, tabStop: settings.tabStop).width
+            return used > wanted
+        }
+        return Position(row, index ?? lines[row].count)
+    }
+
+    /// Blanks from one screen column to another, with tabs unless `expandtab` is set.
+    func blanks(from start: Int = 0, to end: Int) -> TextBuffer.Line {
+        let end = max(start, min(end, Self.lineLengthMax))
+        let tabs = settings.expandsTabs ? 0 : end / settings.tabStop - start / settings.tabStop
+        return Array(repeating: "\t", count: tabs)
+            + Array(repeating: " ", count: tabs == 0 ? end - start : end % settings.tabStop)
+    }
+}
+
+/// The keys of one command, read from the front.
+struct KeyQueue {
+    let all: [Key]
+    private(set) var position = 0
+
+    init(_ keys: [Key]) { all = keys }
+
+    var peek: Key? { position < all.count ? all[position] : nil }
+
+    mutating func next() throws(Vi.Failure) -> Key {
+        guard let key = peek else { throw .incomplete }
+        position += 1
+        return key
+    }
+
+    /// The character that `f`, `r` or `m` takes; Esc gives up.
+    mutating func character() throws(Vi.Failure) -> Character {
+        let key = try next()
+        guard let character = key == .tab ? "\t" : key == .enter ? "\n" : key.character else {
+            throw .impossible
+        }
+        return character
+    }
+
+    mutating func count() -> Int? {
+        var count: Int?
+        while let digit = peek?.character, digit.isASCII, let value = digit.wholeNumberValue,
+            value > 0 || count != nil
+        {
+            (count, position) = (min((count ?? 0) * 10 + value, Vi.linesMax), position + 1)
+        }
+        return count
+    }
+
+    /// The next key by its name in Vim's manual, with the key after `g`, `z` or `Z`.
+    mutating func name() throws(Vi.Failure) -> String {
+        switch try next() {
+        case .character(let key):
+            return "gzZ".contains(key) ? "\(key)\(try character())" : String(key)
+        case .control(let letter): return "Ctrl-\(letter.uppercased())"
+        case .enter: return "+"
+        case .tab: return "Ctrl-I"
+        case .backspace: return "Backspace"
+        case .delete: return "x"
+        case .escape, .paste: return "Esc"
+        case .up: return "k"
+        case .down: return "j"
+        case .left: return "h"
+        case .right: return "l"
+        case .home: return "0"
+        case .end: return "$"
+        case .pageUp: return "Ctrl-B"
+        case .pageDown: return "Ctrl-F"
+        }
+    }
+}
+
+extension Character {
+    var isBlank: Bool { self == " " || self == "\t" }
+}
+
+extension [Character] {
+    var indent: ArraySlice<Character> { prefix(while: \.isBlank) }
+}
