@@ -1,4 +1,3 @@
-import API
 import Foundation
 import JQ
 import Simulation
@@ -6,10 +5,13 @@ import Testing
 
 @Suite("jq")
 struct JQTests {
-    private func run(_ source: String, _ input: Value) throws -> Value {
-        var outputs: [Value] = []
-        try JQFilter(source).run(input) { outputs.append($0) }
-        return .array(outputs)
+    private func run(_ source: String, _ input: String) throws -> JQValue {
+        var outputs: [JQValue] = []
+        let context = JQContext(now: CivilTime(secondsSinceEpoch: 0)) { time, _ in time.rfc3339 }
+        try JQFilter(source).run(JSONReader.value(of: input), in: context) { value, _ in
+            outputs.append(value)
+        }
+        return JQValue(outputs)
     }
 
     @Test("outputs and failures are those of the real jq")
@@ -19,10 +21,10 @@ struct JQTests {
         let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map(
             String.init)
         for index in stride(from: 2, to: lines.count, by: 2) {
-            let output = (try? run(lines[index], JSONParser.parse(lines[1]))) ?? "error"
+            let output = (try? run(lines[index], lines[1])) ?? .string("error")
             #expect(
-                try output == JSONParser.parse(lines[index + 1]),
-                "\(lines[index]) gave \(JSONWriter.text(output))")
+                try output == JSONReader.value(of: lines[index + 1]),
+                "\(lines[index]) gave \(output.json)")
         }
     }
 
@@ -34,5 +36,5 @@ struct JQTests {
             String(repeating: "(", count: 9999),
             String(repeating: "1+", count: 9999) + "1",
         ])
-    func bounded(source: String) { #expect(throws: (any Error).self) { try run(source, .null) } }
+    func bounded(source: String) { #expect(throws: (any Error).self) { try run(source, "null") } }
 }

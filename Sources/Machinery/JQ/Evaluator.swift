@@ -2,21 +2,24 @@ import API
 
 /// A value on its way through a filter. Inside `path(f)` it knows where in the input it lies.
 struct Item {
-    var value: Value
-    var path: [Value]?
+    var value: JQValue
+    var path: [JQValue]?
 
-    init(_ value: Value, path: [Value]? = nil) { (self.value, self.path) = (value, path) }
+    init(_ value: JQValue, path: [JQValue]? = nil) { (self.value, self.path) = (value, path) }
 
-    func child(_ key: Value, _ value: Value) -> Item { Item(value, path: path.map { $0 + [key] }) }
+    func child(_ key: JQValue, _ value: JQValue) -> Item {
+        Item(value, path: path.map { $0 + [key] })
+    }
 }
 
 /// One name that a filter can see, and the scope around it.
 final class Scope {
     enum Meaning {
-        case value(Value)
+        case value(JQValue)
         case function(Definition)
         /// An argument runs in the scope of the call.
         case argument(Filter, Scope?)
+        case label(Evaluator.Stop)
     }
 
     let name: String
@@ -37,82 +40,131 @@ final class Evaluator {
     typealias Emit = (Item) throws -> Void
 
     /// Ends a generator early; only the call that made it catches it.
-    private final class Stop: Error {}
+    final class Stop: Error {}
+
+    /// The error of a later filter, on its way through the `try` that `stop` stands for.
+    private struct Passing: Error {
+        let stop: Stop
+        let error: JQError
+    }
+
+    static let deepestValue = 256
 
     var budget = WorkBudget()
-    private let globals: [String: Value]
+    let context: JQContext
+    let dialect: JQFilter.Dialect
 
-    init(globals: [String: Value]) { self.globals = globals }
-
-    static func knows(_ signature: String) -> Bool {
-        ["path/1", "limit/2", "range/3", "contains/1"].contains(signature)
-            || Builtins.all[signature] != nil
-            || Prelude.definitions[signature] != nil
+    init(_ context: JQContext, _ dialect: JQFilter.Dialect) {
+        (self.context, self.dialect) = (context, dialect)
     }
 
     func run(_ filter: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws {
         try budget.enter()
         defer { budget.leave() }
-        func values(_ filter: Filter) throws -> [Value] {
-            try all(filter, Item(input.value), scope).map(\.value)
-        }
         switch filter {
         case .identity: try emit(input)
         case .literal(let value): try emit(Item(value))
-        case .variable(let name): try emit(Item(variable(name, scope)))
-        case .index(let subject, let keys):
-            for key in try values(keys) {
+        case .variable(let name):
+            if case .value(let value) = scope?.find(name)?.meaning { return try emit(Item(value)) }
+            try emit(Item(context.variables[name] ?? .null))
+        case .index(let subject, let keys, let isOptional):
+            try each(keys, input, scope) { key in
                 try run(subject, input, scope) {
-                    try emit($0.child(key, budget.element(key, of: $0.value)))
+                    if let child = try child(key, of: $0, isOptional) { try emit(child) }
                 }
             }
-        case .iterate(let subject):
-            try run(subject, input, scope) { item in
-                try budget.charge(items: item.value.array?.count ?? item.value.object?.count ?? 0)
-                for (key, value) in try item.value.entries() { try emit(item.child(key, value)) }
+        case .iterate(let subject, let isOptional):
+            try run(subject, input, scope) {
+                for child in try children(of: $0, isOptional) { try emit(child) }
             }
         case .pipe(let left, let right):
             try run(left, input, scope) { try run(right, $0, scope, emit) }
         case .comma(let parts): for part in parts { try run(part, input, scope, emit) }
-        case .binary(let sign, let left, let right):
-            for item in try binary(sign, left, right, input, scope) { try emit(item) }
-        case .array(let inner): try emit(built(.array(values(inner))))
-        case .object(let members):
-            for row in try combinations(members.flatMap { [$0.key, $0.value] }.map(values)) {
-                var object: Value = [:]
-                for index in members.indices {
-                    try object.set([row[2 * index]], to: row[2 * index + 1], &budget)
-                }
-                try emit(built(object))
-            }
         case .choice(let condition, let yes, let no):
-            for value in try values(condition) {
+            try each(condition, input, scope) { value in
                 try run(value.isTruthy ? yes : no, input, scope, emit)
-            }
-        case .attempt(let body, let handler):
-            for item in try attempt(body, handler, input, scope) { try emit(item) }
-        case .bind(let source, let name, let body):
-            for value in try values(source) {
-                try run(body, input, Scope(name, .value(value), in: scope), emit)
-            }
-        case .fold(let source, let name, let start, let update, let extract):
-            for var state in try all(start, input, scope) {
-                for value in try values(source) {
-                    let inner = Scope(name, .value(value), in: scope)
-                    state = try all(update, state, inner).last ?? Item(.null)
-                    if let extract { try run(extract, state, inner, emit) }
-                }
-                if extract == nil { try emit(state) }
             }
         case .define(let definition, let rest):
             try run(
                 rest, input, Scope(definition.signature, .function(definition), in: scope), emit)
-        case .call(let name, let arguments):
-            try call("\(name)/\(arguments.count)", arguments, input, scope, emit)
+        case .call(let signature, let arguments): try call(signature, arguments, input, scope, emit)
+        default: try runCompound(filter, input, scope, emit)
         }
     }
 
-    private func all(_ filter: Filter, _ input: Item, _ scope: Scope?) throws -> [Item] {
+    /// Apart from `run`, whose frame stays small so.
+    private func runCompound(_ filter: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws
+    {
+        switch filter {
+        case .binary(let sign, let left, let right):
+            try each(right, input, scope) { second in
+                try run(left, Item(input.value), scope) {
+                    try emit(Item(combine($0.value, sign, second)))
+                }
+            }
+        case .alternative(let left, let right):
+            let found = try all(left, input, scope).filter(\.value.isTruthy)
+            if found.isEmpty { try run(right, input, scope, emit) }
+            for item in found { try emit(item) }
+        case .update(let places, let change):
+            try emit(
+                update(places, input, scope) {
+                    try first(change, Item($0), scope) ?? (dialect == .yq ? $0 : nil)
+                })
+        case .assign(let places, let sign, let source):
+            try run(source, Item(input.value), scope) { new in
+                try emit(
+                    update(places, input, scope) { old in
+                        try sign.map { try combine(old, $0, new.value) } ?? new.value
+                    })
+            }
+        case .array(let inner): try emit(Item(built(JQValue(values(inner, input, scope)))))
+        case .object(let members):
+            for row in try combinations(
+                members.flatMap { [$0.key, $0.value] }.map { try values($0, input, scope) })
+            {
+                let pairs = try members.indices.map {
+                    (
+                        try row[2 * $0].asText("Cannot use \(row[2 * $0].described) as object key"),
+                        row[2 * $0 + 1]
+                    )
+                }
+                try emit(Item(built(JQValue(JQValue.Members(pairs)))))
+            }
+        case .attempt(let body, let handler):
+            if let error = try attempt(body, input, scope, emit) {
+                try run(handler, Item(error.value), scope, emit)
+            }
+        case .bind(let source, let patterns, let body):
+            try run(source, Item(input.value), scope) {
+                try bind($0.value, patterns, body, input, scope, emit)
+            }
+        case .fold(let source, let pattern, let start, let update, let extract):
+            for var state in try all(start, input, scope) {
+                try run(source, Item(input.value), scope) {
+                    for inner in try scopes(pattern, $0.value, input, scope) {
+                        let states = try all(update, state, inner)
+                        for next in states {
+                            if let extract { try run(extract, next, inner, emit) }
+                        }
+                        state = states.last ?? Item(.null)
+                    }
+                }
+                if extract == nil { try emit(state) }
+            }
+        case .label(let name, let body):
+            try stopping { try run(body, input, Scope(name, .label($0), in: scope), emit) }
+        case .leave(let name): if case .label(let stop) = scope?.find(name)?.meaning { throw stop }
+        default: break
+        }
+    }
+
+    func stopping(_ body: (Stop) throws -> Void) throws {
+        let stop = Stop()
+        do { try body(stop) } catch let caught as Stop where caught === stop {}
+    }
+
+    func all(_ filter: Filter, _ input: Item, _ scope: Scope?) throws -> [Item] {
         var items: [Item] = []
         try run(filter, input, scope) {
             try budget.charge(bytes: 256)
@@ -121,76 +173,151 @@ final class Evaluator {
         return items
     }
 
-    private func built(_ value: Value) throws -> Item { Item(try budget.charged(value)) }
+    /// Runs `body` for the outputs that come before an error, too. Unlike `run`, it lets a recursive
+    /// `body` begin only when `filter` has left the stack.
+    private func each(
+        _ filter: Filter, _ input: Item, _ scope: Scope?, _ body: (JQValue) throws -> Void
+    ) throws {
+        var found: [JQValue] = []
+        let outcome = Result {
+            try run(filter, Item(input.value), scope) {
+                try budget.charge(bytes: 256)
+                found.append($0.value)
+            }
+        }
+        for value in found { try body(value) }
+        try outcome.get()
+    }
 
-    private func combinations(_ choices: [[Value]]) throws -> [[Value]] {
+    func values(_ filter: Filter, _ input: Item, _ scope: Scope?) throws -> [JQValue] {
+        try all(filter, Item(input.value), scope).map(\.value)
+    }
+
+    private func first(_ filter: Filter, _ input: Item, _ scope: Scope?) throws -> JQValue? {
+        var found: JQValue?
+        try stopping { stop in
+            try run(filter, input, scope) {
+                found = $0.value
+                throw stop
+            }
+        }
+        return found
+    }
+
+    /// Counts a value that the program has made.
+    func built(_ value: JQValue) throws -> JQValue {
+        guard value.size.bytes <= WorkBudget.valueBytes, value.size.depth <= Self.deepestValue
+        else {
+            throw JQStop.unsupported(
+                "a value above \(WorkBudget.valueBytes >> 20) MB or deeper than \(Self.deepestValue)"
+            )
+        }
+        try budget.charge(
+            bytes: value.text?.utf8.count ?? 32
+                * (value.items?.count ?? value.members?.names.count ?? 0))
+        return value
+    }
+
+    /// Counts that each piece of `left` is compared with each piece of `right`.
+    func chargePairs(_ left: JQValue, _ right: JQValue) throws {
+        let pieces = [left, right].map {
+            $0.text == nil ? $0.size.bytes / 16 : $0.size.bytes / 64 + 1
+        }
+        for _ in 0..<pieces[1] { try budget.charge(bytes: 16, times: pieces[0]) }
+    }
+
+    func combinations(_ choices: [[JQValue]]) throws -> [[JQValue]] {
         try choices.reduce([[]]) { rows, values in
             try budget.charge(bytes: 32 * choices.count * rows.count, times: values.count)
             return rows.flatMap { row in values.map { row + [$0] } }
         }
     }
 
-    private func variable(_ name: String, _ scope: Scope?) throws -> Value {
-        if case .value(let value) = scope?.find(name)?.meaning { return value }
-        guard let value = globals[name] else { throw JQError("$\(name) is not defined") }
-        return value
-    }
-
-    /// The outputs are collected first, so that errors of later filters are not caught.
-    private func attempt(_ body: Filter, _ handler: Filter, _ input: Item, _ scope: Scope?) throws
-        -> [Item]
-    {
-        var items: [Item] = []
+    private func child(_ key: JQValue, of item: Item, _ isOptional: Bool) throws -> Item? {
+        var key = key
+        if dialect == .yq {
+            guard
+                item.value.isNull || item.value.items != nil || item.value.members != nil
+                    || key.members != nil
+            else { return nil }
+            if item.value.items != nil, let number = key.text.flatMap(JQValue.init(literal:)) {
+                key = number
+            }
+            if item.value.members != nil { key = .string(key.plain) }
+        }
+        if key.items != nil { try chargePairs(item.value, key) }
         do {
-            try run(body, input, scope) {
-                try budget.charge(bytes: 256)
-                items.append($0)
-            }
-        } catch let error as JQError { items += try all(handler, Item(error.value), scope) }
-        return items
+            return item.child(
+                key,
+                try key.members == nil ? item.value.element(key) : built(item.value.element(key)))
+        } catch is JQError where isOptional { return nil }
     }
 
-    private func binary(
-        _ sign: String, _ left: Filter, _ right: Filter, _ input: Item, _ scope: Scope?
-    ) throws -> [Item] {
-        let truth = Filter.choice(right, .literal(true), .literal(false))
-        switch sign {
-        case "and": return try all(.choice(left, truth, .literal(false)), input, scope)
-        case "or": return try all(.choice(left, .literal(true), truth), input, scope)
-        case "//":
-            let found = try attempt(left, .empty, input, scope).filter(\.value.isTruthy)
-            return found.isEmpty ? try all(right, input, scope) : found
-        case "|=": return [try update(left, with: right, input, scope)]
-        case "=", "+=", "-=", "*=", "/=", "//=":
-            return try all(right, input, scope).map {
-                try update(
-                    left,
-                    with: sign == "="
-                        ? .literal($0.value)
-                        : .binary(String(sign.dropLast()), .identity, .literal($0.value)), input,
-                    scope)
-            }
-        default:
-            return try combinations([right, left].map { try all($0, input, scope).map(\.value) })
-                .map { try combine($0[1], sign, $0[0]) }
+    func children(of item: Item, _ isOptional: Bool) throws -> [Item] {
+        if isOptional || dialect == .yq, item.value.items == nil, item.value.members == nil {
+            return []
         }
+        return try built(item.value).entries().map { item.child($0, $1) }
     }
 
-    private func combine(_ left: Value, _ sign: String, _ right: Value) throws -> Item {
-        // Comparing or subtracting may read both sides whole, however small the result is.
-        if sign != "+", left.jqType == right.jqType { _ = try (built(left), built(right)) }
-        if sign == "/", let text = left.string, let separator = right.string {
-            try budget.charge(items: text.utf8.count * separator.utf8.count / 16)
+    private func combine(_ left: JQValue, _ sign: Operator, _ right: JQValue) throws -> JQValue {
+        if dialect == .yq, let result = try left.combinedAsYQ(sign, right) {
+            return try built(result)
         }
-        if let names = left.object?.count, let others = right.object?.count,
-            sign == "+" || sign == "*"
-        {
-            try budget.charge(items: (names + others) * others / 4)
+        if sign == .subtract, left.items != nil { try chargePairs(left, right) }
+        if sign != .add, left.type == right.type {
+            try budget.charge(bytes: min(left.size.bytes, right.size.bytes))
         }
         return try built(left.combined(sign, right))
     }
 
-    private func paths(_ filter: Filter, _ input: Item, _ scope: Scope?) throws -> [[Value]] {
+    /// Runs `body` and returns its error. Those of the filters after it pass through.
+    private func attempt(_ body: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws
+        -> JQError?
+    {
+        let stop = Stop()
+        do {
+            try run(body, input, scope) {
+                do { try emit($0) } catch let error as JQError {
+                    throw Passing(stop: stop, error: error)
+                }
+            }
+        } catch let error as JQError { return error } catch let passing as Passing
+            where passing.stop === stop
+        { throw passing.error }
+        return nil
+    }
+
+    private func scopes(_ pattern: Pattern, _ value: JQValue, _ input: Item, _ outer: Scope?) throws
+        -> [Scope?]
+    {
+        try pattern.parts.reduce([pattern.name.map { Scope($0, .value(value), in: outer) } ?? outer]
+        ) { found, part in
+            try found.flatMap { scope in
+                try values(part.key, input, scope).flatMap {
+                    try scopes(part.pattern, value.element($0), input, scope)
+                }
+            }
+        }
+    }
+
+    private func bind(
+        _ value: JQValue, _ patterns: [Pattern], _ body: Filter, _ input: Item, _ scope: Scope?,
+        _ emit: Emit
+    ) throws {
+        let outer =
+            patterns.count == 1
+            ? scope : patterns.flatMap(\.names).reduce(scope) { Scope($1, .value(.null), in: $0) }
+        for pattern in patterns.dropLast()
+        where try attempt(.bind(.literal(value), [pattern], body), input, outer, emit) == nil {
+            return
+        }
+        for inner in try scopes(patterns[patterns.count - 1], value, input, outer) {
+            try run(body, input, inner, emit)
+        }
+    }
+
+    func paths(_ filter: Filter, _ input: Item, _ scope: Scope?) throws -> [[JQValue]] {
         try all(filter, Item(input.value, path: []), scope).map {
             guard let path = $0.path else {
                 throw JQError("Invalid path expression with result \($0.value.brief)")
@@ -199,30 +326,72 @@ final class Evaluator {
         }
     }
 
-    private func update(_ places: Filter, with change: Filter, _ input: Item, _ scope: Scope?)
-        throws -> Item
-    {
-        var (result, removed) = (input.value, [Value]())
-        for path in try paths(places, input, scope) {
-            let old = try path.reduce(result) { try budget.element($1, of: $0) }
-            if let new = try all(change, Item(old), scope).first {
-                try result.set(path[...], to: new.value, &budget)
+    /// The input with what `change` makes of each of `places`; nil removes the place.
+    func update(
+        _ places: Filter, _ input: Item, _ scope: Scope?, _ change: (JQValue) throws -> JQValue?
+    ) throws -> Item {
+        var removed: [JQValue] = []
+        var result = try updated(
+            input.value, paths(places, input, scope)[...], depth: 0, &removed, change)
+        // The later places go first, so that the earlier ones keep their positions.
+        var last: JQValue?
+        for path in removed.sorted(by: >) where exchange(&last, with: path) != path {
+            result = try built(result.setting((path.items ?? [])[...], to: nil))
+        }
+        return Item(try built(result), path: dialect == .yq ? input.path : nil)
+    }
+
+    /// Changes the places in their order, and copies a list only once for a run of its items.
+    private func updated(
+        _ value: JQValue, _ paths: ArraySlice<[JQValue]>, depth: Int, _ removed: inout [JQValue],
+        _ change: (JQValue) throws -> JQValue?
+    ) throws -> JQValue {
+        var (value, rest) = (value, paths)
+        while var path = rest.first {
+            var (items, members, count) = (value.items, value.members, rest.count)
+            while let key = rest.first?.dropFirst(depth).first {
+                let index = key.number.flatMap { Int(exactly: $0) } ?? -1
+                guard
+                    let old = key.text.flatMap({ members?[$0] })
+                        ?? (items?.indices.contains(index) == true ? items?[index] : nil)
+                else { break }
+                let run = rest.prefix { $0.dropFirst(depth).first == key }
+                rest.removeFirst(run.count)
+                let new = try updated(old, run, depth: depth + 1, &removed, change)
+                if let name = key.text { members?[name] = new } else { items?[index] = new }
+            }
+            guard rest.count == count else {
+                value = try built(
+                    items.map { JQValue($0) } ?? JQValue(members ?? JQValue.Members()))
+                continue
+            }
+            // The place is this value, is new, is a slice, or counts from the end.
+            rest.removeFirst()
+            var old = value
+            for index in path.indices.dropFirst(depth) {
+                if let number = path[index].number, number < 0, let count = old.items?.count,
+                    Double(count) >= -number
+                {
+                    path[index] = JQValue(count + number.whole)
+                }
+                old = try built(old).element(path[index])
+            }
+            if let new = try change(old) {
+                value = try value.setting(path.dropFirst(depth), to: new)
             } else {
-                removed.append(.array(path))
+                removed.append(JQValue(path))
             }
         }
-        // The later places go first, so that the earlier ones keep their positions.
-        for path in Set(removed).sorted(by: { $1.precedes($0) }) {
-            try result.set(path.asList()[...], to: nil, &budget)
-        }
-        return try built(result)
+        return value
     }
 
     private func call(
         _ signature: String, _ arguments: [Filter], _ input: Item, _ scope: Scope?, _ emit: Emit
     ) throws {
         let found = scope?.find(signature)
-        switch found?.meaning ?? Prelude.definitions[signature].map(Scope.Meaning.function) {
+        switch found?.meaning
+            ?? Prelude.definition(signature, in: dialect).map(Scope.Meaning.function)
+        {
         case .argument(let filter, let home): try run(filter, input, home, emit)
         case .function(let definition):
             let inner = zip(definition.parameters, arguments).reduce(found) {
@@ -230,48 +399,6 @@ final class Evaluator {
             }
             try run(definition.body, input, inner, emit)
         default: try callBuiltin(signature, arguments, input, scope, emit)
-        }
-    }
-
-    private func callBuiltin(
-        _ signature: String, _ arguments: [Filter], _ input: Item, _ scope: Scope?, _ emit: Emit
-    ) throws {
-        func rows() throws -> [[Value]] {
-            try combinations(arguments.map { try all($0, input, scope).map(\.value) })
-        }
-        switch signature {
-        case "path/1":
-            for path in try paths(arguments[0], input, scope) { try emit(Item(.array(path))) }
-        case "limit/2":
-            var (left, stop) = (try all(arguments[0], input, scope).first?.value.int ?? 0, Stop())
-            guard left > 0 else { return }
-            do {
-                try run(arguments[1], input, scope) {
-                    try emit($0)
-                    left -= 1
-                    if left == 0 { throw stop }
-                }
-            } catch let caught as Stop where caught === stop {}
-        case "contains/1":
-            for row in try rows() { try emit(Item(.bool(budget.contains(input.value, row[0])))) }
-        case "range/3":
-            for row in try rows() where row[2].real != 0 {
-                for number in try stride(
-                    from: row[0].asNumber(), to: row[1].asNumber(), by: row[2].asNumber())
-                { try run(.literal(Value(real: number)), input, nil, emit) }
-            }
-        default:
-            guard let builtin = Builtins.all[signature] else {
-                throw JQError("\(signature) is not defined")
-            }
-            for row in try rows() {
-                if Builtins.shallow.contains(signature) {
-                    try budget.charge(scanning: input.value)
-                } else {
-                    _ = try (built(input.value), row.map(built))
-                }
-                try emit(built(builtin(input.value, row)))
-            }
         }
     }
 }

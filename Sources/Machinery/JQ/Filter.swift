@@ -1,26 +1,51 @@
-package import API
+package import Simulation
 
 /// A parsed jq program, or a part of one.
 indirect enum Filter: Sendable {
     case identity
-    case literal(Value)
+    case literal(JQValue)
     case variable(String)
-    case index(Filter, Filter)
-    case iterate(Filter)
+    /// With `isOptional`, a failure of this one step gives no output: `.a?`.
+    case index(Filter, Filter, isOptional: Bool = false)
+    case iterate(Filter, isOptional: Bool = false)
     case pipe(Filter, Filter)
     case comma([Filter])
-    case binary(String, Filter, Filter)
+    case binary(Operator, Filter, Filter)
+    /// `//`.
+    case alternative(Filter, Filter)
+    /// `|=`.
+    case update(Filter, Filter)
+    /// `=`; with an operator `+=` and its like.
+    case assign(Filter, Operator?, Filter)
     case array(Filter)
     case object([(key: Filter, value: Filter)])
     case choice(Filter, Filter, Filter)
     case attempt(Filter, handler: Filter)
-    case bind(Filter, String, Filter)
+    /// The first of the patterns with which the body does not fail counts: `?//`.
+    case bind(Filter, [Pattern], Filter)
     /// `reduce`, or with `extract` `foreach`.
-    case fold(Filter, String, start: Filter, update: Filter, extract: Filter?)
+    case fold(Filter, Pattern, start: Filter, update: Filter, extract: Filter?)
+    case label(String, Filter)
+    case leave(label: String)
     case define(Definition, Filter)
     case call(String, [Filter])
 
     static let empty = Filter.comma([])
+}
+
+enum Operator: String, Sendable {
+    case add = "+", subtract = "-", multiply = "*", divide = "/", remainder = "%"
+    case equal = "==", unequal = "!=", less = "<", lessOrEqual = "<=", greater = ">",
+        greaterOrEqual = ">="
+    case otherwise = "//"
+}
+
+/// What follows `as`: a variable, and patterns for the parts of the value.
+struct Pattern: Sendable {
+    var name: String?
+    var parts: [(key: Filter, pattern: Pattern)] = []
+
+    var names: [String] { (name.map { [$0] } ?? []) + parts.flatMap(\.pattern.names) }
 }
 
 /// `def name(parameters): body;`.
@@ -35,37 +60,77 @@ struct Definition: Sendable {
 
 /// An error of a jq program, which `try` can catch.
 package struct JQError: Error, CustomStringConvertible {
-    let value: Value
+    package let value: JQValue
 
-    init(value: Value) { self.value = value }
+    init(value: JQValue) { self.value = value }
+
     init(_ text: String) { value = .string(text) }
 
-    package var description: String { value.jqText }
+    package var description: String { value.plain }
+}
+
+/// Ends a run whatever `try` says.
+package enum JQStop: Error {
+    /// `halt` and `halt_error`.
+    case halt(status: Int32, message: String)
+    /// A limit, or something that Kubarium lacks.
+    case refusal(String)
+
+    static func unsupported(_ what: String) -> JQStop {
+        .refusal("\(what) is not supported by Kubarium")
+    }
+}
+
+/// What a running filter can reach beside its input.
+package final class JQContext {
+    /// By name, without the `$`.
+    package var variables: [String: JQValue] = [:]
+    /// What `input` takes.
+    package var inputs: ArraySlice<JQValue> = []
+    package var fileName: String?
+    package var lineNumber = 0
+    /// What `debug` and `stderr` have written.
+    package var diagnostics = ""
+    let now: CivilTime
+    let strftime: (CivilTime, String) -> String
+
+    /// `now` is in the local time zone.
+    package init(now: CivilTime, strftime: @escaping (CivilTime, String) -> String) {
+        (self.now, self.strftime) = (now, strftime)
+    }
 }
 
 /// A jq program that is ready to run.
 ///
-/// Differs: `jq` has no modules, streaming, `input`, labels, destructuring or named groups, and few
-/// functions for mathematics and dates; a missing function is reported as not defined.
+/// Differs: `jq` refuses modules, streaming and a few rare mathematical functions by name.
 package struct JQFilter: Sendable {
-    private let filter: Filter
-
-    /// **Throws** `JQError` for an error of syntax, or a function that is not defined.
-    package init(_ source: String) throws {
-        var parser = FilterParser(source)
-        filter = try parser.program()
-        if let unknown = parser.called.first(where: {
-            !parser.defined.contains($0) && !Evaluator.knows($0)
-        }) {
-            throw JQError("\(unknown) is not defined")
-        }
+    package enum Dialect: Sendable {
+        case jq
+        /// Names may have dashes, a missing path is no error, `==` knows `*`, and the functions are yq's.
+        case yq
     }
 
-    /// Hands each output for `input` to `emit`. `variables` should have `ENV`, and `now` as `__now`.
-    package func run(_ input: Value, variables: [String: Value] = [:], emit: (Value) throws -> Void)
-        throws
-    {
-        let evaluator = Evaluator(globals: variables)
-        try evaluator.run(filter, Item(input), nil) { try emit(evaluator.budget.charged($0.value)) }
+    private let filter: Filter
+    private let dialect: Dialect
+    /// Whether it calls `input` or `inputs`.
+    package let takesInputs: Bool
+
+    /// `variables` are those that the context will have. **Throws** `JQError` for a mistake, `JQStop` for a refusal.
+    package init(_ source: String, variables: [String] = [], dialect: Dialect = .jq) throws {
+        var parser = FilterParser(source, dialect: dialect, variables: variables)
+        (filter, self.dialect) = (try parser.program(), dialect)
+        for signature in parser.called where !parser.defined.contains(signature) {
+            try Prelude.check(signature, in: dialect)
+        }
+        takesInputs = parser.called.contains { $0 == "input/0" || $0 == "inputs/0" }
+    }
+
+    /// Hands each output for `input` to `emit`; in yq's dialect with its place in the input, if it has one.
+    package func run(
+        _ input: JQValue, in context: JQContext, emit: (JQValue, _ path: [JQValue]?) throws -> Void
+    ) throws {
+        try Evaluator(context, dialect).run(
+            filter, Item(input, path: dialect == .yq ? [] : nil), nil
+        ) { try emit($0.value, $0.path) }
     }
 }

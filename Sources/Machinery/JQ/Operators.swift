@@ -2,145 +2,173 @@ import API
 import Encoding
 
 /// Indexing, assignment and arithmetic, with jq's errors.
-extension Value {
-    var isTruthy: Bool { !isNull && self != false }
-    var json: String { JSONWriter.text(self, escapesHTML: false) }
-    /// A string as it is, anything else as JSON.
-    var jqText: String { string ?? json }
-    var brief: String { json.count > 14 ? json.prefix(11) + "..." : json }
-    /// `string ("a")`.
-    var described: String { "\(jqType) (\(brief))" }
-
-    var jqType: String {
-        switch self {
-        case .null: "null"
-        case .bool: "boolean"
-        case .int, .double: "number"
-        case .string: "string"
-        case .array: "array"
-        case .object: "object"
-        }
+extension JQValue {
+    func asNumber(_ complaint: String? = nil) throws -> Double {
+        try required(number, complaint ?? "\(described) number required")
+    }
+    func asText(_ complaint: @autoclosure () -> String) throws -> String {
+        try required(text, complaint())
+    }
+    func asItems(_ complaint: @autoclosure () -> String) throws -> [JQValue] {
+        try required(items, complaint())
     }
 
-    func asNumber() throws -> Double { try required(real, "a number") }
-    func asText() throws -> String { try required(string, "a string") }
-    func asList() throws -> [Value] { try required(array, "an array") }
-
-    private func required<Wanted>(_ value: Wanted?, _ type: String) throws -> Wanted {
-        guard let value else { throw JQError("\(described) is not \(type)") }
+    private func required<Wanted>(_ value: Wanted?, _ complaint: @autoclosure () -> String) throws
+        -> Wanted
+    {
+        guard let value else { throw JQError(complaint()) }
         return value
     }
 
     /// The keys and values of an object, or the positions and items of an array.
-    func entries() throws -> [(key: Value, value: Value)] {
-        if let object { return object.map { (.string($0.name), $0.value) } }
-        guard let array else { throw JQError("Cannot iterate over \(described)") }
-        return array.enumerated().map { (Value(count: $0), $1) }
+    func entries() throws -> [(key: JQValue, value: JQValue)] {
+        try members?.pairs.map { (.string($0.name), $0.value) }
+            ?? asItems("Cannot iterate over \(described)").enumerated().map { (JQValue($0), $1) }
     }
 
     /// `.[key]`; the key of a slice is `{start, end}`.
-    func element(_ key: Value) throws -> Value {
+    func element(_ key: JQValue) throws -> JQValue {
         switch (self, key) {
-        case (.null, _): return .null
-        case (.object(let object), .string(let name)): return object[name] ?? .null
-        case (.array(let items), .int(let number)):
-            let index = Int(number) + (number < 0 ? items.count : 0)
-            return items.indices.contains(index) ? items[index] : .null
-        case (.array(let items), .object): return .array(Array(items[key.range(in: items.count)]))
+        case (.null, .string), (.null, .number), (.null, .object): return .null
+        case (.object(let members, _), .string(let name)): return members[name] ?? .null
+        case (.array(let items, _), .number(let number, _)):
+            let index = number.whole + (number <= -1 ? items.count : 0)
+            return items.indices.contains(index) && !number.isNaN ? items[index] : .null
+        case (.array(let items, _), .object):
+            return JQValue(Array(items[try key.range(in: items.count)]))
+        case (.array(let items, _), .array(let run, _)):
+            return JQValue(
+                items.indices.filter { !run.isEmpty && items[$0...].starts(with: run) }.map(
+                    JQValue.init))
         case (.string(let text), .object):
             let scalars = Array(text.unicodeScalars)
-            return .string(String(String.UnicodeScalarView(scalars[key.range(in: scalars.count)])))
-        default:
-            throw JQError(
-                "Cannot index \(jqType) with \(key.jqType)"
-                    + (key.string == nil ? "" : " " + key.json))
+            return .string(
+                String(String.UnicodeScalarView(scalars[try key.range(in: scalars.count)])))
+        default: throw JQError("Cannot index \(type) with \(key.described)")
         }
     }
 
-    private func range(in count: Int) -> Range<Int> {
-        let ends = [self["start"].int ?? 0, self["end"].int ?? count].map {
-            Swift.max(0, Swift.min(count, $0 < 0 ? $0 + count : $0))
+    private func range(in count: Int) throws -> Range<Int> {
+        let ends = try [("start", 0, FloatingPointRoundingRule.down), ("end", count, .up)].map {
+            name, standard, rule in
+            guard let end = members?[name], end.isNull || end.number != nil else {
+                throw JQError("Array/string slice indices must be integers")
+            }
+            let place =
+                end.number.map { ($0 < 0 ? $0 + Double(count) : $0).rounded(rule).whole }
+                ?? standard
+            return max(0, min(count, place))
         }
-        return ends[0]..<Swift.max(ends[0], ends[1])
+        return ends[0]..<max(ends[0], ends[1])
     }
 
-    /// Puts `new` at `path`; nil removes what is there. A container with one owner is not copied.
-    mutating func set(_ path: ArraySlice<Value>, to new: Value?, _ budget: inout WorkBudget) throws
-    {
-        guard let key = path.first, !isNull || new != nil else { return self = new ?? .null }
-        guard path.count < 200 else { throw JQError("Path too deep") }
-        var inner = try budget.element(key, of: self)
-        guard path.count > 1 else { return try put(new, at: key, &budget) }
-        if new == nil, inner.isNull { return }
-        // This leaves `inner` with one owner while it changes.
-        if key.object == nil { try put(.null, at: key, &budget) }
-        try inner.set(path.dropFirst(), to: new, &budget)
-        try put(inner, at: key, &budget)
+    /// The value with `new` at `path`; nil removes what is there.
+    func setting(_ path: ArraySlice<JQValue>, to new: JQValue?) throws -> JQValue {
+        guard let key = path.first, !isNull || new != nil else { return new ?? .null }
+        guard path.count < Evaluator.deepestValue else { throw JQError("Path too deep") }
+        let old = try element(key)
+        if new == nil, path.count > 1, old.isNull { return self }
+        let inner = path.count == 1 ? new : try old.setting(path.dropFirst(), to: new)
+        if let name = key.text {
+            var members = members ?? Members()
+            members[name] = inner
+            return JQValue(members)
+        }
+        guard text == nil else { throw JQError("Cannot update string slices") }
+        var items = items ?? []
+        guard let number = key.number else {
+            items.replaceSubrange(
+                try key.range(in: items.count),
+                with: try inner?.asItems("A slice of an array can only be assigned another array")
+                    ?? [])
+            return JQValue(items)
+        }
+        let index = number.whole + (number <= -1 ? items.count : 0)
+        guard let inner else {
+            return JQValue(items.enumerated().filter { $0.offset != index }.map(\.element))
+        }
+        guard index >= 0 else { throw JQError("Out of bounds negative array index") }
+        guard index < 1 << 16 || index <= items.count else {
+            throw JQError("Array index too large")
+        }
+        items += repeatElement(.null, count: max(0, index + 1 - items.count))
+        items[index] = inner
+        return JQValue(items)
     }
 
-    private mutating func put(_ new: Value?, at key: Value, _ budget: inout WorkBudget) throws {
-        if let name = key.string { return self[name] = new }
-        var items = array ?? []
-        self = .null
-        defer { self = .array(items) }
-        guard let number = key.int else {
-            let added = try new?.asList() ?? []
-            try budget.charge(items: items.count + added.count)
-            return items.replaceSubrange(key.range(in: items.count), with: added)
-        }
-        let index = number < 0 ? number + items.count : number
-        guard (0..<1 << 20).contains(index) else { throw JQError("Out of bounds array index") }
-        if let new {
-            let missing = Swift.max(0, index + 1 - items.count)
-            try budget.charge(bytes: 256, times: missing)
-            items += repeatElement(.null, count: missing)
-            items[index] = new
-        } else if index < items.count {
-            try budget.charge(bytes: items.count - index)
-            items.remove(at: index)
-        }
+    /// `other` laid over this value: objects are merged at every depth.
+    func merged(with other: JQValue) -> JQValue {
+        guard let members, let others = other.members else { return other }
+        return JQValue(
+            others.pairs.reduce(into: members) {
+                $0[$1.name] = members[$1.name]?.merged(with: $1.value) ?? $1.value
+            })
     }
 
-    func combined(_ sign: String, _ other: Value) throws -> Value {
+    func combined(_ sign: Operator, _ other: JQValue) throws -> JQValue {
         switch (sign, self, other) {
-        case ("==", _, _), ("!=", _, _):
-            return .bool((self == other || real != nil && real == other.real) == (sign == "=="))
-        case ("<", _, _), (">=", _, _): return .bool(precedes(other) == (sign == "<"))
-        case (">", _, _), ("<=", _, _): return .bool(other.precedes(self) == (sign == ">"))
-        case ("+", .null, let value), ("+", let value, .null): return value
-        case ("+", .string(let left), .string(let right)): return .string(left + right)
-        case ("+", .array(let left), .array(let right)): return .array(left + right)
-        case ("+", .object(let left), .object(let right)):
-            return .object(right.reduce(into: left) { $0[$1.name] = $1.value })
-        case ("-", .array(let left), .array(let right)):
-            let removed = Set(right)
-            return .array(left.filter { !removed.contains($0) })
-        case ("*", .object, .object): return overlaid(with: other)
-        case ("*", .string(let text), .int(let count))
-        where (0...WorkBudget.valueBytes / (text.utf8.count + 1)).contains(Int(count)):
-            return .string(String(repeating: text, count: Int(count)))
-        case ("/", .string(let text), .string(let separator)):
-            return Value(texts: text.isEmpty ? [] : text.parts(between: separator))
+        case (.otherwise, _, _): return isTruthy ? self : other
+        case (.equal, _, _), (.unequal, _, _): return .bool((self == other) == (sign == .equal))
+        case (.less, _, _), (.greaterOrEqual, _, _):
+            return .bool((order(other) < 0) == (sign == .less))
+        case (.greater, _, _), (.lessOrEqual, _, _):
+            return .bool((order(other) > 0) == (sign == .greater))
+        case (.add, .null, let value), (.add, let value, .null): return value
+        case (.add, .string(let left), .string(let right)): return .string(left + right)
+        case (.add, .array(let left, _), .array(let right, _)): return JQValue(left + right)
+        case (.add, .object(let left, _), .object(let right, _)):
+            return JQValue(right.pairs.reduce(into: left) { $0[$1.name] = $1.value })
+        case (.subtract, .array(let left, _), .array(let right, _)):
+            return JQValue(left.filter { !right.contains($0) })
+        case (.multiply, .object, .object): return merged(with: other)
+        case (.multiply, .string(let text), .number(let count, _)),
+            (.multiply, .number(let count, _), .string(let text)):
+            guard count.whole <= WorkBudget.valueBytes / (text.utf8.count + 1) else {
+                throw JQError("Repeat string result too long")
+            }
+            return count >= 0 ? .string(String(repeating: text, count: count.whole)) : .null
+        case (.divide, .string(let text), .string(let separator)):
+            return JQValue(
+                (text.isEmpty
+                    ? []
+                    : separator.isEmpty
+                        ? text.unicodeScalars.map(String.init) : text.parts(between: separator))
+                    .map(JQValue.string))
         default: return try calculated(sign, other)
         }
     }
 
-    private func calculated(_ sign: String, _ other: Value) throws -> Value {
-        let verb = ["+": "added", "-": "subtracted", "*": "multiplied"][sign] ?? "divided"
-        guard let left = real, let right = other.real, right != 0 || verb != "divided" else {
-            throw JQError(
-                "\(described) and \(other.described) cannot be \(verb)"
-                    + (real != nil && other.real == 0 ? " because the divisor is zero" : ""))
+    private func calculated(_ sign: Operator, _ other: JQValue) throws -> JQValue {
+        func failure(_ reason: String = "") -> JQError {
+            let verb =
+                [
+                    .add: "added", .subtract: "subtracted", .multiply: "multiplied",
+                    Operator.divide: "divided",
+                ][sign] ?? "divided (remainder)"
+            return JQError("\(described) and \(other.described) cannot be \(verb)\(reason)")
         }
-        return switch sign {
-        case "+": Value(real: left + right)
-        case "-": Value(real: left - right)
-        case "*": Value(real: left * right)
-        case "/": Value(real: left / right)
-        default:
-            Value(
-                real: left.rounded(.towardZero).truncatingRemainder(
-                    dividingBy: right.rounded(.towardZero)))
+        guard let left = number, let right = other.number else { throw failure() }
+        switch sign {
+        case .add: return .number(left + right)
+        case .subtract: return .number(left - right)
+        case .multiply: return .number(left * right)
+        case .divide where right != 0: return .number(left / right)
+        case .remainder where left.isNaN || right.isNaN: return .number(.nan)
+        case .remainder where right.whole != 0: return JQValue(left.whole % right.whole)
+        default: throw failure(" because the divisor is zero")
+        }
+    }
+
+    /// jq's `contains`, which may compare each piece of `part` with each piece of this value.
+    func contains(_ part: JQValue) -> Bool {
+        switch (self, part) {
+        case (.string(let whole), .string(let part)):
+            part.isEmpty || whole.parts(between: part).count > 1
+        case (.array(let whole, _), .array(let parts, _)):
+            parts.allSatisfy { part in whole.contains { $0.contains(part) } }
+        case (.object(let whole, _), .object(let parts, _)):
+            parts.pairs.allSatisfy { whole[$0.name]?.contains($0.value) ?? false }
+        default: self == part
         }
     }
 }
