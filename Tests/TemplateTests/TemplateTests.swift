@@ -9,7 +9,7 @@ struct TemplateTests {
     private func run(_ source: String, _ input: Value) throws -> Value {
         var set = TemplateSet(functions: Sprig(Simulation(seed: 1)).all, isStrict: true)
         try set.add(source, as: "t")
-        return .string(try set.render("t", input))
+        return .string(try TemplateRun(set).render("t", Datum(input, hasFloatsOnly: true)))
     }
 
     @Test("outputs and failures are those of the real Helm")

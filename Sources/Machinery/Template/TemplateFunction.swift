@@ -1,50 +1,64 @@
-package import API
+import API
 import Encoding
 
 /// A function that templates can call.
 package struct TemplateFunction: Sendable {
     /// The arguments of one call; the accessors throw Go's error for a wrong type.
     package struct Arguments {
-        let values: [Value]
+        package let values: [Datum]
         let run: TemplateRun
-        /// The cell of the map that the function may change, if it has one.
-        let cell: Cell?
 
         /// The argument at `index`, of any type.
-        package subscript(index: Int) -> Value { values[index] }
+        package subscript(index: Int) -> Datum { values[index] }
 
         /// The argument at `index` as a string.
         package func text(_ index: Int) throws -> String {
-            try expect(values[index].string, "string", index)
+            try expect(values[index].text, "string", index)
         }
-        func int(_ index: Int) throws -> Int { try expect(values[index].int, "int", index) }
-        func list(_ index: Int) throws -> [Value] {
-            values[index].isNull ? [] : try expect(values[index].array, "a list", index)
+
+        /// An `int`: neither a number of a values file nor the result of `add` is one.
+        package func int(_ index: Int) throws -> Int {
+            try expect(values[index].typeName == "int" ? values[index].integer : nil, "int", index)
         }
-        func map(_ index: Int) throws -> Object {
-            values[index].isNull ? Object() : try expect(values[index].object, "a map", index)
+
+        func bool(_ index: Int) throws -> Bool {
+            try expect(values[index].typeName == "bool" ? values[index].isTrue : nil, "bool", index)
         }
+
+        package func list(_ index: Int) throws -> [Datum] {
+            guard let items = values[index].items else {
+                throw TemplateError("cannot use type \(values[index].kind) as a list")
+            }
+            return items
+        }
+
+        func map(_ index: Int) throws -> TemplateMap {
+            if case .none = values[index] { return TemplateMap([:]) }
+            return try expect(values[index].map, "map[string]interface {}", index)
+        }
+
         func pattern() throws -> LinearPattern { try LinearPattern(text(0)) }
 
         private func expect<Wanted>(_ value: Wanted?, _ type: String, _ index: Int) throws -> Wanted
         {
-            guard let value else {
-                throw TemplateError(
-                    "wrong type for value; expected \(type); got \(GoText.typeName(of: values[index]))"
-                )
+            if let value { return value }
+            if case .none = values[index] {
+                throw TemplateError("invalid value; expected \(type)", kind: .argument)
             }
-            return value
+            throw TemplateError(
+                "wrong type for value; expected \(type); got \(values[index].isNil ? "interface {}" : values[index].typeName)",
+                kind: .argument)
         }
     }
 
     let counts: ClosedRange<Int>
-    let body: @Sendable (Arguments) throws -> Value
+    let body: @Sendable (Arguments) throws -> Datum
 
     /// A function of `count` arguments, or of at least so many.
     package init(
-        _ count: Int, orMore: Bool = false, _ body: @escaping @Sendable (Arguments) throws -> Value
+        _ count: Int, orMore: Bool = false, _ body: @escaping @Sendable (Arguments) throws -> Datum
     ) {
-        (counts, self.body) = (count...(orMore ? max(count, 500) : count), body)
+        (counts, self.body) = (count...(orMore ? max(count, 5000) : count), body)
     }
 
     /// A function whose result is a string.
@@ -60,31 +74,52 @@ package struct TemplateFunction: Sendable {
         // `TemplateRun` has stopped at the argument that decides, if there was one.
         for name in ["and", "or"] { all[name] = Self(1, orMore: true) { $0[$0.values.count - 1] } }
         all["not"] = Self(1) { .bool(!$0[0].isTrue) }
-        all["eq"] = Self(2, orMore: true) { .bool($0.values.dropFirst().contains($0[0])) }
-        all["ne"] = Self(2) { .bool($0[0] != $0[1]) }
-        all["lt"] = Self(2) { .bool(try isLess($0[0], $0[1])) }
-        all["gt"] = Self(2) { .bool(try isLess($0[1], $0[0])) }
-        all["le"] = Self(2) { .bool(try !isLess($0[1], $0[0])) }
-        all["ge"] = Self(2) { .bool(try !isLess($0[0], $0[1])) }
+        all["eq"] = Self(2, orMore: true) { call in
+            .bool(try call.values.dropFirst().contains { try isEqual(call[0], $0) })
+        }
+        all["ne"] = Self(2) { .bool(try !isEqual($0[0], $0[1])) }
+        all["lt"] = Self(2) { .bool(try order($0[0], $0[1]) < 0) }
+        all["gt"] = Self(2) { .bool(try order($0[0], $0[1]) > 0) }
+        all["le"] = Self(2) { .bool(try order($0[0], $0[1]) <= 0) }
+        all["ge"] = Self(2) { .bool(try order($0[0], $0[1]) >= 0) }
         all["len"] = Self(1) {
-            Value(count: try $0[0].string?.utf8.count ?? $0[0].object?.count ?? $0.list(0).count)
+            guard let count = $0[0].count else {
+                throw TemplateError(
+                    $0[0].isNil ? "len of nil pointer" : "len of type \($0[0].typeName)")
+            }
+            return .int(count)
         }
         all["index"] = Self(1, orMore: true) { try $0.values.dropFirst().reduce($0[0], index) }
         all["slice"] = Self(1, orMore: true, slice)
-        all["print"] = text(0, orMore: true) { call in
-            zip([""] + call.values, call.values).map {
-                ($0.string ?? $1.string == nil ? " " : "") + GoText.plain($1)
-            }.joined()
-        }
+        all["print"] = text(0, orMore: true) { try printed($0.values) }
         all["println"] = text(0, orMore: true) {
-            $0.values.map(GoText.plain).joined(separator: " ") + "\n"
+            try $0.values.map { try $0.printed() }.joined(separator: " ") + "\n"
         }
-        all["printf"] = text(1, orMore: true, format)
-        all["urlquery"] = text(1) { URLQuery.encode(GoText.plain($0[0]), spaceAsPlus: true) }
+        all["printf"] = text(1, orMore: true) {
+            try GoFormat.text($0.text(0), Array($0.values.dropFirst()))
+        }
+        all["urlquery"] = text(0, orMore: true) {
+            URLQuery.encode(try printed($0.values), spaceAsPlus: true)
+        }
+        let escapes: [String: [Character: String]] = [
+            "html": ["<": "&lt;", ">": "&gt;", "&": "&amp;", "'": "&#39;", "\"": "&#34;"],
+            "js": [
+                "\\": "\\\\", "'": "\\'", "\"": "\\\"", "<": "\\u003C", ">": "\\u003E",
+                "&": "\\u0026", "=": "\\u003D", "\n": "\\u000A", "\t": "\\u0009",
+            ],
+        ]
+        for (name, table) in escapes {
+            all[name] = text(0, orMore: true) {
+                try printed($0.values).map { table[$0] ?? String($0) }.joined()
+            }
+        }
+        all["call"] = Self(1, orMore: true) {
+            throw TemplateError("non-function of type \($0[0].typeName)")
+        }
         return all
     }()
 
-    /// Decodes base64: kubectl's `base64decode`, and Sprig's `b64dec`.
+    /// kubectl's `base64decode`.
     package static let base64Decoding = text(1) {
         guard let bytes = Base64.decode(try $0.text(0)) else {
             throw TemplateError("illegal base64 data")
@@ -92,67 +127,65 @@ package struct TemplateFunction: Sendable {
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    private static func isLess(_ left: Value, _ right: Value) throws -> Bool {
-        guard
-            [left, right].allSatisfy({ $0.real != nil })
-                || [left, right].allSatisfy({ $0.string != nil })
-        else { throw TemplateError("incompatible types for comparison") }
-        return left.precedes(right)
+    private static func printed(_ values: [Datum]) throws -> String {
+        try zip([.string("")] + values, values).map {
+            ($0.text ?? $1.text == nil ? " " : "") + (try $1.printed())
+        }.joined()
     }
 
-    private static func index(_ value: Value, _ key: Value) throws -> Value {
-        guard let items = value.array else { return value[GoText.plain(key)] ?? .null }
-        guard let position = key.int, items.indices.contains(position) else {
-            throw TemplateError("index out of range: \(GoText.plain(key))")
+    private static func isEqual(_ left: Datum, _ right: Datum) throws -> Bool {
+        if left.isNil || right.isNil { return left.isNil && right.isNil }
+        if case .bool(let first) = left, case .bool(let second) = right { return first == second }
+        return try order(left, right) == 0
+    }
+
+    private static func order(_ left: Datum, _ right: Datum) throws -> Int {
+        if let left = left.integer, let right = right.integer {
+            return left < right ? -1 : left == right ? 0 : 1
         }
-        return items[position]
+        if case .float(let left) = left, case .float(let right) = right {
+            return left < right ? -1 : left == right ? 0 : 1
+        }
+        if let left = left.text?.utf8, let right = right.text?.utf8 {
+            return left.elementsEqual(right) ? 0 : left.lexicographicallyPrecedes(right) ? -1 : 1
+        }
+        guard left.typeName != right.typeName, !left.isNil, !right.isNil else {
+            throw TemplateError("invalid type for comparison")
+        }
+        throw TemplateError(
+            "incompatible types for comparison: \(left.typeName) and \(right.typeName)")
     }
 
-    @Sendable private static func slice(_ call: Arguments) throws -> Value {
-        let count = try call[0].string?.unicodeScalars.count ?? call.list(0).count
+    private static func index(_ whole: Datum, _ key: Datum) throws -> Datum {
+        if let map = whole.content.map {
+            guard let name = key.text else {
+                throw TemplateError("value has type \(key.typeName); should be string")
+            }
+            return map.members[name] ?? .null
+        }
+        guard let count = whole.count else {
+            throw TemplateError(
+                whole.isNil ? "index of untyped nil" : "can't index item of type \(whole.typeName)")
+        }
+        guard let position = key.integer else {
+            throw TemplateError("cannot index slice/array with type \(key.typeName)")
+        }
+        guard (0..<count).contains(position) else {
+            throw TemplateError("index out of range: \(position)")
+        }
+        return whole.items?[position] ?? .int(Int(Array((whole.text ?? "").utf8)[position]))
+    }
+
+    @Sendable private static func slice(_ call: Arguments) throws -> Datum {
+        let count = try call[0].text?.utf8.count ?? call.list(0).count
         let (start, end) = try (
             call.values.count > 1 ? call.int(1) : 0, call.values.count > 2 ? call.int(2) : count
         )
         guard 0 <= start, start <= end, end <= count else {
             throw TemplateError("slice index out of range")
         }
-        return try call[0].string.map {
-            .string(String($0.unicodeScalars.prefix(end).dropFirst(start)))
-        }
-            ?? .array(Array(call.list(0)[start..<end]))
-    }
-
-    /// `fmt.Sprintf` with the verbs s, v, d, t, q, f and x.
-    @Sendable private static func format(_ call: Arguments) throws -> String {
-        var (cursor, rest, result) = (TextCursor(try call.text(0)), call.values.dropFirst(), "")
-        while true {
-            result += cursor.take(upTo: "%")
-            guard cursor.take("%") else { return result }
-            let flags = cursor.take { "-+0# ".contains($0) }
-            let width = Int(cursor.take(while: \.isNumber).prefix(3)) ?? 0
-            let precision =
-                cursor.take(".") ? Int(cursor.take(while: \.isNumber).prefix(2)) ?? 0 : nil
-            let verb = cursor.peek()
-            cursor.advance()
-            let text =
-                verb == "%"
-                ? "%" : rest.popFirst().map { format($0, verb, precision) } ?? "%!\(verb)(MISSING)"
-            let fill = String(
-                repeating: flags == "0" ? "0" : " ", count: max(0, width - text.count))
-            result += flags.contains("-") ? text + fill : fill + text
-            try call.run.budget.charge(bytes: result.utf8.count)
-        }
-    }
-
-    private static func format(_ value: Value, _ verb: Character, _ precision: Int?) -> String {
-        switch (verb, value) {
-        case ("s", .string(let text)): String(text.prefix(precision ?? .max))
-        case ("v", _), ("s", .array), ("s", .object), ("d", .int), ("t", .bool): GoText.plain(value)
-        case ("q", .string(let text)): GoText.quoted(text)
-        case ("f", .double), ("f", .int): GoNumber.fixed(value.real ?? 0, digits: precision ?? 6)
-        case ("x", .int(let number)): String(number, radix: 16)
-        case (_, .null): "%!\(verb)(<nil>)"
-        default: "%!\(verb)(\(GoText.typeName(of: value))=\(GoText.plain(value)))"
-        }
+        return try call[0].text.map {
+            .string(String(decoding: Array($0.utf8)[start..<end], as: UTF8.self))
+        } ?? .list(Array(call.list(0)[start..<end]))
     }
 }

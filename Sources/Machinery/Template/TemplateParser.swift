@@ -8,6 +8,10 @@ struct TemplateParser {
     private let isFunction: (String) -> Bool
     private var defined: [String: [TemplateNode]] = [:]
     private var depth = 0
+    /// Where each line begins. **Unit**: bytes.
+    private let lineStarts: [Int]
+    /// Those that are declared here.
+    private var variables = [""]
 
     /// The file's own nodes under its name, and those of each `define` in it.
     static func parse(_ text: String, file: String, isFunction: @escaping (String) -> Bool)
@@ -20,13 +24,14 @@ struct TemplateParser {
             return parser.defined.merging([file: nodes]) { $1 }
         } catch {
             var error = error as? TemplateError ?? TemplateError("\(error)")
-            error.place = "\(file):\(parser.cursor.line)"
+            (error.place, error.kind) = ("\(file):\(parser.cursor.line)", .syntax)
             throw error
         }
     }
 
     private init(_ text: String, _ file: String, _ isFunction: @escaping (String) -> Bool) {
         (cursor, self.file, self.isFunction) = (TextCursor(text), file, isFunction)
+        lineStarts = [0] + text.utf8.enumerated().filter { $0.element == 10 }.map { $0.offset + 1 }
     }
 
     /// Nodes up to the word `end` or `else`, which is returned; its action stays open.
@@ -68,6 +73,8 @@ struct TemplateParser {
     }
 
     private mutating func control(_ kind: TemplateNode.Control) throws -> TemplateNode {
+        let outer = variables
+        defer { variables = outer }
         let subject = try pipeline()
         try close()
         let (body, end) = try nodes()
@@ -81,6 +88,9 @@ struct TemplateParser {
     }
 
     private mutating func named(_ word: String) throws -> TemplateNode {
+        guard word != "define" || depth == 1 else {
+            throw TemplateError("unexpected <define> in command")
+        }
         cursor.skipSpace()
         guard case .literal(.string(let name)) = try operand().root else {
             throw TemplateError("\(word) needs a name in quotes")
@@ -123,23 +133,31 @@ struct TemplateParser {
         defer { depth -= 1 }
         cursor.skipSpace()
         let start = cursor
-        var result = Pipeline(place: "\(file):\(cursor.line)")
+        var result = Pipeline()
         while cursor.take("$") {
             result.variables.append(cursor.name())
             cursor.take { $0.isWhitespace || $0 == "," }
         }
         result.isDeclaration = cursor.take(":=")
         if !result.isDeclaration, !cursor.take("=") { (cursor, result.variables) = (start, []) }
+        if result.isDeclaration { variables += result.variables }
         repeat {
-            var command: [Operand] = []
-            while !isAtClose(), !"|)".contains(cursor.peek()) { command.append(try operand()) }
-            if command.isEmpty {
+            cursor.skipSpace()
+            let first = cursor.position
+            var command = Pipeline.Command(
+                place: "\(file):\(cursor.line):\(first - lineStarts[cursor.line - 1])")
+            while !isAtClose(), !"|)".contains(cursor.peek()) {
+                command.operands.append(try operand())
+            }
+            if command.operands.isEmpty {
+                // Go lets a pipeline end with a bar.
+                if !result.commands.isEmpty, !cursor.sees("|") { break }
                 throw TemplateError(
                     cursor.isAtEnd ? "unclosed action" : "missing value for command")
             }
+            command.source = cursor.text(from: first).trimmed
             result.commands.append(command)
         } while cursor.take("|")
-        result.source = cursor.text(from: start.position).trimmed
         return result
     }
 
@@ -150,27 +168,66 @@ struct TemplateParser {
         return operand
     }
 
+    /// A string of Go; nil if it does not end.
+    private mutating func quoted() throws -> String? {
+        var text = ""
+        cursor.advance()
+        while true {
+            text += cursor.take { !"\"\\\n".contains($0) }
+            if cursor.take("\"") { return text }
+            guard cursor.sees("\\") else { return nil }
+            if cursor.peek(1) == "x",
+                let code = UInt8(String([cursor.peek(2), cursor.peek(3)]), radix: 16), code < 128
+            {
+                text.unicodeScalars.append(Unicode.Scalar(code))
+                cursor.advance(4)
+            } else if "abfvUx01234567".contains(cursor.peek(1)) {
+                throw TemplateError("the escape \\\(cursor.peek(1)) is not supported by Kubarium")
+            } else {
+                guard "ntru\"\\".contains(cursor.peek(1)) else {
+                    throw TemplateError("invalid syntax")
+                }
+                text += cursor.escape()
+            }
+        }
+    }
+
     private mutating func root() throws -> Operand.Root {
         let first = cursor.peek()
-        if first == "." { return .dot }
-        if cursor.take("$") { return .variable(cursor.name()) }
+        if first == ".", !cursor.peek(1).isNumber { return .dot }
+        if cursor.take("$") {
+            let name = cursor.name()
+            guard variables.contains(name) else {
+                throw TemplateError("undefined variable \"$\(name)\"")
+            }
+            return .variable(name)
+        }
+        if first == "'" {
+            guard let text = cursor.quoted()?.unicodeScalars, text.count == 1,
+                let scalar = text.first
+            else { throw TemplateError("malformed character constant") }
+            return .literal(.int(Int64(scalar.value)))
+        }
         if cursor.take("(") {
             let inner = try pipeline()
             guard cursor.take(")") else { throw TemplateError("unclosed left paren") }
             return .nested(inner)
         }
         if first == "\"" || first == "`" {
-            guard let text = cursor.quoted(hasEscapes: first == "\"") else {
+            guard let text = try first == "`" ? cursor.quoted(hasEscapes: false) : quoted() else {
                 throw TemplateError("unterminated quoted string")
             }
             return .literal(.string(text))
         }
-        if first.isNumber || first == "-" {
-            let text = cursor.take { $0.isNumber || "-.e".contains($0) }
+        if first.isNumber || "+-.".contains(first) {
+            let text = cursor.take { $0.isNumber || $0.isLetter || "+-._".contains($0) }
+            if case .success(let number) = GoText.integer(text, base: 0) {
+                return .literal(.int(number))
+            }
             guard let number = Double(text) else {
                 throw TemplateError("bad number syntax: \"\(text)\"")
             }
-            return .literal(Int64(text).map(Value.int) ?? Value(real: number))
+            return .literal(.double(number))
         }
         let name = cursor.name()
         if let constant = (["true": true, "false": false, "nil": .null] as [String: Value])[name] {

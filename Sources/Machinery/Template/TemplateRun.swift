@@ -1,36 +1,47 @@
 import API
 import Encoding
 
-/// One execution of a template: its variables, its output and its budget.
-final class TemplateRun {
+/// Executes templates one after another; they see each other's changes to maps.
+package final class TemplateRun {
     private enum Jump: Error { case `break`, `continue` }
-
-    /// The functions that change the map that is their first argument.
-    private static let changing: Set = ["set", "unset", "merge", "mergeOverwrite"]
 
     var set: TemplateSet
     var budget = WorkBudget()
     /// The innermost comes last; `$` has the empty name.
-    private var variables: [(name: String, cell: Cell)] = []
+    private var variables: [(name: String, value: Datum)] = []
     private var output = ""
+    private var current = ""
+    /// Emptied at the end: `set` can build circles, and chains that are too long to be freed by recursion.
+    var changedMaps: [TemplateMap] = []
 
-    init(_ set: TemplateSet) { self.set = set }
+    package init(_ set: TemplateSet) { self.set = set }
+
+    deinit { for map in changedMaps { map.members = [:] } }
+
+    /// The output of the template `name` for `data`.
+    package func render(_ name: String, _ data: Datum) throws(TemplateError) -> String {
+        budget = WorkBudget()
+        do { return try include(name, data) } catch {
+            throw error as? TemplateError ?? TemplateError("\(error)")
+        }
+    }
 
     /// The output of a template, which sees no variables of its caller.
-    func include(_ name: String, _ data: Cell) throws -> String {
+    func include(_ name: String, _ data: Datum) throws -> String {
         guard let nodes = set.templates[name] else {
-            throw TemplateError("no template \(GoText.quoted(name)) is defined")
+            throw TemplateError(
+                "no template \(GoText.quoted(name)) associated with template \"gotpl\"")
         }
-        let outer = (variables, output)
-        defer { (variables, output) = outer }
-        (variables, output) = ([("", data)], "")
+        let outer = (variables, output, current)
+        defer { (variables, output, current) = outer }
+        (variables, output, current) = ([("", data)], "", name)
         do { try run(nodes, data) } catch let jump as Jump {
             throw TemplateError("{{\(jump)}} outside {{range}}")
         }
         return output
     }
 
-    private func run(_ nodes: [TemplateNode], _ dot: Cell) throws {
+    private func run(_ nodes: [TemplateNode], _ dot: Datum) throws {
         try budget.enter()
         let scope = variables.count
         defer {
@@ -41,22 +52,20 @@ final class TemplateRun {
             switch node {
             case .text(let text): try write(text)
             case .action(let pipeline):
-                let value = try evaluate(pipeline, dot).value
+                let value = try evaluate(pipeline, dot)
                 if pipeline.variables.isEmpty {
-                    try write(value.isNull ? "<no value>" : GoText.plain(value))
+                    try write(value.isNil ? "<no value>" : value.printed())
                 }
             case .control(let kind, let subject, let body, let otherwise):
                 let scope = variables.count
                 defer { variables.removeSubrange(scope...) }
-                let cell = try evaluate(subject, dot)
-                let isTrue = cell.value.isTrue
-                if kind == .range, isTrue {
-                    try loop(over: cell, subject.variables, body)
-                } else {
-                    try run(isTrue ? body : otherwise, kind == .with && isTrue ? cell : dot)
-                }
+                let value = try evaluate(subject, dot)
+                if kind == .range, try loop(over: value, subject, body) { continue }
+                try run(
+                    value.isTrue && kind != .range ? body : otherwise,
+                    kind == .with && value.isTrue ? value : dot)
             case .template(let name, let argument):
-                try write(include(name, argument.map { try evaluate($0, dot) } ?? Cell(.null)))
+                try write(include(name, argument.map { try evaluate($0, dot) } ?? .none))
             case .leaveLoop: throw Jump.break
             case .nextTurn: throw Jump.continue
             }
@@ -69,21 +78,24 @@ final class TemplateRun {
         if output.utf8.count > WorkBudget.valueBytes { try budget.charge(bytes: output.utf8.count) }
     }
 
-    private func loop(over cell: Cell, _ names: [String], _ body: [TemplateNode]) throws {
-        let value = cell.value
-        let members = value.object?.sorted
-        guard let count = value.int ?? value.array?.count ?? members?.count else {
-            throw TemplateError("range can't iterate over \(GoText.plain(value))")
+    /// False if there is nothing to loop over.
+    private func loop(over value: Datum, _ subject: Pipeline, _ body: [TemplateNode]) throws -> Bool
+    {
+        let (members, items) = (value.content.map?.sorted, value.items)
+        guard let count = value.isNil ? 0 : value.integer ?? items?.count ?? members?.count else {
+            throw placed(
+                TemplateError("range can't iterate over \(try value.printed())"),
+                subject.commands[0])
         }
         for index in 0..<max(count, 0) {
-            let key = members.map { .string($0[index].name) } ?? Value(count: index)
-            let inner = members?[index].value ?? value.array?[index] ?? key
-            let item = key.string.flatMap(cell.member) ?? Cell(inner)
-            for (name, cell) in zip(names.reversed(), [item, Cell(key)]) {
-                variables[try place(of: name)].cell = cell
+            let key = members.map { Datum.string($0[index].key) } ?? .int(index)
+            let item = members?[index].value ?? items?[index] ?? key
+            for (name, value) in zip(subject.variables.reversed(), [item, key]) {
+                variables[try place(of: name)].value = value
             }
-            do { try run(body, item) } catch Jump.break { return } catch Jump.continue {}
+            do { try run(body, item) } catch Jump.break { break } catch Jump.continue {}
         }
+        return count > 0
     }
 
     private func place(of name: String) throws -> Int {
@@ -93,109 +105,127 @@ final class TemplateRun {
         return index
     }
 
-    /// The cell of a map that is named by a variable or the dot, and fields.
-    private func cell(of operand: Operand, _ dot: Cell) throws -> Cell? {
-        let start: Cell? =
-            switch operand.root {
-            case .dot: dot
-            case .variable(let name): variables[try place(of: name)].cell
-            default: nil
-            }
-        return start?.value.object == nil ? nil : operand.fields.reduce(start) { $0?.member($1) }
-    }
-
-    private func evaluate(_ pipeline: Pipeline, _ dot: Cell) throws -> Cell {
-        do {
-            try budget.enter()
-            defer { budget.leave() }
-            let value =
-                try pipeline.commands.reduce(nil) { try evaluate($1, dot, piped: $0) } ?? .null
-            let isPlain = pipeline.commands.count == 1 && pipeline.commands[0].count == 1
-            let result = try (isPlain ? cell(of: pipeline.commands[0][0], dot) : nil) ?? Cell(value)
-            for name in pipeline.variables {
-                if pipeline.isDeclaration {
-                    variables.append((name, result))
-                } else {
-                    variables[try place(of: name)].cell = result
-                }
-            }
-            return result
-        } catch {
-            var error = error as? TemplateError ?? TemplateError("\(error)")
-            if error.place == nil {
-                (error.place, error.source) = (pipeline.place, pipeline.source)
-            }
-            throw error
+    private func placed(_ error: any Error, _ command: Pipeline.Command) -> TemplateError {
+        var error = error as? TemplateError ?? TemplateError("\(error)")
+        // A chart's own message names the outermost place, as Helm does.
+        if error.place == nil || error.kind == .demand {
+            (error.place, error.source) = (
+                command.place, "\(GoText.quoted(current)) at <\(command.source)>"
+            )
         }
+        return error
     }
 
-    private func evaluate(_ command: [Operand], _ dot: Cell, piped: Value? = nil) throws -> Value {
-        var (head, arguments) = (command[0], [Value]())
-        let name: String
-        if case .function(let function) = head.root, head.fields.isEmpty {
+    private func evaluate(_ pipeline: Pipeline, _ dot: Datum) throws -> Datum {
+        try budget.enter()
+        defer { budget.leave() }
+        var result: Datum?
+        for command in pipeline.commands {
+            do { result = try evaluate(command.operands, dot, piped: result) } catch {
+                throw placed(error, command)
+            }
+            if case .null = result { result = Datum.none }
+        }
+        for name in pipeline.variables {
+            if pipeline.isDeclaration {
+                variables.append((name, result ?? Datum.none))
+            } else {
+                variables[try place(of: name)].value = result ?? Datum.none
+            }
+        }
+        return result ?? Datum.none
+    }
+
+    private func evaluate(_ command: [Operand], _ dot: Datum, piped: Datum?) throws -> Datum {
+        var (name, arguments) = ("", [Datum]())
+        if case .function(let function) = command[0].root, command[0].fields.isEmpty {
             name = function
-        } else {
-            if command.count == 1, piped == nil { return try value(of: head, dot) }
-            name = "." + (head.fields.popLast() ?? "")
-            arguments = [try value(of: head, dot)]
         }
         for operand in command.dropFirst() {
             let value = try value(of: operand, dot)
             if name == (value.isTrue ? "or" : "and") { return value }
             arguments.append(value)
         }
-        let isChanging = Self.changing.contains(name) && command.count > 1
-        let map =
-            try isChanging || name == "include" && command.count > 2
-            ? cell(of: command[isChanging ? 1 : 2], dot) : nil
-        let result = try call(name, arguments + (piped.map { [$0] } ?? []), map: map)
-        if isChanging, let map {
-            map.change(to: result)
-            _ = try budget.charged(map.root)
-        }
-        return result
+        if let piped { arguments.append(piped) }
+        return try name.isEmpty
+            ? value(of: command[0], dot, arguments: arguments) : call(name, arguments)
     }
 
-    private func call(_ name: String, _ arguments: [Value], map: Cell? = nil) throws -> Value {
+    private func call(_ name: String, _ arguments: [Datum]) throws -> Datum {
         guard let function = set.functions[name] else {
-            throw TemplateError("can't give argument to non-function \(name)")
+            throw TemplateError("function \"\(name)\" not defined")
         }
         guard function.counts.contains(arguments.count) else {
             throw TemplateError(
-                "wrong number of args for \(name): want \(function.counts.lowerBound) got \(arguments.count)"
+                "wrong number of args for \(name): want \(function.counts.count > 1 ? "at least " : "")\(function.counts.lowerBound) got \(arguments.count)"
             )
         }
-        let result = try function.body(
-            TemplateFunction.Arguments(values: arguments, run: self, cell: map))
-        return try budget.charged(result)
+        do {
+            let result = try function.body(TemplateFunction.Arguments(values: arguments, run: self))
+            try budget.charge(bytes: result.text == nil ? 64 : 1, times: result.count ?? 0)
+            try checkNesting(result)
+            return result
+        } catch var error as TemplateError where error.place == nil && error.kind == .execution {
+            error.reason = "error calling \(name): \(error.reason)"
+            throw error
+        }
     }
 
-    private func value(of operand: Operand, _ dot: Cell) throws -> Value {
-        var value =
+    /// Stops `$x = list $x` in a loop, which could not be freed. Maps are emptied at the end instead.
+    private func checkNesting(_ result: Datum) throws {
+        if let map = result.map { return changedMaps.append(map) }
+        var level = result.items ?? []
+        for _ in 0..<200 where !level.isEmpty {
+            try budget.charge(bytes: 64, times: level.count)
+            level = level.flatMap { $0.items ?? [] }
+        }
+        guard level.isEmpty else { throw TemplateError("lists are nested more than 200 deep") }
+    }
+
+    /// `arguments` go to the last field, which must be a method then.
+    private func value(of operand: Operand, _ dot: Datum, arguments: [Datum] = []) throws -> Datum {
+        var value: Datum =
             switch operand.root {
-            case .dot: dot.value
-            case .variable(let name): variables[try place(of: name)].cell.value
+            case .dot: dot
+            case .variable(let name): variables[try place(of: name)].value
             case .function(let name): try call(name, [])
-            case .literal(let value): value
-            case .nested(let pipeline): try evaluate(pipeline, dot).value
+            case .literal(let value):
+                if case .int(let number) = value {
+                    .int(Int(number))
+                } else {
+                    value.isNull ? .none : Datum(value)
+                }
+            case .nested(let pipeline): try evaluate(pipeline, dot)
             }
-        if value.isNull { return value }
-        for field in operand.fields {
-            if value.isNull, set.isStrict {
-                throw TemplateError("nil pointer evaluating interface {}.\(field)")
-            }
-            guard value.isNull || value.object != nil else {
-                throw TemplateError(
-                    "can't evaluate field \(field) in type \(GoText.typeName(of: value))")
-            }
-            let isMethod = value[field] == nil && set.functions["." + field]?.counts == 1...1
-            value = try isMethod ? call("." + field, [value]) : value[field] ?? .null
+        guard arguments.isEmpty || !operand.fields.isEmpty else {
+            throw TemplateError("can't give argument to non-function \(try value.printed())")
+        }
+        for (index, name) in operand.fields.enumerated() {
+            value = try field(name, of: value, index == operand.fields.count - 1 ? arguments : [])
         }
         return value
     }
-}
 
-extension Value {
-    /// Go's truth: everything but the zero value of a type.
-    var isTrue: Bool { real != 0 && !([.null, false, "", [], [:]] as [Value]).contains(self) }
+    private func field(_ name: String, of value: Datum, _ arguments: [Datum]) throws -> Datum {
+        if case .object(let object) = value, let method = object.methods[name] {
+            guard method.count == arguments.count else {
+                throw TemplateError(
+                    "wrong number of args for \(name): want \(method.count) got \(arguments.count)")
+            }
+            return try method.body(arguments)
+        }
+        switch value {
+        case .none: return .none
+        case .null: throw TemplateError("nil pointer evaluating interface {}.\(name)")
+        default:
+            guard arguments.isEmpty else {
+                throw TemplateError("\(name) is not a method but has arguments")
+            }
+        }
+        if let map = value.content.map {
+            return map.members[name] ?? (set.isStrict ? .null : .none)
+        }
+        if case .object(let object) = value, let field = object.fields[name] { return field }
+        throw TemplateError("can't evaluate field \(name) in type \(value.typeName)")
+    }
 }

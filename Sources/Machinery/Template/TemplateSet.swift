@@ -3,15 +3,14 @@ package import API
 /// Named templates that can call each other, and the functions that they may use.
 ///
 /// Upstream: Go text/template.
-/// Differs: errors of Go templates name the line but no column. A map is copied when it goes into
-/// a list, a `dict` or another file of a chart, so `set` on the copy does not change the original.
+/// Differs: an error of a Go template names its whole command, not the one argument that is wrong.
 package struct TemplateSet: Sendable {
     let functions: [String: TemplateFunction]
     /// Whether a field of a missing value is an error, as it is in Helm.
     let isStrict: Bool
     private(set) var templates: [String: [TemplateNode]] = [:]
 
-    /// An empty set with Go's functions and `functions`. A name with a leading dot is a method.
+    /// An empty set with Go's functions and `functions`.
     package init(functions: [String: TemplateFunction] = [:], isStrict: Bool = false) {
         self.functions = TemplateFunction.standard.merging(functions) { $1 }
         self.isStrict = isStrict
@@ -27,8 +26,6 @@ package struct TemplateSet: Sendable {
 
     /// The output of the template `name` for `data`.
     package func render(_ name: String, _ data: Value) throws(TemplateError) -> String {
-        do { return try TemplateRun(self).include(name, Cell(data)) } catch {
-            throw error as? TemplateError ?? TemplateError("\(error)")
-        }
+        try TemplateRun(self).render(name, Datum(data))
     }
 }

@@ -16,10 +16,14 @@ struct Pipeline: Sendable {
     var variables: [String] = []
     /// `:=` rather than `=`.
     var isDeclaration = false
-    var commands: [[Operand]] = []
-    /// `file:line`, and the pipeline as written, for errors.
-    var place = ""
-    var source = ""
+    var commands: [Command] = []
+
+    struct Command: Sendable {
+        var operands: [Operand] = []
+        /// `file:line:column`, and the command as written, for errors.
+        var place = ""
+        var source = ""
+    }
 }
 
 /// One word of a command, and the fields after it: `$x.a.b`.
@@ -38,18 +42,29 @@ struct Operand: Sendable {
 
 /// Why a template cannot be parsed or run.
 package struct TemplateError: Error, CustomStringConvertible {
+    package enum Kind: Sendable {
+        case syntax, execution
+        /// An argument has the wrong type.
+        case argument
+        /// The chart's own message: `required` and `fail`.
+        case demand
+    }
+
     /// The cause, in Go's words.
-    package let reason: String
+    package var reason: String
+    package var kind: Kind
     /// `file:line`; nil until the error has left the function that threw it.
     package var place: String?
-    /// The pipeline that failed; nil for an error of syntax.
+    /// The template and the command that failed; nil for an error of syntax.
     var source: String?
 
     /// An error without a place.
-    package init(_ reason: String) { self.reason = reason }
+    package init(_ reason: String, kind: Kind = .execution) {
+        (self.reason, self.kind) = (reason, kind)
+    }
 
     package var description: String {
-        "template: " + (place.map { $0 + ": " } ?? "")
-            + (source.map { "executing at <\($0)>: " } ?? "") + reason
+        "template: " + (place.map { $0 + ": " } ?? "") + (source.map { "executing \($0): " } ?? "")
+            + reason
     }
 }

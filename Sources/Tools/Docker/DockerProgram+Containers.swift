@@ -20,7 +20,7 @@ extension DockerProgram {
         ]
         guard
             let options = try syntax[command].map({
-                try LongOptions(words, $0, stopsAtOperand: ["run", "exec"].contains(command))
+                try Options(words, table: $0, stopsAtOperand: ["run", "exec"].contains(command))
             })
         else { return nil }
         func container() throws -> CRI.ContainerStatus {
@@ -66,8 +66,19 @@ extension DockerProgram {
     }
 
     func describe(_ container: CRI.ContainerStatus) -> Value {
-        [
-            "Id": .string(container.id), "Name": .string("/" + container.name),
+        var ports: Value = [:]
+        for mapping in engine.sandbox(of: container)?.config.portMappings ?? [] {
+            ports["\(mapping.containerPort)/tcp"] = [
+                [
+                    "HostIp": "",
+                    "HostPort": .string(
+                        String("\(mapping.frontend)".split(separator: ":").last ?? "")),
+                ]
+            ]
+        }
+        return [
+            "HostConfig": ["PortBindings": ports], "Id": .string(container.id),
+            "Name": .string("/" + container.name),
             "Config": ["Image": .string(container.requestedImage)],
             "State": [
                 "Status": .string("\(container.state)"),
@@ -75,8 +86,9 @@ extension DockerProgram {
                 "ExitCode": Value(count: container.exitCode),
             ],
             "NetworkSettings": [
+                "Ports": ports,
                 "IPAddress": .string(
-                    engine.sandbox(of: container)?.addresses.first?.description ?? "")
+                    engine.sandbox(of: container)?.addresses.first?.description ?? ""),
             ],
         ]
     }
@@ -98,7 +110,7 @@ extension DockerProgram {
         ]
     }
 
-    private func run(_ options: LongOptions, _ call: Call) async throws -> Int32 {
+    private func run(_ options: Options, _ call: Call) async throws -> Int32 {
         if let network = options["network"], !["host", "bridge"].contains(network) {
             throw AppletFailure.unsupported("the network \(network)")
         }
@@ -141,7 +153,7 @@ extension DockerProgram {
         return code
     }
 
-    private func configuration(_ options: LongOptions, _ call: Call) async throws
+    private func configuration(_ options: Options, _ call: Call) async throws
         -> CRI.ContainerConfig
     {
         let image = try await engine.runtime.obtain(options.operand(0, "the image's name"))

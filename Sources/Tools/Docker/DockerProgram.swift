@@ -22,8 +22,8 @@ package struct DockerProgram: Applet {
     package init(_ engine: DockerEngine) { self.engine = engine }
 
     package func main(_ call: Call) async throws -> Int32 {
-        let global = try LongOptions(
-            call.arguments, "n,namespace= h,help v,version", stopsAtOperand: true)
+        let global = try Options(
+            call.arguments, table: "n,namespace= h,help v,version", stopsAtOperand: true)
         var words = global.operands[...]
         if global.has("version") || words.first == "version" {
             return try await call.succeed("\(call.name) version 0.0.0, built into Kubarium")
@@ -54,11 +54,12 @@ package struct DockerProgram: Applet {
     ) async throws {
         let syntax = [
             "build": "t,tag= f,file= build-arg= target= no-cache platform= q,quiet",
-            "images": "q,quiet a,all format=", "pull": "", "push": "tls-verify", "tag": "",
+            "images": "q,quiet a,all format=", "pull": "q,quiet", "push": "tls-verify q,quiet",
+            "tag": "",
             "rmi": "f,force", "inspect": "f,format=", "save": "o,output=", "load": "i,input=",
             "login": "u,username= p,password= password-stdin",
         ]
-        guard let options = try syntax[command].map({ try LongOptions(words, $0) }) else {
+        guard let options = try syntax[command].map({ try Options(words, table: $0) }) else {
             throw AppletFailure.unsupported("the command \(command)")
         }
         func name() throws -> String { try options.operand(0, "the image's name") }
@@ -66,10 +67,13 @@ package struct DockerProgram: Applet {
         case "build": try await build(options, store, call)
         case "images": try await list(options, store, call)
         case "pull":
-            try await call.print("Status: Downloaded image for " + store.pullImage(name()).image)
+            try await call.print(
+                (options.has("quiet") ? "" : "Status: Downloaded image for ")
+                    + store.pullImage(name()).image)
         case "push":
             let image = try store.local(name())
             try store.configuration.registry.push(image)
+            if options.has("quiet") { return try await call.print(image.reference.description) }
             try await call.print([
                 "The push refers to repository [\(image.reference.repository)]",
                 "\(image.reference.tag): digest: \(image.digest)",
@@ -108,7 +112,7 @@ package struct DockerProgram: Applet {
         }
     }
 
-    private func build(_ options: LongOptions, _ store: NodeRuntime, _ call: Call) async throws {
+    private func build(_ options: Options, _ store: NodeRuntime, _ call: Call) async throws {
         let context = call.process.resolve(
             try options.operand(0, "the directory, such as . for the current one,"))
         let files = ["Dockerfile", "Containerfile"].map { Path.join(context, $0) }
@@ -127,7 +131,7 @@ package struct DockerProgram: Applet {
         }
     }
 
-    private func list(_ options: LongOptions, _ store: NodeRuntime, _ call: Call) async throws {
+    private func list(_ options: Options, _ store: NodeRuntime, _ call: Call) async throws {
         let rows = try store.images().map { try store.local($0.image) }.filter { image in
             options.operands.allSatisfy {
                 ImageReference($0)?.repository == image.reference.repository
@@ -145,7 +149,7 @@ package struct DockerProgram: Applet {
 
     /// Prints a table, or what `--quiet` or `--format` choose of each row.
     func print(
-        _ rows: [[String: String]], columns: [String], of kind: String, _ options: LongOptions,
+        _ rows: [[String: String]], columns: [String], of kind: String, _ options: Options,
         _ call: Call
     ) async throws {
         if let template = options["format"] ?? (options.has("quiet") ? "{{.ID}}" : nil) {
@@ -158,7 +162,7 @@ package struct DockerProgram: Applet {
     }
 
     private func format(_ value: Value, _ template: String) throws -> String {
-        var set = TemplateSet(functions: ["json": .text(1) { JSONWriter.text($0[0]) }])
+        var set = TemplateSet(functions: ["json": .text(1) { JSONWriter.text(try $0[0].value()) }])
         try set.add(template, as: "format")
         return try set.render("format", value)
     }
