@@ -116,7 +116,7 @@ private struct Route: Sendable, CustomTestStringConvertible {
             "etcdctl watch /registry/configmaps/default/shop > seen.txt &",
             "kubectl create configmap shop --from-literal=price=10",
             "kubectl label configmap/shop open=yes", "kubectl delete configmap shop",
-            "grep -E '^(PUT|DELETE)' seen.txt",
+            "grep -aE '^(PUT|DELETE)' seen.txt",
         ])
 
     private static let first = "--endpoints=https://192.168.2.211:2379"

@@ -64,9 +64,9 @@ struct RabbitMQClient: DataClient {
 
     func converse(_ call: Call) async throws -> Int32 {
         let isControl = call.name.hasPrefix("rabbitmq")
-        let options = try LongOptions(
+        let options = try Options(
             call.arguments,
-            isControl
+            table: isControl
                 ? "q,quiet s,silent"
                 : "u,url= s,server= q,queue= r,routing-key= b,body= c,count= d,durable p,persistent",
             stopsAtOperand: true)

@@ -5,93 +5,232 @@ import Machine
 import Simulation
 import Userland
 
-/// `jq`: filters JSON.
+/// `jq`: filters JSON, each value as soon as it has come.
 struct JQProgram: Applet {
     static let usage =
-        "[-cejnrRsS] [--arg NAME TEXT] [--argjson NAME JSON] [-f FILE | FILTER] [FILE]..."
-
-    private static let long: [String: Character] = [
-        "raw-output": "r", "join-output": "j", "compact-output": "c", "null-input": "n",
-        "slurp": "s", "exit-status": "e", "sort-keys": "S", "raw-input": "R",
-        "monochrome-output": "M", "color-output": "C", "from-file": "f", "version": "V",
-        "indent": "I",
-    ]
+        "[-acejnrRsSC] [--tab] [--arg NAME TEXT] [--argjson NAME JSON] [-f FILE | FILTER] [FILE]..."
+    private static let table = """
+        r,raw-output raw-output0 j,join-output c,compact-output n,null-input s,slurp e,exit-status S,sort-keys R,raw-input a,ascii-output
+        M,monochrome-output C,color-output f,from-file V,version tab indent= unbuffered args jsonargs
+        """
 
     func main(_ call: Call) async throws -> Int32 {
-        let (words, variables) = try variables(call)
-        let options = try Options(words, "rjcnseSRMCVf:I:", long: Self.long)
-        if options.has("V") { return try await call.succeed("jq-1.8.1") }
-        var files = options.operands[...]
-        let source =
-            if let path = options["f"] { try await call.text(of: path) } else {
-                files.popFirst() ?? "."
-            }
+        let context = call.filterContext
+        let (words, named) = try await namedArguments(call)
+        let options = try Options(words, table: Self.table)
+        if options.has("version") { return try await call.succeed("jq-1.8.2") }
+        var files = options.operands
+        var source = files.isEmpty ? "." : files.removeFirst()
+        if options.has("from-file") { source = try await call.text(of: source) }
+        let positional =
+            options.has("args") || options.has("jsonargs") ? exchange(&files, with: []) : []
+        for (name, value) in named.pairs { context.variables[name] = value }
+        context.variables["ARGS"] = JQValue(members: [
+            "positional": JQValue(
+                try positional.map {
+                    options.has("args") ? .string($0) : try Self.json($0, for: "--jsonargs")
+                }), "named": JQValue(named),
+        ])
         let filter: JQFilter
-        do { filter = try JQFilter(source) } catch {
+        do {
+            filter = try JQFilter(source, variables: named.names + ["ARGS"])
+        } catch JQStop.refusal(let reason) { throw AppletFailure(reason, status: 3) } catch {
             throw AppletFailure("error: \(error)\njq: 1 compile error", status: 3)
         }
-        var text = ""
-        for file in files.isEmpty ? ["-"] : files where !options.has("n") {
-            text += try await call.text(of: file)
+        var run = try Run(call: call, options: options, filter: filter, context: context)
+        do { return try await run.over(files) } catch JQStop.halt(let status, let message) {
+            try await call.flush()
+            try await call.process.error.write(message)
+            return status
         }
-        var (last, hasFailed) = (Value?.none, false)
-        for input in options.has("n") ? [.null] : try inputs(text, options) {
-            var outputs: [Value] = []
-            let result = Result {
-                try filter.run(input, variables: variables) { outputs.append($0) }
+    }
+
+    private static func json(_ text: String, for option: String) throws -> JQValue {
+        guard let value = try? JSONReader.value(of: text) else {
+            throw AppletFailure("invalid JSON text passed to \(option)", status: 2)
+        }
+        return value
+    }
+
+    /// Takes `--arg` and its like, which have two values each, out of the command line.
+    private func namedArguments(_ call: Call) async throws -> (rest: [String], JQValue.Members) {
+        var (words, named) = (call.arguments, JQValue.Members())
+        while let index = words.firstIndex(
+            where: ["--arg", "--argjson", "--rawfile", "--slurpfile"].contains)
+        {
+            guard index + 2 < words.count else {
+                throw AppletFailure(
+                    "\(words[index]) takes two parameters (e.g. \(words[index]) varname value)",
+                    status: 2)
             }
-            for output in outputs { try await call.write(format(output, options)) }
-            last = outputs.last ?? last
-            if case .failure(let error) = result {
-                try await call.warn("error (at \(files.last ?? "<stdin>")): \(error)")
-                guard error is JQError else { return 5 }
-                hasFailed = true
+            let text =
+                words[index].hasSuffix("file")
+                ? try await call.text(of: words[index + 2]) : words[index + 2]
+            var reader = JSONReader()
+            switch words[index] {
+            case "--argjson": named[words[index + 1]] = try Self.json(text, for: words[index])
+            case "--slurpfile":
+                guard
+                    let values = try? (text.utf8.map(Optional.some) + [nil]).flatMap({
+                        try reader.take($0)
+                    })
+                else {
+                    throw AppletFailure(
+                        "Bad JSON in --slurpfile \(words[index + 1]) \(words[index + 2])", status: 2
+                    )
+                }
+                named[words[index + 1]] = JQValue(values)
+            default: named[words[index + 1]] = .string(text)
+            }
+            words.removeSubrange(index...index + 2)
+        }
+        return (words, named)
+    }
+
+    private struct Run {
+        let call: Call
+        let options: Options
+        let filter: JQFilter
+        let context: JQContext
+        private var style = JSONStyle()
+        /// What waits for the end of the input.
+        private var held: [JQValue] = []
+        /// The exit code for the last input.
+        private var status: Int32
+
+        init(call: Call, options: Options, filter: JQFilter, context: JQContext) throws {
+            (self.call, self.options, self.filter, self.context) = (call, options, filter, context)
+            let indent = try options.number("indent") ?? 2
+            guard indent <= 7 else {
+                throw AppletFailure("--indent takes a number between -1 and 7", status: 2)
+            }
+            let layout = options.last(of: "tab", "indent", "c")
+            style.indent =
+                layout == "tab" ? "\t" : layout == "c" ? "" : String(repeating: " ", count: indent)
+            (style.sortsKeys, style.isASCII, style.isColored) = (
+                options.has("S"), options.has("a"), options.has("C") && !options.has("M")
+            )
+            status = options.has("e") ? 4 : 0
+        }
+
+        mutating func over(_ files: [String]) async throws -> Int32 {
+            var isMissing = false
+            for file in files.isEmpty ? ["-"] : files where filter.takesInputs || !options.has("n")
+            {
+                context.fileName = file == "-" ? "<stdin>" : file
+                guard let source = try? call.open(file) else {
+                    try await call.warn(
+                        "error: Could not open file \(file): No such file or directory")
+                    isMissing = true
+                    continue
+                }
+                do { try await options.has("R") ? readLines(source) : readValues(source) } catch let
+                    error as JQError
+                { throw AppletFailure("parse error: \(error)", status: 5) }
+            }
+            context.inputs =
+                !options.has("s")
+                ? held[...]
+                : options.has("R") ? [.string(held.map(\.plain).joined())] : [JQValue(held)]
+            if options.has("n") { try await process(.null) }
+            while !options.has("n"), let input = context.inputs.popFirst() {
+                try await process(input)
+            }
+            return isMissing ? 2 : status
+        }
+
+        private mutating func readLines(_ source: any ByteSource) async throws {
+            var reader = LineReader(source)
+            while let line = try await reader.next() {
+                context.lineNumber += reader.lastHadNewline ? 1 : 0
+                try await take(
+                    .string(
+                        String(
+                            decoding: line
+                                + (options.has("s") && reader.lastHadNewline ? [10] : []),
+                            as: UTF8.self)))
+                if !reader.hasLine { try await call.flush() }
+            }
+        }
+
+        private mutating func readValues(_ source: any ByteSource) async throws {
+            var (reader, total) = (JSONReader(), 0)
+            while let bytes = try await source.read(upTo: .max) {
+                // An editor may have put a byte order mark in front.
+                let skipped = total == 0 && bytes.starts(with: [0xef, 0xbb, 0xbf]) ? 3 : 0
+                total += bytes.count
+                guard total <= WorkBudget.valueBytes else {
+                    throw AppletFailure("out of memory", status: 2)
+                }
+                for index in skipped..<bytes.count {
+                    for value in try reader.take(bytes[index]) {
+                        context.lineNumber =
+                            reader.line
+                            - (bytes[index] != 10 && bytes[index...].contains(10) ? 0 : 1)
+                        try await take(value)
+                        if held.isEmpty { total = 1 }
+                    }
+                }
+                try await call.flush()
+            }
+            for value in try reader.take(nil) { try await take(value) }
+        }
+
+        private mutating func take(_ value: JQValue) async throws {
+            guard options.has("s") || filter.takesInputs else { return try await process(value) }
+            guard held.count < 1 << 20 else { throw AppletFailure("out of memory", status: 2) }
+            held.append(value)
+        }
+
+        private mutating func process(_ input: JQValue) async throws {
+            var (outputs, size) = ([String](), 0)
+            var last: JQValue?
+            let isRaw = options.has("r") || options.has("j") || options.has("raw-output0")
+            let end = options.has("raw-output0") ? "\0" : options.has("j") ? "" : "\n"
+            let result = Result {
+                try filter.run(input, in: context) { value, _ in
+                    outputs.append(
+                        (isRaw && !style.isASCII ? value.text : nil) ?? style.text(of: value))
+                    (last, size) = (value, size + outputs[outputs.count - 1].utf8.count)
+                    guard size <= WorkBudget.valueBytes else {
+                        throw JQStop.refusal(
+                            "the output for one input is above \(WorkBudget.valueBytes >> 20) MB")
+                    }
+                }
+            }
+            if !context.diagnostics.isEmpty {
+                try await call.process.error.write(exchange(&context.diagnostics, with: ""))
+            }
+            for output in outputs { try await call.write((output + end).utf8) }
+            status =
+                !options.has("e")
+                ? 0 : last.map { $0.isTruthy ? 0 : 1 } ?? (status == 5 ? 4 : status)
+            let place =
+                "error (at \(context.fileName.map { "\($0):\(context.lineNumber)" } ?? "<unknown>"))"
+            do { try result.get() } catch let error as JQError {
+                try await call.warn(
+                    place + (error.value.text == nil ? " (not a string): " : ": ")
+                        + error.description)
+                status = 5
+            } catch JQStop.refusal(let reason) {
+                throw AppletFailure("\(place): \(reason)", status: 5)
+            } catch let limit as WorkBudget.Exceeded {
+                throw AppletFailure(
+                    "\(place): \(limit), which is not supported by Kubarium", status: 5)
             }
             try await call.process.work.count(steps: 100)
         }
-        if hasFailed { return 5 }
-        return !options.has("e") ? 0 : last == nil ? 4 : last == .null || last == false ? 1 : 0
     }
+}
 
-    /// Takes `--arg` and `--argjson`, which have two values each, out of the command line.
-    private func variables(_ call: Call) throws -> (rest: [String], [String: Value]) {
-        var variables: [String: Value] = [
-            "ENV": .object(Object(call.process.environment.map { ($0.name, .string($0.value)) })),
-            "__now": .int(Int64(call.simulation.now.secondsSinceEpoch)),
-        ]
-        var words = call.arguments
-        while let index = words.firstIndex(where: ["--arg", "--argjson"].contains) {
-            guard index + 2 < words.count,
-                let value = words[index] == "--arg"
-                    ? .string(words[index + 2]) : try? JSONParser.parse(words[index + 2])
-            else {
-                throw AppletFailure("\(words[index]) takes a name and a valid value", status: 2)
-            }
-            variables[words[index + 1]] = value
-            words.removeSubrange(index...index + 2)
-        }
-        return (words, variables)
-    }
-
-    private func inputs(_ text: String, _ options: Options) throws -> [Value] {
-        if options.has("R") {
-            return options.has("s")
-                ? [.string(text)] : SavedText.lines(text).map { .string(String($0)) }
-        }
-        do {
-            let values = try JSONParser.sequence(text.bytes)
-            return options.has("s") ? [.array(values)] : values
-        } catch { throw AppletFailure("parse error: \(error)", status: 5) }
-    }
-
-    private func format(_ value: Value, _ options: Options) throws -> [UInt8] {
-        let end = options.has("j") ? [] : "\n".bytes
-        if let text = value.string, options.has("r") || options.has("j") { return text.bytes + end }
-        if options.has("c") {
-            return JSONWriter.compact(value, sortedKeys: options.has("S"), escapesHTML: false) + end
-        }
-        return JSONWriter.pretty(
-            value, indent: min(7, try options.number("I") ?? 2), sortedKeys: options.has("S"),
-            escapesHTML: false) + end
+extension Call {
+    /// The time and the environment, for a filter of jq or yq.
+    var filterContext: JQContext {
+        let context = JQContext(
+            now: CivilTime(simulation.now, secondsFromUTC: process.secondsFromUTC),
+            strftime: TimeFormat.render)
+        context.variables["ENV"] = JQValue(
+            JQValue.Members(process.environment.map { ($0.name, .string($0.value)) }))
+        return context
     }
 }

@@ -36,7 +36,7 @@ package enum NodePrograms {
 
     /// The programs that need no node, which images can have too.
     package static let portable: [(String, any Program)] = [
-        ("openssl", OpenSSLProgram()), ("jq", JQProgram()),
+        ("openssl", OpenSSLProgram()), ("jq", JQProgram()), ("yq", YQProgram()),
     ]
 
     private static func bridge(_ call: Call) async throws -> Int32 {

@@ -8,14 +8,21 @@ import Userland
 ///
 /// Differs: `openssl s_client` closes the connection after the handshake.
 extension OpenSSLProgram {
-    func readRequest(_ arguments: Arguments, _ call: Call) async throws -> CertificateRequest {
-        guard let request = CertificateRequest(pem: try await call.text(of: arguments["in"] ?? "-"))
+    func readRequest(_ arguments: Arguments, _ call: Call) async throws -> (
+        request: CertificateRequest, subject: String
+    ) {
+        let text = try await call.text(of: arguments["in"] ?? "-")
+        guard let request = CertificateRequest(pem: text),
+            let facts = PEM.decode(text, type: "CERTIFICATE REQUEST").first.flatMap(
+                CertificateFacts.init(request:))
         else { throw AppletFailure("Unable to load X509 request") }
-        return request
+        return (request, facts.subject)
     }
 
     func sign(_ arguments: Arguments, _ call: Call) async throws {
-        let (request, lifetime) = try await (readRequest(arguments, call), lifetime(arguments))
+        let ((request, subject), lifetime) = try await (
+            readRequest(arguments, call), lifetime(arguments)
+        )
         guard let path = arguments["CA"],
             let certificate = PEM.decode(try await call.text(of: path), type: "CERTIFICATE").first,
             let key = PEM.ed25519PrivateKey(try await call.text(of: arguments["CAkey"] ?? path))
@@ -28,7 +35,7 @@ extension OpenSSLProgram {
         } catch { throw AppletFailure("\(error)") }
         _ = try await call.fail(
             "Certificate request self-signature ok\nsubject="
-                + name(request.commonName, request.organizations))
+                + subject)
         try await write(PEM.encode(signed, as: "CERTIFICATE"), to: arguments["out"], call)
     }
 
@@ -83,13 +90,14 @@ extension OpenSSLProgram {
             try verifier(arguments, call).verifyServer(
                 chain: chain, hostname: subject.dnsNames.first ?? server, now: call.simulation.now)
         } catch { verdict = "Verification error: " + error.opensslText }
+        let facts = chain.first.flatMap(CertificateFacts.init(certificate:))
         let shown = chain.prefix(arguments["showcerts"] == nil ? 1 : .max).map {
             PEM.encode($0, as: "CERTIFICATE")
         }.joined()
         try await call.print([
             "CONNECTED(00000003)", "---", "Server certificate",
-            shown + "subject=" + name(subject.commonName, subject.organizations),
-            "issuer=CN = " + subject.issuerCommonName, "---", verdict, "DONE",
+            shown + "subject=" + (facts?.subject ?? ""), "issuer=" + (facts?.issuer ?? ""), "---",
+            verdict, "DONE",
         ])
     }
 }

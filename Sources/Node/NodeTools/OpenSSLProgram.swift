@@ -15,7 +15,7 @@ struct OpenSSLProgram: Applet {
           genpkey -algorithm ed25519 [-out FILE] | genrsa [-out FILE] [BITS]
           req [-new|-x509] -subj /CN=NAME/O=GROUP {-key FILE|-newkey ed25519 -keyout FILE}
               [-out FILE] [-days N] [-addext subjectAltName=DNS:NAME]
-          x509 [-in FILE] [-noout] [-subject] [-issuer] [-dates] [-enddate] [-text]
+          x509 [-in FILE] [-noout] [-subject] [-issuer] [-serial] [-dates] [-enddate] [-text]
               [-ext subjectAltName] [-checkend SECONDS]
           x509 -req -in FILE -CA FILE -CAkey FILE [-out FILE] [-days N]
           req -in FILE [-noout] [-subject|-text]
@@ -39,13 +39,13 @@ struct OpenSSLProgram: Applet {
             try await sign(
                 parse(call, values: "in out CA CAkey days", switches: "req CAcreateserial sha256"),
                 call)
-        case "req" where call.arguments.contains("-in"):
+        case "req" where call.arguments.contains("-in") || call.arguments.contains("-noout"):
             let request = try await readRequest(
                 parse(call, values: "in", switches: "noout text subject verify"), call)
             try await call.print(
                 (call.arguments.contains("-text")
                     ? "Certificate Request:\n    Data:\n        Subject: " : "subject=")
-                    + name(request.commonName, request.organizations))
+                    + request.subject)
         case "req":
             try await request(
                 parse(
@@ -55,7 +55,7 @@ struct OpenSSLProgram: Applet {
             return try await show(
                 parse(
                     call, values: "in ext checkend",
-                    switches: "noout subject issuer dates enddate text"), call)
+                    switches: "noout subject issuer serial dates enddate text"), call)
         case "verify": return try await verify(parse(call, values: "CAfile"), call)
         case "version":
             _ = try parse(call)
@@ -152,11 +152,12 @@ struct OpenSSLProgram: Applet {
         }
         let pem = try await call.text(of: arguments["in"] ?? "-")
         guard let der = PEM.decode(pem, type: "CERTIFICATE").first,
-            let subject = CertificateVerifier.subject(ofDER: der)
+            let subject = CertificateVerifier.subject(ofDER: der),
+            let facts = CertificateFacts(certificate: der)
         else {
             throw AppletFailure("Could not read certificate from \(arguments["in"] ?? "<stdin>")")
         }
-        let name = name(subject.commonName, subject.organizations)
+        let name = facts.subject
         let dates = [subject.notBefore, subject.notAfter].map {
             TimeFormat.render(CivilTime($0), "%b %e %H:%M:%S %Y GMT")
         }
@@ -164,17 +165,25 @@ struct OpenSSLProgram: Applet {
             (subject.dnsNames.map { "DNS:" + $0 } + subject.addresses.map { "IP Address:" + $0 })
             .joined(separator: ", ")
         let data = [
-            "Issuer: CN = " + subject.issuerCommonName, "Validity", "    Not Before: " + dates[0],
+            "Version: 3 (0x2)", "Serial Number:",
+            "    " + facts.serialNumber.map { Hex.text([$0]) }.joined(separator: ":"),
+            "Issuer: " + facts.issuer, "Validity", "    Not Before: " + dates[0],
             "    Not After : " + dates[1], "Subject: " + name,
         ]
+        let constraints =
+            facts.isAuthority.map {
+                ["    X509v3 Basic Constraints: critical", "        CA:" + ($0 ? "TRUE" : "FALSE")]
+            } ?? []
+        let names =
+            others.isEmpty ? [] : ["    X509v3 Subject Alternative Name:", "        " + others]
         let extensions =
-            others.isEmpty
-            ? []
-            : ["X509v3 extensions:", "    X509v3 Subject Alternative Name:", "        " + others]
+            (constraints + names).isEmpty ? [] : ["X509v3 extensions:"] + constraints + names
         for word in call.arguments {
             switch word.drop(while: { $0 == "-" }) {
             case "subject": try await call.print("subject=" + name)
-            case "issuer": try await call.print("issuer=CN = " + subject.issuerCommonName)
+            case "issuer": try await call.print("issuer=" + facts.issuer)
+            case "serial":
+                try await call.print("serial=" + Hex.text(facts.serialNumber).uppercased())
             case "dates": try await call.print(["notBefore=" + dates[0], "notAfter=" + dates[1]])
             case "enddate": try await call.print("notAfter=" + dates[1])
             case "ext" where others.isEmpty: _ = try await call.fail("No extensions in certificate")
@@ -206,10 +215,6 @@ struct OpenSSLProgram: Applet {
             throw AppletFailure("-days must be from 1 to 36500")
         }
         return .hours(24 * days)
-    }
-
-    func name(_ commonName: String, _ organizations: [String]) -> String {
-        (organizations.map { "O = " + $0 } + ["CN = " + commonName]).joined(separator: ", ")
     }
 
     func write(_ text: String, to path: String?, mode: UInt16 = 0o644, _ call: Call)

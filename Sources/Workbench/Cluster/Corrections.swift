@@ -14,12 +14,14 @@ package enum Correction: Sendable {
     case addOnManifests
     /// CoreDNS's `cache`, `loadbalance` and `loop` act.
     case dnsPlugins
+    /// Hosts have GNU's messages and bash's history expansion; BusyBox lacks GNU's options.
+    case gnuTools
 
     /// The first release that has it.
     fileprivate var release: Int {
         switch self {
         case .defaultSpreading, .adminGroup, .kubeadmManifests, .proxyRepair, .addOnManifests,
-            .dnsPlugins:
+            .dnsPlugins, .gnuTools:
             3
         }
     }

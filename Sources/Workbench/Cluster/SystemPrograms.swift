@@ -27,14 +27,15 @@ enum SystemPrograms {
     static let common = {
         var catalog = StandardPrograms.catalog
         for (name, program) in tools + DatabasePrograms.all { catalog[name] = program }
-        catalog.declare(.looks, ["kubectl"])
-        catalog.declare(.text, ["jq"])
+        catalog.declare(.looks, ["kubectl", "helm"])
+        catalog.declare(.text, ["jq", "yq"])
         return catalog
     }()
 
     /// What containers can run: the standard programs and the components of `cluster`.
     static func catalog(of cluster: Cluster) -> ProgramCatalog {
         var catalog = common
+        catalog.hasGNUTools = cluster.topology.has(.gnuTools)
         for (name, body) in bodies {
             catalog[name] = AddOnProgram(cluster: cluster, body: body)
         }

@@ -8,7 +8,7 @@ import Testing
 struct ShellLimitTests {
     @Test(
         "an input without an end exhausts a program's memory, not the process's",
-        arguments: ["sort", "sed -n p", "wc", "tail -n 1", "sh"])
+        arguments: ["sort", "wc", "tail -n 1", "sh"])
     func endlessInput(program: String) throws {
         let printed = try ShellMachine().transcript("yes $(seq -s, 3000) | \(program); echo $?")
         #expect(printed.contains("out of memory"))

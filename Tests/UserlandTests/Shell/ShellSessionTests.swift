@@ -148,7 +148,7 @@ struct ShellSessionTests {
             "alias k=echo", "complete -o default -F __start_kubectl k", "shopt -s expand_aliases",
         ]
         let printed = try session(lines.map { .line($0) } + [.line("k get pods")], shell: "bash")
-        let prompts = printed.split(separator: "\n").filter { !$0.contains("bash-5.1# ") }
+        let prompts = printed.split(separator: "\n").filter { !$0.contains("bash-5.2# ") }
         #expect(prompts == ["get pods", "exit", "[0]"] || prompts == ["get pods", "[0]"])
     }
 

@@ -258,6 +258,12 @@ package final class NodeRuntime: RuntimeService, ImageStore {
                 for: arguments,
                 path: container.environment["PATH", default: SimulatedMachine.defaultPath],
                 workingDirectory: container.workingDirectory)
+        } catch .noInterpreter(let path) {
+            // runc finds the script, so the container starts; then execve(2) fails inside it.
+            let failing = SmallProgram("") {
+                try await $0.fail(LaunchError.noInterpreter(path).runtimeText, status: 255)
+            }
+            program = Executable(program: failing, arguments: arguments)
         } catch {
             let failure = CRI.Failure(
                 .unknown,

@@ -7,9 +7,9 @@ struct MongoShell: DataClient {
     static let usage = "[--host HOST] [-u USER -p PASSWORD] [--eval COMMAND] [DATABASE | URL]"
 
     func converse(_ call: Call) async throws -> Int32 {
-        let options = try LongOptions(
+        let options = try Options(
             call.arguments,
-            "host= port= u,username= p,password= authenticationDatabase= eval= quiet")
+            table: "host= port= u,username= p,password= authenticationDatabase= eval= quiet")
         var address = DataAddress(
             host: "localhost", port: Int(options["port"] ?? "") ?? 27017,
             user: options["username"] ?? "", password: options["password"] ?? "", database: "test")

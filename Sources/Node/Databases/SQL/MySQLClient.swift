@@ -14,9 +14,9 @@ struct MySQLClient: DataClient {
             call.name.hasSuffix("dump")
             ? "A,all-databases B,databases single-transaction no-tablespaces"
             : "D,database= e,execute= N,skip-column-names B,batch s,silent t,table"
-        let options = try LongOptions(
+        let options = try Options(
             call.arguments.map { ["-p", "--password"].contains($0) ? "--ask" : $0 },
-            "h,host= P,port= u,user= p,password= protocol= ask V,version " + own
+            table: "h,host= P,port= u,user= p,password= protocol= ask V,version " + own
         )
         let environment = call.process.environment
         if options.has("version") {
@@ -54,7 +54,7 @@ struct MySQLClient: DataClient {
         return 0
     }
 
-    private func dump(_ console: SQLConsole, _ options: LongOptions, _ call: Call) async throws {
+    private func dump(_ console: SQLConsole, _ options: Options, _ call: Call) async throws {
         var names = options.operands
         if options.has("all-databases") {
             names = try await console.run("SHOW DATABASES").cells(null: "").joined().filter {
@@ -70,7 +70,7 @@ struct MySQLClient: DataClient {
         }
     }
 
-    private func read(_ console: SQLConsole, _ options: LongOptions, _ call: Call) async throws {
+    private func read(_ console: SQLConsole, _ options: Options, _ call: Call) async throws {
         let isTyped = call.process.streams.terminal != nil && !options.has("execute")
         func take(_ line: String, isSourced: Bool = false) async throws {
             if console.pending.isEmpty, line.lowercased().hasPrefix("source ") {

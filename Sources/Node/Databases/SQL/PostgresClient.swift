@@ -11,9 +11,10 @@ struct PostgresClient: DataClient {
         #"[-h HOST] [-p PORT] [-U USER] [-Atql] [-c SQL | -f FILE] [DATABASE [USER] | URL]; at the prompt \l \c \dt \d \du \q"#
 
     func converse(_ call: Call) async throws -> Int32 {
-        let options = try LongOptions(
+        let options = try Options(
             call.arguments,
-            "h,host= p,port= U,username= d,dbname= c,command= f,file= t,tuples-only A,no-align q,quiet l,list w,no-password W,password v,set= inserts"
+            table:
+                "h,host= p,port= U,username= d,dbname= c,command= f,file= t,tuples-only A,no-align q,quiet l,list w,no-password W,password v,set= inserts"
         )
         // A script always stops at its first error.
         if let variable = options.all("set").first(where: {
@@ -72,7 +73,7 @@ struct PostgresClient: DataClient {
         }
     }
 
-    private func read(_ console: SQLConsole, _ options: LongOptions, _ call: Call) async throws {
+    private func read(_ console: SQLConsole, _ options: Options, _ call: Call) async throws {
         func take(_ line: String) async throws {
             let isCommand =
                 line.hasPrefix("\\") && !console.isCopying
@@ -126,7 +127,7 @@ struct PostgresClient: DataClient {
         }
     }
 
-    private func lines(_ result: SQLResult, _ options: LongOptions) -> [String] {
+    private func lines(_ result: SQLResult, _ options: Options) -> [String] {
         let (isBare, count) = (
             options.has("tuples-only"),
             "(\(result.rows.count) row\(result.rows.count == 1 ? "" : "s"))"

@@ -33,7 +33,7 @@ extension Rows {
               }
             /etc/nginx/conf.d/default.conf: |
               server {
-                  listen 80;
+                  listen       80;
                   root /usr/share/nginx/html;
               }
         nginxinc/nginx-unprivileged:

@@ -85,7 +85,18 @@ extension Rows {
               #!/bin/sh
               case "$1 $2" in
               '-v '|'-V '|'--version '|'-version '|'version ') echo '%NAME% %VERSION%' ;;
-              '-m http.server'|'-m SimpleHTTPServer') exec httpd -f -vv -p "${3:-8000}" ;;
+              '-m http.server'|'-m SimpleHTTPServer')
+                shift 2; port=8000; home=.
+                while [ $# -gt 0 ]; do
+                  case $1 in
+                  -d|--directory) home=$2; shift ;;
+                  --directory=*) home=${1#*=} ;;
+                  -*) echo "http.server: the option $1 is not supported by Kubarium" >&2; exit 2 ;;
+                  *) port=$1 ;;
+                  esac
+                  shift
+                done
+                exec httpd -f -vv -p "$port" -h "$home" ;;
               *) echo '%NAME% programs are not supported by Kubarium; use sh' >&2; exit 1 ;;
               esac
           links: {/usr/local/bin/%NAME%: language}

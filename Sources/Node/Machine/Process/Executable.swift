@@ -11,6 +11,10 @@ package struct Executable: Sendable {
     package var program: any Program
     /// Begins with the name under which the program was called.
     package var arguments: [String]
+
+    package init(program: any Program, arguments: [String]) {
+        (self.program, self.arguments) = (program, arguments)
+    }
 }
 
 /// Why a command could not be started; each case has the name or path that it is about.
@@ -22,6 +26,8 @@ package enum LaunchError: Error, Hashable, Sendable {
     case isDirectory(String)
     /// The file is neither a script nor one of the simulation's programs.
     case execFormat(String)
+    /// The first line of this script names a program that is not there, as it does after CR LF.
+    case noInterpreter(String)
 
     /// As runc tells it: `exec: "foo": executable file not found in $PATH`.
     package var runtimeText: String {
@@ -31,6 +37,7 @@ package enum LaunchError: Error, Hashable, Sendable {
         case .permissionDenied(let path): "exec: \"\(path)\": permission denied"
         case .isDirectory(let path): "exec: \"\(path)\": is a directory"
         case .execFormat(let path): "exec \(path): exec format error"
+        case .noInterpreter(let path): "exec \(path): no such file or directory"
         }
     }
 }
@@ -106,9 +113,12 @@ extension SimulatedMachine {
             }
             interpreter = [shell]
         }
-        // Like the kernel, reports a missing interpreter as if the script were missing.
+        guard files.exists(interpreter[0]) else { throw .noInterpreter(path) }
         return try load(
-            interpreter[0], as: name, arguments: interpreter + [path] + arguments.dropFirst(),
+            interpreter[0], as: name,
+            arguments: interpreter + [
+                interpretersLeft == Self.interpreterLimit && name.contains("/") ? name : path
+            ] + arguments.dropFirst(),
             shell: shell, interpretersLeft: interpretersLeft - 1)
     }
 

@@ -19,6 +19,7 @@ package final class Process: Sendable {
     private struct State {
         var environment: Environment
         var workingDirectory: String
+        var mask: UInt16 = 0o022
         var handlers: [Signal: @Sendable () -> Void] = [:]
         var listeners: [Listener] = []
         var datagramPorts: [Int] = []
@@ -95,6 +96,12 @@ package final class Process: Sendable {
         set { state.value.workingDirectory = newValue }
     }
 
+    /// The permission bits that new files do not get: umask(2). Children inherit it.
+    package var mask: UInt16 {
+        get { state.value.mask }
+        set { state.value.mask = newValue }
+    }
+
     /// Sets what the program does on a signal instead of dying of it; nil restores the default.
     package func handle(_ signal: Signal, _ handler: (@Sendable () -> Void)?) {
         state.value.handlers[signal] = handler
@@ -155,10 +162,11 @@ extension Process {
             workingDirectory: workingDirectory, shell: "/bin/sh")
     }
 
-    /// `input` and `machine` stand in place of the process's own.
+    /// `input`, `output` and `machine` stand in place of the process's own.
     package func start(
         _ executable: Executable, environment: Environment? = nil,
-        input: (any ByteSource)? = nil, on machine: SimulatedMachine? = nil
+        input: (any ByteSource)? = nil, output: (any ByteSink)? = nil,
+        on machine: SimulatedMachine? = nil
     ) -> RunningProcess {
         let machine = machine ?? self.machine
         var streams = streams
@@ -166,6 +174,7 @@ extension Process {
             streams.input = input
             streams.terminal = nil
         }
+        if let output { (streams.output, streams.isOutputTerminal) = (output, false) }
         return machine.processes.start(
             executable.program, arguments: executable.arguments,
             environment: environment ?? self.environment, workingDirectory: workingDirectory,
@@ -183,6 +192,8 @@ package protocol Program: Sendable {
 package struct ProgramCatalog: Sendable {
     private var programs: [String: any Program]
     private var kinds: [String: ProgramKind] = [:]
+    /// Whether hosts and Debian's images have GNU's options and messages; else all have BusyBox's.
+    package var hasGNUTools = false
 
     package init(_ programs: [String: any Program] = [:]) { self.programs = programs }
 

@@ -60,6 +60,7 @@ package final class ProcessTable: Sendable {
             workingDirectory: workingDirectory, streams: streams, machine: machine,
             isInBackground: isInBackground
                 || state.value.running[parent]?.process.work.isInBackground == true)
+        if let mask = state.value.running[parent]?.process.mask { process.mask = mask }
         let hostID = host?.takeID(isSystem: true) ?? id
         let running = RunningProcess(process, hostID: hostID)
         var entry = Entry(
@@ -114,6 +115,12 @@ package final class ProcessTable: Sendable {
         return true
     }
 
+    /// Stops a process and its descendants, as Ctrl-Z does, or lets them go on.
+    package func setStopped(_ isStopped: Bool, _ id: Int) {
+        self[id]?.process.work.setStopped(isStopped)
+        for child in all where child.parent == id { setStopped(isStopped, child.id) }
+    }
+
     /// Kills everything: the end of a container. With `machine` only what runs there, where the
     /// containers of a pod share their processes.
     package func killAll(of machine: SimulatedMachine? = nil) {
@@ -158,6 +165,7 @@ package final class RunningProcess: Sendable {
         state.value.task = process.simulation.spawn(process.arguments.first ?? "process") {
             [process, state, ended, hostID] in
             let code = await process.run(program)
+            try? await process.work.waitWhileStopped()
             process.network.forgetConnections(of: hostID)
             process.closeSockets()
             process.releaseMemory()

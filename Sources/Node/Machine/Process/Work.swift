@@ -13,11 +13,28 @@ package final class Work: Sendable {
     package let isInBackground: Bool
     /// What was done since time last passed. **Unit**: bytes moved.
     private let pending: Confined<Int>
+    /// Set while the process is stopped.
+    private let resumption: Confined<WaitQueue?>
 
     init(_ simulation: Simulation, isInBackground: Bool, cpu: CPUGroup?) {
         self.cpu = cpu
         (self.simulation, self.isInBackground) = (simulation, isInBackground)
         pending = Confined(simulation, 0)
+        resumption = Confined(simulation, nil)
+    }
+
+    /// Whether Ctrl-Z has stopped the process.
+    ///
+    /// Differs: a stopped process runs on until it next writes, starts a command or ends.
+    package var isStopped: Bool { resumption.value != nil }
+
+    func setStopped(_ isStopped: Bool) {
+        resumption.value?.wakeAll()
+        resumption.value = isStopped ? WaitQueue(simulation) : nil
+    }
+
+    func waitWhileStopped() async throws(CancellationError) {
+        while let queue = resumption.value { try await queue.wait() }
     }
 
     /// Lets time pass at once.
@@ -28,6 +45,7 @@ package final class Work: Sendable {
         } else {
             try await simulation.work(for: duration)
         }
+        try await waitWhileStopped()
     }
 
     /// Counts bytes that were moved; time passes once they make up a slice.
@@ -59,6 +77,7 @@ struct WorkingSink: ByteSink {
         repeat {
             let slice = rest.prefix(Defaults.workSliceBytes)
             rest = rest.dropFirst(slice.count)
+            do { try await work.waitWhileStopped() } catch { throw .cancelled }
             try await sink.write(slice.count == bytes.count ? bytes : Array(slice))
             do { try await work.count(bytes: slice.count) } catch { throw .cancelled }
         } while !rest.isEmpty

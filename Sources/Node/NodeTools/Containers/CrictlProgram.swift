@@ -12,7 +12,7 @@ import Userland
 struct CrictlProgram: Applet {
     static let usage = """
         COMMAND
-          ps [-a] [-q] [--name TEXT] [--pod ID] [--namespace NAME] [--state STATE]
+          ps [-a] [-q] [--name TEXT] [--pod ID] [--namespace NAME] [--state STATE] [-o json|yaml]
           pods [-q] [--name TEXT] [--namespace NAME] | stopp ID | rmp ID
           logs [-f] [--tail N] ID | exec [-it] ID COMMAND | inspect ID | stop ID | rm ID
           images [-q] | pull IMAGE | rmi IMAGE | rmi --prune | stats | info | version
@@ -28,10 +28,10 @@ struct CrictlProgram: Applet {
             throw AppletFailure("", status: global.has("h") ? 0 : 1, showsUsage: true)
         }
         let options = try Options(
-            Array(global.operands.dropFirst()), "aqfitN:p:S:s:T:P",
+            Array(global.operands.dropFirst()), "aqfitN:p:S:s:T:Po:",
             long: [
                 "all": "a", "quiet": "q", "follow": "f", "force": "f", "name": "N", "pod": "p",
-                "namespace": "S", "state": "s", "tail": "T", "prune": "P",
+                "namespace": "S", "state": "s", "tail": "T", "prune": "P", "output": "o",
             ],
             stopsAtOperand: verb == "exec")
         do {
@@ -49,6 +49,19 @@ struct CrictlProgram: Applet {
         }
         let tables = CrictlTables(
             runtime: runtime, options: options, now: call.simulation.now, namePattern: namePattern)
+        if try options.choice("o", ["json": true, "yaml": true, "table": false]) == true,
+            tables.rows(of: verb) != nil
+        {
+            guard verb == "ps" else { throw AppletFailure.unsupported("-o for \(verb)") }
+            try await print(
+                [
+                    "containers": .array(
+                        try tables.containerIDs.map {
+                            summary(of: try runtime.container(withPrefix: $0))
+                        })
+                ], options, call)
+            return 0
+        }
         if let rows = tables.rows(of: verb) {
             try await call.printTable(rows, minimumWidth: 20, padding: 3)
             return 0
@@ -59,7 +72,7 @@ struct CrictlProgram: Applet {
                 "Version:  0.1.0", "RuntimeName:  containerd",
                 "RuntimeVersion:  v\(NodeRuntime.version)", "RuntimeApiVersion:  v1",
             ])
-        case "info": try await print(info, call)
+        case "info": try await print(info, options, call)
         case "exec":
             return try await runtime.run(
                 Array(options.operands.dropFirst().drop { $0 == "--" }),
@@ -85,7 +98,7 @@ struct CrictlProgram: Applet {
         switch verb {
         case "logs": try await showLog(of: runtime.container(withPrefix: operand).id, options, call)
         case "inspect":
-            try await print(description(of: runtime.container(withPrefix: operand)), call)
+            try await print(description(of: runtime.container(withPrefix: operand)), options, call)
         case "stop", "rm":
             let container = try runtime.container(withPrefix: operand)
             if verb == "rm", container.state == .running, !options.has("f") {
@@ -182,7 +195,23 @@ struct CrictlProgram: Applet {
         return ["info": info, "status": status]
     }
 
-    private func print(_ value: Value, _ call: Call) async throws {
-        try await call.write(JSONWriter.pretty(value, sortedKeys: true) + "\n".utf8)
+    /// What `crictl ps -o json` lists of a container.
+    private func summary(of container: CRI.ContainerStatus) -> Value {
+        let status = description(of: container)["status"]
+        var summary: Value = [
+            "podSandboxId": .string(container.sandboxID),
+            "createdAt": .string(String(container.createdAt.nanosecondsSinceEpoch)),
+        ]
+        for name in ["id", "metadata", "image", "imageRef", "state", "labels"] {
+            summary[name] = status[name]
+        }
+        return summary
+    }
+
+    private func print(_ value: Value, _ options: Options, _ call: Call) async throws {
+        try await call.write(
+            options["o"] == "yaml"
+                ? YAMLWriter.write(value).bytes
+                : JSONWriter.pretty(value, sortedKeys: true) + "\n".utf8)
     }
 }

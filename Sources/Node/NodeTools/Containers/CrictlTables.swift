@@ -26,6 +26,9 @@ struct CrictlTables {
         }
     }
 
+    /// The full ids of the containers that `ps` lists.
+    var containerIDs: [String] { containers.map(\.id) }
+
     /// The hexadecimal digits of `repository@sha256:...`.
     static func hash(in imageID: String) -> String { String(imageID.suffix(64)) }
 

@@ -20,7 +20,7 @@ struct ConntrackProgram: Applet {
                 "\(flow.original.source.address)", "\(flow.original.destination.address)",
                 flow.original.transport.name,
             ]
-            return zip("sdp", own).allSatisfy { [nil, $1].contains(options[$0]) }
+            return zip("sdp", own).allSatisfy { [nil, $1].contains(options[String($0)]) }
         }
         for flow in flows {
             let (there, back) = (flow.original, flow.translated)

@@ -31,8 +31,12 @@ extension Applet {
             try? await call.flush()
             // Why a program has failed is news from the machine.
             TypedWork.current?.inform()
-            try? await process.error.write(failure.shown(call.name, help))
-            return failure.status
+            guard let (text, status) = call.text(for: failure, usage: help) else {
+                try? await process.output.write("Usage: \(call.name) \(help)\n")
+                return 0
+            }
+            try? await process.error.write(text)
+            return status
         } catch let error as WriteError {
             switch error {
             case .broken: return 141
@@ -55,6 +59,9 @@ package struct AppletFailure: Error {
     var status: Int32
     /// Shows how the program is called, too.
     var showsUsage: Bool
+    /// An option that the program's table lacks, or that lacks its value.
+    var option: (word: String, lacksValue: Bool)?
+    var isRefusal = false
 
     package init(_ message: String, status: Int32 = 1, showsUsage: Bool = false) {
         (self.message, self.status, self.showsUsage) = (message, status, showsUsage)
@@ -62,13 +69,20 @@ package struct AppletFailure: Error {
 
     /// The refusal of something that the real program has; it shows what is supported.
     package static func unsupported(_ what: String) -> AppletFailure {
-        AppletFailure("\(what) is not supported by Kubarium", status: 2, showsUsage: true)
+        var failure = AppletFailure(
+            "\(what) is not supported by Kubarium", status: 2, showsUsage: true)
+        failure.isRefusal = true
+        return failure
     }
 
-    func shown(_ name: String, _ usage: String) -> String {
-        var text = message.isEmpty ? "" : "\(name): \(message)\n"
-        if showsUsage { text += "Usage: \(name) \(usage)\n" }
-        return text
+    /// The complaint about `word`, which has its dashes.
+    package static func option(_ word: String, lacksValue: Bool = false) -> AppletFailure {
+        var failure = AppletFailure(
+            lacksValue
+                ? "the option \(word) needs a value"
+                : "the option \(word) is not supported by Kubarium")
+        failure.option = (word, lacksValue)
+        return failure
     }
 }
 
@@ -176,34 +190,75 @@ package final class Call: Sendable {
     }
 
     /// Opens a file as a stream; `-` is standard input.
-    func open(_ path: String) throws -> any ByteSource {
+    package func open(_ path: String) throws -> any ByteSource {
         if path == "-" { return process.input }
         do throws(FileError) { return try process.openForReading(path) } catch {
-            let isQuoting = Self.quotingPrograms.contains(name)
-            throw AppletFailure(
-                isQuoting ? "can't open '\(path)': \(error.text)" : "\(path): \(error.text)")
+            let wording = (isGNU ? Self.gnuOpenErrors : Self.busyBoxOpenErrors)[name] ?? "FILE"
+            throw AppletFailure("\(wording.replacing("FILE", with: path)): \(error.text)")
         }
     }
 
-    /// BusyBox words a file that cannot be opened in two ways; these say `can't open 'x'`.
-    private static let quotingPrograms: Set<String> = [
-        "md5sum", "sha1sum", "sha256sum", "tail", "uniq",
+    /// How programs word a file that cannot be opened; the others only name it.
+    private static let gnuOpenErrors = [
+        "head": "cannot open 'FILE' for reading", "tail": "cannot open 'FILE' for reading",
+        "split": "cannot open 'FILE' for reading",
+        "tac": "failed to open 'FILE' for reading", "sort": "cannot read: FILE",
+        "sed": "can't read FILE", "rev": "cannot open FILE", "dd": "failed to open 'FILE'",
     ]
+    private static let busyBoxOpenErrors = Dictionary(
+        uniqueKeysWithValues: [
+            "cat", "md5sum", "sha1sum", "sha256sum", "sha512sum", "tail", "uniq",
+        ].map { ($0, "can't open 'FILE'") })
 
-    /// Runs `body` for each named file, or for standard input; a file that fails is reported and
-    /// makes the exit code 1.
-    func forEachFile(
-        _ names: [String], _ body: (_ name: String, _ content: [UInt8]) async throws -> Void
+    /// Replaces the content of a file, or makes it.
+    package func replace(_ path: String, with bytes: [UInt8]) throws {
+        try attempt(path) { () throws(FileError) in
+            if let file = try process.openForWriting(path, appends: false) as? FileSink {
+                try files.append(file.path, bytes)
+            }
+        }
+    }
+
+    /// The next line; what was printed is shown before the program waits for it.
+    func nextLine(_ reader: inout LineReader) async throws -> [UInt8]? {
+        if !reader.hasLine { try await flush() }
+        return try await reader.next()
+    }
+
+    /// Runs `body` for each line of the named files or of standard input, as it comes.
+    func forEachLine(
+        _ names: [String], end: UInt8 = .newline, _ body: ([UInt8]) async throws -> Void
     ) async throws -> Int32 {
+        try await forEach(names.isEmpty ? ["-"] : names) { name in
+            var reader = LineReader(try open(name), end: end)
+            while let line = try await nextLine(&reader) { try await body(line) }
+        }
+    }
+
+    /// Runs `body` for each operand; failures are shown and make the exit code 1.
+    func forEach(_ operands: some Sequence<String>, _ body: (String) async throws -> Void)
+        async throws -> Int32
+    {
         var status: Int32 = 0
-        for name in names.isEmpty ? ["-"] : names {
-            do { try await body(name, try await content(name)) } catch let failure as AppletFailure
+        for operand in operands {
+            do { try await body(operand) } catch let failure as AppletFailure
+                where !failure.isRefusal
             {
                 try await warn(failure.message)
                 status = 1
             }
         }
         return status
+    }
+
+    /// Runs `body` for each named file, or for standard input; a file that fails is reported and
+    /// makes the exit code 1.
+    func forEachFile(
+        _ names: [String], _ body: (_ name: String, _ content: [UInt8]) async throws -> Void
+    ) async throws -> Int32 {
+        try await forEach(names.isEmpty ? ["-"] : names) {
+            try await body($0, try await content($0))
+        }
     }
 
     /// Asks a question on standard error; only an answer that begins with y is a yes.

@@ -9,14 +9,16 @@ extension StandardPrograms {
             ("grep", GrepProgram()), ("egrep", GrepProgram()), ("fgrep", GrepProgram()),
             ("sort", SortProgram()), ("sed", SedProgram()), ("expr", ExprProgram()),
             ("xargs", XargsProgram()), ("awk", AwkProgram()), ("vi", ViProgram()),
-            ("diff", LayoutPrograms.diff),
-        ] + SmallTextPrograms.all + EncodingPrograms.all
+            ("diff", DiffProgram()), ("cmp", DiffProgram.cmp),
+            ("seq", NumberPrograms.seq), ("bc", BcProgram()),
+        ] + LinePrograms.all + FieldPrograms.all + EncodingPrograms.all
 
     static let fileTools: [(String, any Program)] =
         [
             ("ls", LsProgram()), ("cp", CopyProgram(moves: false)),
             ("mv", CopyProgram(moves: true)),
-            ("find", FindProgram()), ("dd", DiskDumpProgram()), ("tar", TarProgram()),
+            ("install", CopyProgram.install), ("find", FindProgram()), ("dd", DiskDumpProgram()),
+            ("tar", TarProgram()),
             ("gzip", GzipProgram()),
             ("gunzip", GzipProgram()), ("zcat", GzipProgram()),
         ] + FilePrograms.all + PathPrograms.all
@@ -25,7 +27,7 @@ extension StandardPrograms {
         BasicPrograms.all + [
             ("env", EnvProgram()), ("printenv", PrintenvProgram()), ("sleep", SleepProgram()),
             ("date", DateProgram()), ("hostname", HostnameProgram()), ("id", IDProgram()),
-            ("uname", UnameProgram()), ("sysctl", SysctlProgram()),
+            ("uname", UnameProgram()), ("sysctl", KernelPrograms.sysctl),
             ("nsenter", NamespaceEntryProgram()), ("watch", WatchProgram()),
         ] + ProcessPrograms.all + HostPrograms.all
         + AccountProgram.names.map { ($0, AccountProgram()) }
@@ -43,9 +45,11 @@ extension StandardPrograms {
     static let tools: [(String, any Program)] =
         [
             ("tree", TreeProgram()), ("git", GitProgram()), ("column", LayoutPrograms.column),
-            ("envsubst", LayoutPrograms.envsubst),
-        ] + PackageManager.names.map { ($0, PackageManager()) }
-        + AptHelper.names.map { ($0, AptHelper()) } + MissingPrograms.all
+            ("envsubst", LayoutPrograms.envsubst), ("join", FieldPrograms.join),
+            ("numfmt", NumberPrograms.numfmt), ("host", DigProgram.host),
+        ] + HostPrograms.more + KernelPrograms.ofHosts
+        + PackageManager.names.map { ($0, PackageManager()) }
+        + AptHelper.names.map { ($0, AptHelper()) }
 
     /// The main programs of particular images; hosts do not have them.
     static let ofImages: [(String, any Program)] =

@@ -1,121 +1,211 @@
 import Simulation
 
-/// The options of a command line, parsed like getopt(3).
+/// The options of a command line, parsed like getopt_long(3) against the program's table.
 ///
-/// A letter followed by `:` takes a value, attached or as the next word. Long options map onto
-/// letters. All other words are `operands`; options may follow them.
+/// A table lists the options that act, as in `"n,lines= q,quiet,silent color=?"`: the names of one option are
+/// joined by commas; `=` says that it takes a value, `=?` that a value may be attached. An option that is not in
+/// the table is never ignored: `Call.text(for:)` refuses it by name, or calls it unknown if the real program does.
 package struct Options {
+    private struct Entry {
+        enum Value { case none, required, optional }
+
+        let names: [String]
+        let value: Value
+    }
+
+    /// The words that are not options.
     package private(set) var operands: [String] = []
-    private var values: [Character: [String]] = [:]
-    /// Letters in the order in which they were given.
-    private(set) var order: [Character] = []
+    private let entries: [Entry]
+    /// Each under its first name, in the order of the command line.
+    private(set) var given: [(name: String, value: String)] = []
+    /// What the real program of this machine knows; only those of its options count.
+    private var real: RealOptions?
+    private var allowsAbbreviations = false
 
     /// `stopsAtOperand` leaves options after the first operand alone, as `env` and `xargs` need.
+    package init(_ words: some Sequence<String>, table: String, stopsAtOperand: Bool = false)
+        throws(AppletFailure)
+    {
+        entries = Self.entries(table)
+        try read(Array(words)[...], stopsAtOperand, digits: nil)
+    }
+
+    /// The options of a program that GNU and BusyBox both have. `digits` is the option that `-5` means.
+    init(_ call: Call, _ table: String, stopsAtOperand: Bool = false, digits: String? = nil)
+        throws(AppletFailure)
+    {
+        entries = Self.entries(table)
+        (real, allowsAbbreviations) = (call.isBusyBox ? RealOptions.busyBox[call.name] : nil, true)
+        try read(call.arguments[...], stopsAtOperand, digits: digits)
+    }
+
+    /// A table in the notation of getopt(3), where `:` follows a letter that takes a value.
     package init(
-        _ arguments: [String], _ letters: String, long: [String: Character] = [:],
+        _ words: [String], _ letters: String, long: [String: Character] = [:],
         stopsAtOperand: Bool = false
     ) throws(AppletFailure) {
-        let known = Self.known(letters)
-        var index = 0
-        while index < arguments.count {
-            let word = arguments[index]
-            index += 1
-            if word == "--" {
-                operands += arguments[index...]
-                return
-            }
-            if word.hasPrefix("--") {
-                try readLong(word, long, known, arguments, &index)
-            } else if word.hasPrefix("-"), word.utf8.count > 1 {
-                try readShort(word, known, arguments, &index)
-            } else {
-                operands.append(word)
-                if stopsAtOperand {
-                    operands += arguments[index...]
-                    return
-                }
-            }
+        let table = zip(letters, letters.dropFirst() + " ").filter { $0.0 != ":" }.map {
+            letter, next in
+            ([String(letter)] + long.filter { $0.value == letter }.keys.sorted()).joined(
+                separator: ",") + (next == ":" ? "=" : "")
+        }
+        try self.init(words, table: table.joined(separator: " "), stopsAtOperand: stopsAtOperand)
+    }
+
+    private static func entries(_ table: String) -> [Entry] {
+        table.utf8.split(whereSeparator: \.isSpace).map { word in
+            let names = word.prefix { $0 != UInt8(ascii: "=") }
+            return Entry(
+                names: names.split(separator: UInt8(ascii: ",")).map { text($0) },
+                value: [.none, .required, .optional][word.count - names.count])
         }
     }
 
-    private static func known(_ letters: String) -> [Character: Bool] {
-        var known: [Character: Bool] = [:]
-        var last: Character?
-        for letter in letters {
-            if letter == ":", let last {
-                known[last] = true
+    private mutating func read(_ words: ArraySlice<String>, _ stopsAtOperand: Bool, digits: String?)
+        throws(AppletFailure)
+    {
+        var words = words
+        while let word = words.popFirst() {
+            if word == "--" { break }
+            if word.hasPrefix("--") {
+                try readLong(word, &words)
+            } else if word.hasPrefix("-"), word.utf8.count > 1 {
+                try readShort(word.dropFirst(), &words, digits: digits)
             } else {
-                known[letter] = false
-                last = letter
+                operands.append(word)
+                if stopsAtOperand { break }
             }
         }
-        return known
+        operands += words
     }
 
     private mutating func readShort(
-        _ word: String, _ known: [Character: Bool], _ arguments: [String], _ index: inout Int
+        _ letters: Substring, _ words: inout ArraySlice<String>, digits: String?
     ) throws(AppletFailure) {
-        var rest = word.dropFirst()
-        while let letter = rest.popFirst() {
-            guard let takesValue = known[letter] else {
-                throw AppletFailure("unrecognized option: \(letter)", showsUsage: true)
-            }
-            order.append(letter)
-            guard takesValue else {
-                values[letter, default: []].append("")
+        var rest = letters
+        while let letter = rest.first {
+            if let digits, letter.isNumber {
+                let number = rest.prefix(while: \.isNumber)
+                given.append((canonical(digits), String(number)))
+                rest.removeFirst(number.count)
                 continue
             }
-            if !rest.isEmpty {
-                values[letter, default: []].append(String(rest))
-            } else if index < arguments.count {
-                values[letter, default: []].append(arguments[index])
-                index += 1
-            } else {
-                throw AppletFailure("option requires an argument: \(letter)", showsUsage: true)
+            rest.removeFirst()
+            guard let entry = entries.first(where: { $0.names.contains(String(letter)) }),
+                real?.has("-\(letter)") != false
+            else { throw .option("-\(letter)") }
+            guard entry.value != .none else {
+                given.append((entry.names[0], ""))
+                continue
             }
-            return
+            guard
+                let value = rest.isEmpty && entry.value == .required
+                    ? words.popFirst() : String(rest)
+            else { throw .option("-\(letter)", lacksValue: true) }
+            return given.append((entry.names[0], value))
         }
     }
 
-    private mutating func readLong(
-        _ word: String, _ long: [String: Character], _ known: [Character: Bool],
-        _ arguments: [String], _ index: inout Int
-    ) throws(AppletFailure) {
-        let parts = word.dropFirst(2).split(
-            separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-        let name = parts.first.map(String.init) ?? ""
-        guard let letter = long[name], let takesValue = known[letter] else {
-            throw AppletFailure("unrecognized option: \(name)", showsUsage: true)
+    private mutating func readLong(_ word: String, _ words: inout ArraySlice<String>)
+        throws(AppletFailure)
+    {
+        let (name, attached): (String, String?) =
+            word.dropFirst(2).halves(at: "=") ?? (String(word.dropFirst(2)), nil)
+        let started = entries.filter {
+            allowsAbbreviations && name.count > 2 && $0.names.contains { $0.hasPrefix(name) }
         }
-        order.append(letter)
-        if !takesValue {
-            values[letter, default: []].append("")
-        } else if parts.count == 2 {
-            values[letter, default: []].append(String(parts[1]))
-        } else if index < arguments.count {
-            values[letter, default: []].append(arguments[index])
-            index += 1
-        } else {
-            throw AppletFailure("option requires an argument: \(name)", showsUsage: true)
+        guard name.count > 1, real?.has("--" + name) != false,
+            let entry = entries.first(where: { $0.names.contains(name) })
+                ?? (started.count == 1 ? started[0] : nil)
+        else {
+            throw .option("--" + name)
         }
+        // Go's programs also take `--wait=false`.
+        if entry.value == .none, let attached, attached != "true" {
+            guard attached == "false" else {
+                throw AppletFailure(
+                    "option '--\(name)' doesn't allow an argument", showsUsage: true)
+            }
+            return given.removeAll { $0.name == entry.names[0] }
+        }
+        guard
+            let value = entry.value == .none
+                ? "" : attached ?? (entry.value == .required ? words.popFirst() : "")
+        else { throw .option(word, lacksValue: true) }
+        given.append((entry.names[0], value))
     }
 
-    /// Takes the first operand away.
-    mutating func removeFirstOperand() -> String { operands.removeFirst() }
+    private func canonical(_ name: String) -> String {
+        entries.first { $0.names.contains(name) }?.names[0] ?? name
+    }
 
-    package func has(_ letter: Character) -> Bool { values[letter] != nil }
+    /// Whether an option was given, under any of its names.
+    package func has(_ name: String) -> Bool { self[name] != nil }
 
-    /// The last value given for a letter.
-    package subscript(letter: Character) -> String? { values[letter]?.last }
+    /// The last value of an option.
+    package subscript(name: String) -> String? { given.isEmpty ? nil : all(name).last }
 
-    package func all(_ letter: Character) -> [String] { values[letter] ?? [] }
+    /// Every value of an option.
+    package func all(_ name: String) -> [String] {
+        let name = canonical(name)
+        return given.filter { $0.name == name }.map(\.value)
+    }
 
-    /// The value of a letter as a number from 0.
-    package func number(_ letter: Character) throws(AppletFailure) -> Int? {
-        guard let word = self[letter] else { return nil }
+    /// Which of these options came last.
+    package func last(of names: String...) -> String? {
+        given.reversed().lazy.compactMap { option in names.first { canonical($0) == option.name } }
+            .first
+    }
+
+    /// The value of an option as a number from 0.
+    package func number(_ name: String) throws(AppletFailure) -> Int? {
+        guard let word = self[name] else { return nil }
         guard let number = Int(word), number >= 0 else {
             throw AppletFailure("invalid number '\(word)'")
         }
         return number
+    }
+
+    /// What the value of an option means. **Throws** a refusal for any other value.
+    package func choice<Meaning>(_ name: String, _ meanings: [String: Meaning])
+        throws(AppletFailure) -> Meaning?
+    {
+        guard let word = self[name] else { return nil }
+        guard let meaning = meanings[word] else {
+            throw .unsupported("the value '\(word)' of \(name.count == 1 ? "-" : "--")\(name)")
+        }
+        return meaning
+    }
+
+    /// The operand at `index`. **Throws** a sentence that calls the missing one `name`.
+    package func operand(_ index: Int, _ name: String) throws(AppletFailure) -> String {
+        guard index < operands.count else {
+            throw AppletFailure("\(name) is missing", showsUsage: true)
+        }
+        return operands[index]
+    }
+
+    /// **Throws** unless the number of operands is in `counts`.
+    func expectOperands(_ counts: some RangeExpression<Int>, status: Int32 = 1)
+        throws(AppletFailure)
+    {
+        guard !counts.contains(operands.count) else { return }
+        throw AppletFailure(
+            (0..<operands.count).contains(where: counts.contains)
+                ? "extra operand '\(operands[operands.count - 1])'" : "", status: status,
+            showsUsage: true)
+    }
+
+    /// Takes the first operand away.
+    mutating func takeOperand() -> String? { operands.isEmpty ? nil : operands.removeFirst() }
+
+    /// What ends a line: a zero byte with `-z`.
+    var lineEnd: UInt8 { has("z") ? 0 : .newline }
+}
+
+extension StringProtocol {
+    /// What stands before and after the first `separator`; nil without one.
+    package func halves(at separator: Character) -> (String, String)? {
+        firstIndex(of: separator).map { (String(self[..<$0]), String(self[index(after: $0)...])) }
     }
 }

@@ -9,7 +9,7 @@ extension StandardPrograms {
             .text,
             [
                 "[", "basename", "column", "cp", "dirname", "echo", "false", "printf", "test",
-                "true", "yes",
+                "true", "yes", "install", "join", "numfmt", "tput",
             ])
         catalog.declare(.selects, ["grep", "egrep", "fgrep"])
         catalog.declare(.launches, ["sh", "ash", "bash", "xargs", "timeout", "sudo", "watch"])
@@ -19,7 +19,7 @@ extension StandardPrograms {
                 "clear", "date", "df", "dig", "du", "env", "find", "free", "getent", "id", "ls",
                 "man", "netstat", "nslookup", "pgrep", "pidof", "printenv", "ps", "pwd",
                 "readlink", "realpath", "ss", "stat", "top", "tree", "uname", "uptime", "which",
-                "whoami",
+                "whoami", "host", "lsmod", "lsb_release",
             ])
     }
 }

@@ -72,8 +72,8 @@ struct Arithmetic {
             let name = name()
             for sign in ["<<=", ">>=", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^="]
             where take(sign) {
-                let right = try assignment()
                 let left = try value(of: name)
+                let right = try assignment()
                 return assign(name, try apply(String(sign.dropLast()), left, right))
             }
             if take("=", unlessFollowedBy: "=") { return assign(name, try assignment()) }
@@ -98,7 +98,7 @@ struct Arithmetic {
     private static let levels: [[(sign: String, not: String)]] = [
         [("||", "")], [("&&", "")], [("|", "|=")], [("^", "=")], [("&", "&=")],
         [("==", ""), ("!=", "")], [("<=", ""), (">=", ""), ("<", "<"), (">", ">")],
-        [("<<", "="), (">>", "=")], [("+", "=+"), ("-", "=-")],
+        [("<<", "="), (">>", "=")], [("+", "="), ("-", "=")],
         [("*", "=*"), ("/", "="), ("%", "=")], [("**", "")],
     ]
 
@@ -116,12 +116,19 @@ struct Arithmetic {
                         sign == "&&"
                         ? (left != 0 && right != 0 ? 1 : 0) : (left != 0 || right != 0 ? 1 : 0)
                 } else {
-                    left = try apply(sign, left, try binary(level + 1))
+                    left = try apply(sign, left, try sign == "**" ? power() : binary(level + 1))
                 }
                 continue scan
             }
             return left
         }
+    }
+
+    /// `2**3**2` is `2**(3**2)`.
+    private mutating func power() throws(Failure) -> Int {
+        depth += 1
+        defer { depth -= 1 }
+        return try binary(Self.levels.count - 1)
     }
 
     private func apply(_ sign: String, _ left: Int, _ right: Int) throws(Failure) -> Int {
@@ -176,7 +183,8 @@ struct Arithmetic {
 
     private mutating func step(_ change: Int) throws(Failure) -> Int {
         skipSpace()
-        guard position < bytes.count, bytes[position].isNameStart else { throw .syntax }
+        // Before a number, `--` is two signs.
+        guard position < bytes.count, bytes[position].isNameStart else { return try unary() }
         let name = name()
         return assign(name, try value(of: name) &+ change)
     }

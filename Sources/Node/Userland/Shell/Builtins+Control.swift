@@ -13,15 +13,26 @@ extension Builtins {
             throw Unwind.nextTurn(levels: try count(arguments, shell))
         },
         "return": { shell, arguments, _ in
+            guard shell.state.callDepth > 0 || !shell.state.dialect.isBash else {
+                throw ShellFailure(
+                    "return: can only `return' from a function or sourced script", isFatal: false)
+            }
             throw Unwind.leaveFunction(try status(arguments, shell))
         },
         "exit": { shell, arguments, _ in throw Unwind.exit(try status(arguments, shell)) },
         "eval": { shell, arguments, io in
-            try await shell.runText(arguments.dropFirst().joined(separator: " "), io)
+            do {
+                return try await shell.runText(
+                    arguments.dropFirst().joined(separator: " "), io, line: shell.state.line)
+            } catch var failure as ShellFailure {
+                failure.isFatal = failure.isFatal && !shell.state.dialect.isBash
+                throw failure
+            }
         },
         "exec": { shell, arguments, io in
+            let words = try options(arguments, "", missing: "acl").operands
             let executable: Executable
-            do { executable = try shell.executable(Array(arguments.dropFirst())) } catch let failure
+            do { executable = try shell.executable(words) } catch let failure
                 as ShellFailure
             { throw ShellFailure("exec: \(failure.message)", status: failure.status) }
             return try await shell.replace(
@@ -66,7 +77,7 @@ extension Builtins {
                     : name.contains("/")
                         ? "\(arguments[0]): can't open '\(name)': \(error.text)"
                         : "\(arguments[0]): \(name): not found",
-                status: shell.state.dialect.isBash ? 1 : 2)
+                status: shell.state.dialect.isBash ? 1 : 2, isFatal: !shell.state.dialect.isBash)
         }
         let positional = shell.state.positional
         if arguments.count > 2 { shell.state.positional = Array(arguments.dropFirst(2)) }

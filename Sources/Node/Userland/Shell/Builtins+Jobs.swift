@@ -8,55 +8,106 @@ extension Builtins {
         "wait": wait,
         "kill": kill,
         "trap": trap,
-        "hash": { _, _, _ in 0 },
+        "fg": resume, "bg": resume,
+        "disown": { shell, arguments, _ in
+            let options = try options(arguments, "a", missing: "hr")
+            let numbers = try (options.operands.isEmpty ? ["%+"] : options.operands).map {
+                try job($0, for: "disown", shell).number
+            }
+            shell.state.jobs.removeAll { options.has("a") || numbers.contains($0.number) }
+            return 0
+        },
+        // Nothing is remembered, so it only says whether the programs are there.
+        "hash": { shell, arguments, _ in
+            let missing = try options(arguments, "r", missing: "dlpt").operands.first {
+                shell.process.programs(named: $0, path: shell.state.value("PATH") ?? "").isEmpty
+                    && table[$0] == nil
+            }
+            if let missing {
+                throw ShellFailure("hash: \(missing): not found", status: 1, isFatal: false)
+            }
+            return 0
+        },
     ]
 
     private static let list: Builtin = { shell, arguments, io in
-        let jobs = shell.state.jobs
-        for (index, job) in jobs.enumerated() {
-            let mark = index == jobs.count - 1 ? "+" : index == jobs.count - 2 ? "-" : " "
-            let code = job.process.exitCode
-            let state = code == nil ? "Running" : code == 0 ? "Done" : "Exit \(code ?? 0)"
-            let id = arguments.contains("-l") ? "\(job.process.process.id) " : ""
-            try await io.output.write(
-                "[\(job.number)]\(mark)  \(id)\(state.leftAligned(24))\(job.text)\n")
+        let options = try options(arguments, "l p r s", missing: "nx")
+        let jobs = shell.state.jobs.filter {
+            options.has("r")
+                ? $0.process.exitCode == nil && !$0.isStopped : !options.has("s") || $0.isStopped
         }
+        try await io.output.write(
+            jobs.map {
+                options.has("p")
+                    ? "\($0.process.process.id)\n" : shell.line(for: $0, showsID: options.has("l"))
+            }.joined())
         shell.state.jobs.removeAll { $0.process.exitCode != nil }
         return 0
     }
 
+    private static let resume: Builtin = { shell, arguments, io in
+        guard shell.state.isInteractive else {
+            throw ShellFailure("\(arguments[0]): no job control", status: 1, isFatal: false)
+        }
+        let word = arguments.dropFirst().first.map { $0.hasPrefix("%") ? $0 : "%" + $0 } ?? "%+"
+        let job = try job(word, for: arguments[0], shell)
+        try await io.output.write(
+            arguments[0] == "fg" ? job.text + "\n" : "[\(job.number)]+ \(job.text) &\n")
+        for stage in job.stages {
+            shell.process.machine.processes.setStopped(false, stage.process.id)
+        }
+        guard arguments[0] == "fg" else { return 0 }
+        shell.state.jobs.removeAll { $0.number == job.number }
+        shell.state.currentText = job.text
+        return try await shell.wait(for: job.stages).last ?? 0
+    }
+
     private static let wait: Builtin = { shell, arguments, io in
-        var status: Int32 = 0
-        var targets: [RunningProcess] = []
-        for word in arguments.dropFirst() {
-            guard let job = job(word, shell) else {
-                if shell.state.dialect.isBash {
-                    await shell.complain("wait: pid \(word) is not a child of this shell", io)
-                }
-                status = 127
-                continue
-            }
-            targets.append(job.process)
+        let options = try options(arguments, "n", missing: "fp")
+        // A subshell can list the jobs of its shell, but they are not its children.
+        let own = shell.state.jobs.filter { $0.process.process.parent == shell.process.id }
+        let named = options.operands.map { word in
+            find(word, shell).flatMap { job in own.first { $0.number == job.number } }
         }
-        if arguments.count == 1 { targets = shell.state.jobs.map(\.process) }
-        for target in targets {
-            while target.exitCode == nil {
-                // A trapped signal ends the wait, so that the trap can run.
-                guard shell.pendingSignals.value.isEmpty else { return 143 }
-                try await shell.changes.wait()
-            }
-            if arguments.count > 1 { status = target.exitCode ?? 0 }
+        for (word, job) in zip(options.operands, named)
+        where job == nil && shell.state.dialect.isBash {
+            await shell.complain("wait: pid \(word) is not a child of this shell", io)
         }
-        shell.state.jobs.removeAll { $0.process.exitCode != nil }
-        return status
+        let targets = named.isEmpty ? own.filter { !$0.isStopped } : named.compactMap(\.self)
+        while case let ended = targets.count(where: { $0.process.exitCode != nil }),
+            ended < min(targets.count, options.has("n") ? 1 : .max)
+        {
+            // A trapped signal ends the wait, so that the trap can run.
+            guard shell.pendingSignals.value.isEmpty else { return 143 }
+            try await shell.changes.wait()
+        }
+        let ended = targets.filter { $0.process.exitCode != nil }.prefix(
+            options.has("n") ? 1 : .max)
+        shell.state.jobs.removeAll { job in ended.contains { $0.number == job.number } }
+        return options.has("n")
+            ? ended.first?.process.exitCode ?? 127
+            : named.last.map { $0?.process.exitCode ?? 127 } ?? 0
+    }
+
+    private static func job(_ word: String, for command: String, _ shell: Interpreter) throws
+        -> ShellState.Job
+    {
+        guard let job = find(word, shell) else {
+            throw ShellFailure(
+                "\(command): \(word == "%+" ? "current" : word): no such job", status: 1,
+                isFatal: false)
+        }
+        return job
     }
 
     /// The job that `%1`, `%%` or a process number means.
-    private static func job(_ word: String, _ shell: Interpreter) -> ShellState.Job? {
+    private static func find(_ word: String, _ shell: Interpreter) -> ShellState.Job? {
         if word == "%%" || word == "%+" || word == "%" { return shell.state.jobs.last }
+        if word == "%-" { return shell.state.jobs.dropLast().last }
         if word.hasPrefix("%") {
-            let number = Int(word.dropFirst())
-            return shell.state.jobs.first { $0.number == number }
+            return shell.state.jobs.last {
+                $0.number == Int(word.dropFirst()) || $0.text.hasPrefix(word.dropFirst())
+            }
         }
         let id = Int(word)
         return shell.state.jobs.first { $0.process.process.id == id }
@@ -64,12 +115,11 @@ extension Builtins {
 
     private static let kill: Builtin = { shell, arguments, io in
         let isBash = shell.state.dialect.isBash
-        var words = Array(arguments.dropFirst())
-        for (index, word) in words.enumerated() where word.hasPrefix("%") {
-            guard let job = job(word, shell) else {
-                throw ShellFailure("kill: \(word): no such job", status: 1, isFatal: false)
-            }
-            words[index] = String(job.process.process.id)
+        let words = try arguments.dropFirst().flatMap { word in
+            word.hasPrefix("%")
+                ? try job(word, for: "kill", shell).stages.filter { $0.exitCode == nil }.map {
+                    String($0.process.id)
+                } : [word]
         }
         let outcome = KillRequest.run(words, on: shell.process.machine.processes)
         if !outcome.output.isEmpty { try await io.output.write(outcome.output) }
@@ -80,21 +130,26 @@ extension Builtins {
     }
 
     private static let trap: Builtin = { shell, arguments, io in
-        var words = Array(arguments.dropFirst())
-        if words.first == "--" { words.removeFirst() }
-        guard let action = words.first else {
-            for (name, action) in shell.state.traps.sorted(by: { $0.key < $1.key }) {
-                try await io.output.write("trap -- \(Quoting.single(action)) \(name)\n")
+        let options = try options(arguments, "p", missing: "l")
+        let words = options.operands
+        guard let action = words.first, !options.has("p") else {
+            for (name, action) in shell.state.traps.sorted(by: { $0.key < $1.key })
+            where words.isEmpty || words.contains(where: { SignalName.canonical($0) ?? $0 == name })
+            {
+                try await io.output.write(
+                    "trap -- \(Quoting.single(action)) \(shell.state.dialect.isBash && SignalName.all.contains(name) ? "SIG" : "")\(name)\n"
+                )
             }
             return 0
         }
         let names = words.count == 1 ? words : Array(words.dropFirst())
         for word in names {
-            if ["ERR", "DEBUG", "RETURN"].contains(word) {
-                throw ShellFailure("trap: \(word): not supported by this shell", status: 1)
+            if ["DEBUG", "RETURN"].contains(word) {
+                throw ShellFailure.unsupported("trap: \(word)")
             }
-            guard let name = SignalName.canonical(word) else {
-                throw ShellFailure("trap: \(word): invalid signal specification", status: 1)
+            guard let name = word == "ERR" ? word : SignalName.canonical(word) else {
+                throw ShellFailure(
+                    "trap: \(word): invalid signal specification", status: 1, isFatal: false)
             }
             if action == "-" || words.count == 1 {
                 shell.state.traps[name] = nil
@@ -109,6 +164,19 @@ extension Builtins {
 }
 
 extension Interpreter {
+    /// A job as `jobs` lists it.
+    func line(for job: ShellState.Job, showsID: Bool = false) -> String {
+        let mark =
+            job.number == state.jobs.last?.number
+            ? "+" : job.number == state.jobs.dropLast().last?.number ? "-" : " "
+        let status =
+            job.process.exitCode.map { $0 == 0 ? "Done" : $0 == 143 ? "Terminated" : "Exit \($0)" }
+            ?? (job.isStopped ? "Stopped" : "Running")
+        let ending = status == "Running" && process.hasGNUTools && state.dialect.isBash ? " &" : ""
+        return
+            "[\(job.number)]\(mark)  \(showsID ? "\(job.process.process.id) " : "")\(status.leftAligned(24))\(job.text)\(ending)\n"
+    }
+
     /// Catches a signal, or lets it end the shell again.
     func setHandler(_ name: String, isSet: Bool) {
         guard let signal = SignalName.signal(name), signal != .kill else { return }
@@ -160,7 +228,7 @@ enum KillRequest {
             case .noSuchProcess(let id): "can't kill pid \(id): No such process"
             case .notANumber(let word): "invalid number '\(word)'"
             case .badSignal(let word): "bad signal name '\(word)'"
-            case .unsupportedSignal(let name): "signal \(name) is not supported"
+            case .unsupportedSignal(let name): "signal \(name) is not supported by Kubarium"
             case .usage: "you need to specify whom to kill"
             }
         }
@@ -171,7 +239,7 @@ enum KillRequest {
             case .notANumber(let word):
                 "kill: \(word): arguments must be process or job IDs"
             case .badSignal(let word): "kill: \(word): invalid signal specification"
-            case .unsupportedSignal(let name): "kill: signal \(name) is not supported"
+            case .unsupportedSignal(let name): "kill: signal \(name) is not supported by Kubarium"
             case .usage: "kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec"
             }
         }

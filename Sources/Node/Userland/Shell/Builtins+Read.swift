@@ -1,47 +1,54 @@
+import Machine
 import Simulation
 
 /// `read`: one line of input into variables.
 extension Builtins {
     static let read: Builtin = { shell, arguments, io in
-        var names: [String] = []
-        var (isRaw, isArray) = (false, false)
-        var limit: Int?
-        var delimiter = UInt8.newline
-        var index = 1
-        while index < arguments.count, arguments[index].hasPrefix("-"), arguments[index] != "-" {
-            let option = arguments[index]
-            index += 1
-            if option == "--" { break }
-            let takesValue =
-                option.hasSuffix("p") || option.hasSuffix("n") || option.hasSuffix("t")
-                || option.hasSuffix("d")
-            let value = takesValue && index < arguments.count ? arguments[index] : nil
-            if takesValue { index += 1 }
-            if option.contains("r") { isRaw = true }
-            switch option.last {
-            case "p": if io.terminal != nil { await io.complain(value ?? "") }
-            case "n": limit = Int(value ?? "")
-            case "d": delimiter = value?.utf8.first ?? 0
-            case "a": isArray = true
-            case "r", "s", "e", "t": break
-            default:
-                throw ShellFailure(
-                    "read: unrecognized option: \(option.dropFirst())", status: 2, isFatal: false)
-            }
-        }
-        names = Array(arguments.dropFirst(index))
+        let options = try options(arguments, "r s e a= d= n= N= p= t= u=", missing: "i")
+        let names = options.all("a") + options.operands
         for name in names where !name.isShellName {
             throw ShellFailure("read: '\(name)': bad variable name", status: 1, isFatal: false)
         }
-        let line = try await readLine(io, isRaw: isRaw, delimiter: delimiter, limit: limit)
-        if isArray, let name = names.first {
+        var source = io
+        if let word = options["u"], !source.duplicate(Int(word) ?? -1, as: 0) {
+            throw ShellFailure(
+                "read: \(word): invalid file descriptor: Bad file descriptor", status: 1,
+                isFatal: false)
+        }
+        if io.terminal != nil, !options.has("u") {
+            if options.has("s") {
+                await shell.complain(
+                    "read: -s is not simulated; what you type is shown and recorded", io)
+            }
+            await io.complain(options["p"] ?? "")
+        }
+        let (input, isRaw, limit) = (
+            source, options.has("r"), Int(options["N"] ?? options["n"] ?? "")
+        )
+        let delimiter = options.has("N") ? nil : options["d"].map { $0.utf8.first ?? 0 } ?? .newline
+        let next: @Sendable () async throws -> InputLine = {
+            try await readLine(input, isRaw: isRaw, delimiter: delimiter, limit: limit)
+        }
+        let found: InputLine?
+        if let word = options["t"] {
+            guard let seconds = Double(word), seconds > 0, seconds < 1e9 else {
+                throw ShellFailure.unsupported("read: the timeout \(word)")
+            }
+            found = try await TimeLimit.run(shell.process.simulation, .seconds(seconds), next)
+        } else {
+            found = try await next()
+        }
+        let line = found ?? InputLine()
+        if options.has("a") {
             var builder = FieldBuilder(splits: true, separators: shell.state.separators)
             builder.appendSplitting(line.characters.map(\.byte))
-            try shell.assign(name, array: ShellArray(builder.finish().map { text($0.text) }))
+            try shell.assign(names[0], array: ShellArray(builder.finish().map { text($0.text) }))
+        } else if names.isEmpty || options.has("N") {
+            try shell.assign(names.first ?? "REPLY", text(line.characters.map(\.byte)))
         } else {
-            try assign(line.characters, to: names.isEmpty ? ["REPLY"] : names, shell)
+            try assign(line.characters, to: names, shell)
         }
-        return line.isComplete ? 0 : 1
+        return found == nil ? 142 : line.isComplete ? 0 : 1
     }
 
     /// The characters of a line, each marked if a backslash escaped it.
@@ -52,7 +59,7 @@ extension Builtins {
 
     /// Reads byte by byte, since what follows the line belongs to the next reader.
     private static func readLine(
-        _ io: Descriptors, isRaw: Bool, delimiter: UInt8, limit: Int?
+        _ io: Descriptors, isRaw: Bool, delimiter: UInt8?, limit: Int?
     ) async throws -> InputLine {
         var line = InputLine()
         var isEscaped = false
@@ -94,6 +101,8 @@ extension Builtins {
         while end > index, isBlank(end - 1) { end -= 1 }
         for (position, name) in names.enumerated() {
             if position == names.count - 1 {
+                // A separator behind the last field is dropped if it is the only one left.
+                if index < end, (index..<end).first(where: isSeparator) == end - 1 { end -= 1 }
                 try shell.assign(name, text(characters[index..<end].map(\.byte)))
                 return
             }

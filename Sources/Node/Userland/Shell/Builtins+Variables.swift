@@ -3,64 +3,111 @@ import Simulation
 /// Builtins about variables, options and positional parameters.
 extension Builtins {
     static let variables: [String: Builtin] = [
-        "export": { shell, arguments, io in
-            try await declare(shell, arguments, io) { $0.isExported = true }
-        },
-        "readonly": { shell, arguments, io in
-            try await declare(shell, arguments, io) { $0.isReadOnly = true }
-        },
-        "unset": unset,
-        "set": set,
-        "shift": shift,
-        "local": local, "declare": local, "typeset": local, "mapfile": mapFile,
-        "readarray": mapFile,
-        "getopts": getopts,
+        "export": declare, "readonly": declare, "local": declare, "declare": declare,
+        "typeset": declare, "unset": unset, "shift": shift,
+        "mapfile": mapFile, "readarray": mapFile, "getopts": getopts,
         "let": { shell, arguments, _ in
-            var value = 0
-            for expression in arguments.dropFirst() { value = try shell.arithmetic(expression) }
-            return value != 0 ? 0 : 1
+            try arguments.dropFirst().map { try shell.arithmetic($0, in: "let") }.last ?? 0 != 0
+                ? 0 : 1
         },
     ]
 
-    private static func declare(
-        _ shell: Interpreter, _ arguments: [String], _ io: Descriptors,
-        _ change: (inout ShellState.Variable) -> Void
-    ) async throws -> Int32 {
-        let isExport = arguments[0] == "export"
-        let words = arguments.dropFirst().filter { $0 != "-p" && $0 != "-n" && $0 != "--" }
-        if words.isEmpty {
-            let chosen = shell.state.variables.filter {
-                isExport ? $0.value.isExported : $0.value.isReadOnly
-            }
-            let prefix =
-                shell.state.dialect.isBash
-                ? "declare -" + (isExport ? "x" : "r") : arguments[0]
-            for (name, variable) in chosen.sorted(by: { $0.key < $1.key }) {
-                let value = variable.value.map {
-                    "=" + (shell.state.dialect.isBash ? "\"\($0)\"" : Quoting.single($0))
-                }
-                try await io.output.write("\(prefix) \(name)\(value ?? "")\n")
-            }
-            return 0
+    private static let declare: Builtin = { shell, arguments, io in
+        let (command, isBash) = (arguments[0], shell.state.dialect.isBash)
+        let removed = arguments.filter { $0.hasPrefix("+") }.joined()
+        let options = try options(
+            arguments.filter { !$0.hasPrefix("+") }, "a A g i l n p r u x F", missing: "ftI")
+        var added =
+            options.given.map(\.name).joined() + (["export": "x", "readonly": "r"][command] ?? "")
+        if options.has("F") { return try await listFunctions(options.operands, shell, io) }
+        if options.operands.isEmpty || options.has("p") {
+            return try await show(
+                options.operands, with: added.filter { $0 != "p" }, command, shell, io)
         }
-        for word in words {
-            let (name, value) = split(word, shell)
-            try checkName(name, word, arguments[0], shell)
-            if let value { try shell.assign(name, value) }
-            change(&shell.state.variables[name, default: ShellState.Variable()])
-            if arguments.contains("-n") { shell.state.variables[name]?.isExported = false }
+        guard !shell.state.hidden.isEmpty || command != "local" else {
+            throw ShellFailure(
+                isBash ? "local: can only be used in a function" : "local: not in a function",
+                status: isBash ? 1 : 2, isFatal: !isBash)
+        }
+        let unexports = command == "export" && options.has("n") || removed.contains("x")
+        if command == "export" { added.removeAll { $0 == "n" } }
+        for word in options.operands {
+            let (target, given): (String, String?) = word.halves(at: "=") ?? (word, nil)
+            let name = String(target.prefix { $0 != "+" && $0 != "[" })
+            try checkName(name, word, command, shell)
+            if let depth = shell.state.hidden.indices.last, command != "export",
+                command != "readonly", !added.contains("g"), shell.state.hidden[depth][name] == nil
+            {
+                try shell.checkWritable(name)
+                let before = shell.state.variables.updateValue(
+                    ShellState.Variable(
+                        isExported: shell.state.variables[name]?.isExported == true), forKey: name)
+                shell.state.hidden[depth].updateValue(before, forKey: name)
+            }
+            shell.state.variables[name, default: .init()].attributes.formUnion(
+                added.filter("ilu".contains))
+            shell.state.variables[name]?.attributes.subtract(removed + added.filter { $0 == "n" })
+            if added.contains("A"), !shell.array(name).isAssociative {
+                try shell.assign(name, array: ShellArray(isAssociative: true))
+            }
+            if added.contains("a") { try shell.assign(name, array: shell.array(name)) }
+            if let given {
+                let reference = target.replacingSuffix("+", with: "")
+                try shell.assign(
+                    reference, target.hasSuffix("+") ? shell.appending(given, to: reference) : given
+                )
+            }
+            if added.contains("n") { shell.state.variables[name]?.attributes.insert("n") }
+            if added.contains("x") || unexports {
+                shell.state.variables[name]?.isExported = !unexports
+            }
+            if added.contains("r") { shell.state.variables[name]?.isReadOnly = true }
         }
         return 0
     }
 
-    /// `name=value`, `name+=value` or `name`.
-    private static func split(_ word: String, _ shell: Interpreter) -> (String, String?) {
-        guard let sign = word.firstIndex(of: "=") else { return (word, nil) }
-        let value = String(word[word.index(after: sign)...])
-        let name = String(word[..<sign])
-        guard name.hasSuffix("+") else { return (name, value) }
-        let plain = String(name.dropLast())
-        return (plain, (shell.state.value(plain) ?? "") + value)
+    private static func listFunctions(_ names: [String], _ shell: Interpreter, _ io: Descriptors)
+        async throws -> Int32
+    {
+        let found =
+            names.isEmpty
+            ? shell.state.functions.keys.sorted().map { "declare -f " + $0 }
+            : names.filter { shell.state.functions[$0] != nil }
+        try await io.output.write(found.map { $0 + "\n" }.joined())
+        return found.count < names.count ? 1 : 0
+    }
+
+    /// Prints the commands that would make the variables again; without `names`, all that have the attributes `wanted`.
+    private static func show(
+        _ names: [String], with wanted: String, _ command: String, _ shell: Interpreter,
+        _ io: Descriptors
+    ) async throws -> Int32 {
+        for name in names.isEmpty ? shell.state.variables.keys.sorted() : names {
+            guard let variable = shell.state.variables[name] else {
+                throw ShellFailure("\(command): \(name): not found", status: 1, isFatal: false)
+            }
+            let flags: [(Character, Bool)] = [
+                ("a", variable.array?.isAssociative == false),
+                ("A", variable.array?.isAssociative == true), ("r", variable.isReadOnly),
+                ("x", variable.isExported),
+            ]
+            let letters = "aAinrxlu".filter { letter in
+                variable.attributes.contains(letter) || flags.contains { $0 == (letter, true) }
+            }
+            guard !names.isEmpty || wanted.allSatisfy(letters.contains) else { continue }
+            let items = variable.array.map { array in
+                "("
+                    + array.keys.map { "[\($0)]=\(Quoting.double(array[$0] ?? ""))" }.joined(
+                        separator: " ") + (array.isAssociative ? " )" : ")")
+            }
+            let value =
+                items
+                ?? variable.value.map(shell.state.dialect.isBash ? Quoting.double : Quoting.single)
+            try await io.output.write(
+                "\(shell.state.dialect.isBash ? "declare -" + (letters.isEmpty ? "-" : letters) : command) \(name)\(value.map { "=" + $0 } ?? "")\n"
+            )
+        }
+        return 0
     }
 
     private static func checkName(
@@ -75,70 +122,24 @@ extension Builtins {
     }
 
     private static let unset: Builtin = { shell, arguments, _ in
-        let isFunction = arguments.dropFirst().first == "-f"
-        for name in arguments.dropFirst() where name != "-f" && name != "-v" {
+        let options = try options(arguments, "f v n")
+        for name in options.operands.map({ options.has("n") ? $0 : shell.state.resolved($0) }) {
             if shell.state.variables[name]?.isReadOnly == true {
-                throw ShellFailure("unset: \(name): is read only", status: 2, isFatal: false)
+                let isBash = shell.state.dialect.isBash
+                throw ShellFailure(
+                    "unset: \(name): \(isBash ? "cannot unset: readonly variable" : "is read only")",
+                    status: isBash ? 1 : 2, isFatal: false)
             }
             if let (array, key) = try shell.element(name) {
                 try shell.assign(array, key: key, nil)
-            } else if !isFunction, shell.state.variables[name] != nil {
-                shell.state.variables[name] = nil
-            } else {
+            } else if options.has("f")
+                || shell.state.variables.removeValue(forKey: name) == nil && !options.has("v")
+            {
                 shell.state.functions[name] = nil
             }
         }
         return 0
     }
-
-    private static let set: Builtin = { shell, arguments, io in
-        if arguments.count == 1 {
-            for (name, variable) in shell.state.variables.sorted(by: { $0.key < $1.key }) {
-                guard let value = variable.value else { continue }
-                let shown =
-                    shell.state.dialect.isBash
-                    ? Quoting.ifNeeded(value) : Quoting.single(value)
-                try await io.output.write("\(name)=\(shown)\n")
-            }
-            return 0
-        }
-        var index = 1
-        while index < arguments.count {
-            let word = arguments[index]
-            guard let sign = word.first, sign == "-" || sign == "+", word.count > 1 else { break }
-            index += 1
-            if word == "--" {
-                shell.state.positional = Array(arguments[index...])
-                return 0
-            }
-            for letter in word.dropFirst() {
-                var name = String(letter)
-                if letter == "o" {
-                    guard index < arguments.count else { return 0 }
-                    name = arguments[index]
-                    index += 1
-                }
-                guard let option = options[name] else {
-                    throw ShellFailure(
-                        shell.state.dialect.isBash
-                            ? "set: \(sign)\(name): invalid option"
-                            : "set: illegal option \(sign)\(name)",
-                        status: 2)
-                }
-                shell.state.options[keyPath: option] = sign == "-"
-            }
-        }
-        if index < arguments.count { shell.state.positional = Array(arguments[index...]) }
-        return 0
-    }
-
-    private static let options: [String: any WritableKeyPath<ShellState.Options, Bool> & Sendable] =
-        [
-            "e": \.exitsOnError, "errexit": \.exitsOnError, "x": \.traces, "xtrace": \.traces,
-            "u": \.refusesUnset, "nounset": \.refusesUnset, "f": \.avoidsGlobbing,
-            "noglob": \.avoidsGlobbing, "pipefail": \.failsInPipes,
-            "E": \.inheritsErrorTrap, "errtrace": \.inheritsErrorTrap,
-        ]
 
     private static let shift: Builtin = { shell, arguments, _ in
         let word = arguments.count > 1 ? arguments[1] : "1"
@@ -151,55 +152,25 @@ extension Builtins {
     }
 
     private static let mapFile: Builtin = { shell, arguments, io in
-        let names = arguments.dropFirst().filter { $0 != "-t" }
-        guard names.allSatisfy(\.isShellName) else {
-            throw ShellFailure(
-                "\(arguments[0]): only -t is supported by this shell", isFatal: false)
-        }
+        let options = try options(arguments, "t d= n= s=", missing: "OuCc")
+        let (end, limit) = (
+            options["d"].map { $0.utf8.first ?? 0 } ?? .newline,
+            Int(options["n"] ?? "").flatMap { $0 > 0 ? $0 : nil } ?? .max
+        )
         var bytes: [UInt8] = []
         while bytes.count < ShellLimits.expansionBytes,
             let more = try await io.input.read(upTo: .max)
         { bytes += more }
+        let lines = bytes.lines(endingIn: end).dropFirst(max(0, Int(options["s"] ?? "") ?? 0))
+            .prefix(limit)
         try shell.assign(
-            names.first ?? "MAPFILE",
-            array: ShellArray(bytes.lines.map { text($0) + (arguments.contains("-t") ? "" : "\n") })
-        )
-        return 0
-    }
-
-    /// `local`, and `declare`, which also works outside a function.
-    private static let local: Builtin = { shell, arguments, _ in
-        let letters = arguments.filter { $0.hasPrefix("-") }.joined()
-        if arguments[0] != "local", let other = letters.first(where: { !"-aAgrx".contains($0) }) {
-            throw ShellFailure(
-                "\(arguments[0]): -\(other): not supported by this shell", isFatal: false)
-        }
-        guard !shell.state.hidden.isEmpty || arguments[0] != "local" else {
-            let isBash = shell.state.dialect.isBash
-            throw ShellFailure(
-                isBash ? "local: can only be used in a function" : "local: not in a function",
-                status: isBash ? 1 : 2, isFatal: !isBash)
-        }
-        let depth = shell.state.hidden.count - 1
-        for word in arguments.dropFirst() where !word.hasPrefix("-") {
-            let (name, value) = split(word, shell)
-            try checkName(name, word, arguments[0], shell)
-            if depth >= 0, !letters.contains("g"), shell.state.hidden[depth][name] == nil {
-                let before = shell.state.variables[name]
-                shell.state.hidden[depth].updateValue(before, forKey: name)
-                shell.state.variables[name] = nil
-            }
-            if let value { try shell.assign(name, value) }
-            if letters.contains("A"), !shell.array(name).isAssociative {
-                try shell.assign(name, array: ShellArray(isAssociative: true))
-            }
-            if letters.contains("x") {
-                shell.state.variables[name, default: .init()].isExported = true
-            }
-            if letters.contains("r") {
-                shell.state.variables[name, default: .init()].isReadOnly = true
-            }
-        }
+            options.operands.first ?? "MAPFILE",
+            array: ShellArray(
+                lines.map {
+                    text(
+                        bytes[$0.startIndex...].prefix(
+                            $0.count + (options.has("t") || end == 0 ? 0 : 1)))
+                }))
         return 0
     }
 
@@ -238,7 +209,10 @@ extension Builtins {
                 try shell.assign("OPTARG", text([letter]))
             } else {
                 shell.state.variables["OPTARG"] = nil
-                await io.complain("Illegal option -\(text([letter]))\n")
+                await io.complain(
+                    shell.state.dialect.isBash
+                        ? "\(shell.state.name): illegal option -- \(text([letter]))\n"
+                        : "Illegal option -\(text([letter]))\n")
             }
             return try finish("?", 0)
         }
@@ -259,7 +233,10 @@ extension Builtins {
                     try shell.assign("OPTARG", text([letter]))
                     return try finish(":", 0)
                 }
-                await io.complain("No arg for -\(text([letter])) option\n")
+                await io.complain(
+                    shell.state.dialect.isBash
+                        ? "\(shell.state.name): option requires an argument -- \(text([letter]))\n"
+                        : "No arg for -\(text([letter])) option\n")
                 return try finish("?", 0)
             }
         } else {

@@ -10,7 +10,7 @@ enum Builtins {
 
     static let table: [String: Builtin] = {
         var table: [String: Builtin] = [:]
-        for part in [basic, variables, control, jobs, past, refused] {
+        for part in [basic, variables, settings, directories, control, jobs, past, refused] {
             table.merge(part) { first, _ in first }
         }
         return table
@@ -27,11 +27,6 @@ enum Builtins {
         ":": { _, _, _ in 0 },
         "true": { _, _, _ in 0 },
         "false": { _, _, _ in 1 },
-        "cd": changeDirectory,
-        "pwd": { shell, _, io in
-            try await io.output.write(shell.process.workingDirectory + "\n")
-            return 0
-        },
         "echo": { _, arguments, io in
             try await io.output.write(EchoText.render(Array(arguments.dropFirst())))
             return 0
@@ -53,74 +48,48 @@ enum Builtins {
         },
         "type": type,
         "command": command,
-        "umask": umask,
+        "builtin": { shell, arguments, io in
+            guard arguments.count > 1 else { return 0 }
+            guard let builtin = table[arguments[1]] else {
+                throw ShellFailure(
+                    "builtin: \(arguments[1]): not a shell builtin", status: 1, isFatal: false)
+            }
+            return try await builtin(shell, Array(arguments.dropFirst()), io)
+        },
         // Does nothing: the prompt already completes words, also after an alias, so the setup that
         // courses describe is not needed.
         "complete": { _, _, _ in 0 },
-        "shopt": shellOptions,
+
     ]
 
     /// Builtins of real shells that have no meaning here.
     static let refused: [String: Builtin] = Dictionary(
         uniqueKeysWithValues: [
-            "times", "fc", "bg", "fg", "ulimit", "bind", "pushd", "popd", "dirs", "disown",
-            "suspend",
+            "times", "fc", "ulimit", "bind", "suspend", "enable", "caller", "compgen", "compopt",
         ].map { name in
-            (
-                name,
-                { shell, arguments, io in
-                    await shell.complain("\(name): not supported by this shell", io)
-                    return 2
-                } as Builtin
-            )
+            (name, { _, _, _ in throw ShellFailure.unsupported(name) } as Builtin)
         })
 
-    /// Options that hold here anyway, or change nothing that a session could show.
-    private static let settledOptions: Set<String> = [
-        "checkwinsize", "cmdhist", "expand_aliases", "histappend", "progcomp", "promptvars",
-    ]
-
-    private static let shellOptions: Builtin = { shell, arguments, io in
-        let names = arguments.dropFirst().filter { !$0.hasPrefix("-") }
-        guard let other = names.first(where: { !settledOptions.contains($0) }) else { return 0 }
-        await shell.complain("shopt: \(other): not supported by this shell", io)
-        return 1
-    }
-
-    private static let changeDirectory: Builtin = { shell, arguments, io in
-        let words = arguments.dropFirst().filter { $0 != "-P" && $0 != "-L" && $0 != "--" }
-        let home = shell.state.value("HOME") ?? shell.process.machine.user.home
-        var target = words.first ?? home
-        if target == "-" {
-            guard let previous = shell.state.previousDirectory else {
-                throw ShellFailure("cd: OLDPWD not set", status: 1, isFatal: false)
+    /// The options of a builtin; bash has the letters `missing`, too.
+    static func options(_ arguments: [String], _ table: String, missing: String = "") throws
+        -> Options
+    {
+        do { return try Options(arguments.dropFirst(), table: table, stopsAtOperand: true) } catch {
+            let (word, lacksValue) = error.option ?? (error.message, false)
+            if !lacksValue, word == "--help" || missing.contains(word.dropFirst()) {
+                throw ShellFailure.unsupported("\(arguments[0]): the option \(word)")
             }
-            target = previous
-            try await io.output.write(previous + "\n")
-        }
-        if target.isEmpty { return 0 }
-        let path = shell.process.resolve(target)
-        do throws(FileError) {
-            let status = try shell.process.files.stat(path)
-            if status.kind != .directory { throw .notDirectory }
-            if !shell.process.allows(status, 1) { throw .permissionDenied }
-        } catch {
             throw ShellFailure(
-                shell.state.dialect.cannotChangeDirectory(target, error),
-                status: shell.state.dialect.isBash ? 1 : 2, isFatal: false)
+                "\(arguments[0]): \(word): \(lacksValue ? "option requires an argument" : "invalid option")",
+                isFatal: false)
         }
-        shell.state.previousDirectory = shell.process.workingDirectory
-        shell.process.workingDirectory = path
-        for (name, value) in [("OLDPWD", shell.state.previousDirectory ?? ""), ("PWD", path)] {
-            try shell.assign(name, value)
-            shell.state.variables[name]?.isExported = true
-        }
-        return 0
     }
 
     private static let printf: Builtin = { shell, arguments, io in
-        var words = Array(arguments.dropFirst())
-        if words.first == "--" { words.removeFirst() }
+        let given = shell.state.dialect.isBash ? try options(arguments, "v=") : nil
+        let words =
+            given?.operands
+            ?? Array(arguments.dropFirst(arguments.dropFirst().first == "--" ? 2 : 1))
         guard let format = words.first else {
             let usage = "usage: printf FORMAT [ARGUMENT...]"
             let prefix = shell.state.dialect.isBash ? "printf: " : ""
@@ -128,10 +97,18 @@ enum Builtins {
             return 2
         }
         let printed = PrintfFormat(
-            format, Array(words.dropFirst()), knowsQuoting: shell.state.dialect.isBash)
+            format, Array(words.dropFirst()), knowsQuoting: shell.state.dialect.isBash,
+            now: shell.state.dialect.isBash
+                ? CivilTime(
+                    shell.process.simulation.now, secondsFromUTC: shell.process.secondsFromUTC)
+                : nil)
         let prefix = shell.state.dialect.isBash ? "printf: " : ""
         for error in printed.errors { await shell.complainAsProgram(prefix + error, io) }
-        try await io.output.write(printed.output)
+        if let name = given?["v"] {
+            try shell.assign(name, text(printed.output))
+        } else {
+            try await io.output.write(printed.output)
+        }
         return printed.errors.isEmpty ? 0 : 1
     }
 
@@ -146,7 +123,7 @@ enum Builtins {
             }
         }
         do throws(TestExpression.Failure) {
-            return try TestExpression.evaluate(words, shell.process) ? 0 : 1
+            return try TestExpression.evaluate(words, shell.process, in: shell) ? 0 : 1
         } catch {
             var message = error.text
             if isBash {
@@ -190,92 +167,71 @@ enum Builtins {
 
     static let reserved: Set<String> = [
         "if", "then", "elif", "else", "fi", "for", "while", "until", "do", "done", "case", "esac",
-        "in", "{", "}", "!", "[[", "]]", "function",
+        "in", "{", "}", "!", "[[", "]]", "function", "time",
     ]
 
-    private static let type: Builtin = { shell, arguments, io in
-        var status: Int32 = 0
-        for name in arguments.dropFirst() {
-            var text: String
-            if let alias = shell.state.aliases[name] {
-                text =
-                    shell.state.dialect.isBash
-                    ? "\(name) is aliased to `\(alias)'" : "\(name) is an alias for \(alias)"
-            } else if reserved.contains(name) {
-                text = "\(name) is a shell keyword"
-            } else if shell.state.functions[name] != nil {
-                text = "\(name) is a function"
-            } else if table[name] != nil {
-                text = "\(name) is a shell builtin"
-            } else if let path = shell.path(of: name) {
-                text = "\(name) is \(path)"
-            } else {
-                status = shell.state.dialect.isBash ? 1 : 127
-                if shell.state.dialect.isBash {
-                    await shell.complain("type: \(name): not found", io)
-                    continue
-                }
-                text = "\(name): not found"
+    /// What `name` can mean, in the order in which the shell looks.
+    private static func meanings(of name: String, _ shell: Interpreter) -> [(
+        kind: String, sentence: String, word: String
+    )] {
+        var found: [(String, String, String)] = []
+        if let alias = shell.state.activeAliases[name] {
+            found.append(
+                (
+                    "alias",
+                    shell.state.dialect.isBash ? "aliased to `\(alias)'" : "an alias for \(alias)",
+                    "alias \(name)=\(Quoting.single(alias))"
+                ))
+        }
+        if reserved.contains(name) { found.append(("keyword", "a shell keyword", name)) }
+        if shell.state.functions[name] != nil { found.append(("function", "a function", name)) }
+        if table[name] != nil, refused[name] == nil {
+            found.append(("builtin", "a shell builtin", name))
+        }
+        return found
+            + shell.process.programs(named: name, path: shell.state.value("PATH") ?? "").map {
+                ("file", $0, $0)
             }
-            try await io.output.write(text + "\n")
+    }
+
+    private static let type: Builtin = { shell, arguments, io in
+        let options = try options(arguments, "a t p P", missing: "f")
+        var status: Int32 = 0
+        for name in options.operands {
+            let found = meanings(of: name, shell).filter { !options.has("P") || $0.kind == "file" }
+                .prefix(options.has("a") ? .max : 1)
+            for (kind, sentence, word) in found where kind == "file" || !options.has("p") {
+                try await io.output.write(
+                    (options.has("t")
+                        ? kind
+                        : options.last(of: "p", "P") != nil ? word : "\(name) is \(sentence)")
+                        + "\n")
+            }
+            guard found.isEmpty else { continue }
+            status = shell.state.dialect.isBash ? 1 : 127
+            guard options.last(of: "t", "p", "P") == nil else { continue }
+            if shell.state.dialect.isBash {
+                await shell.complain("\(arguments[0]): \(name): not found", io)
+            } else {
+                try await io.output.write("\(name): not found\n")
+            }
         }
         return status
     }
 
     private static let command: Builtin = { shell, arguments, io in
-        var words = Array(arguments.dropFirst())
-        guard let first = words.first else { return 0 }
-        if first == "-v" || first == "-V" {
-            if first == "-V" { return try await type(shell, words, io) }
-            words.removeFirst()
-            var status: Int32 = 0
-            for name in words {
-                if let alias = shell.state.aliases[name] {
-                    try await io.output.write("alias \(name)=\(Quoting.single(alias))\n")
-                } else if reserved.contains(name) || table[name] != nil
-                    || shell.state.functions[name] != nil
-                {
-                    try await io.output.write(name + "\n")
-                } else if let path = shell.path(of: name) {
-                    try await io.output.write(path + "\n")
-                } else {
-                    status = shell.state.dialect.isBash ? 1 : 127
-                }
-            }
-            return status
+        let options = try options(arguments, "p v V")
+        let words = options.operands
+        if options.has("V") { return try await type(shell, ["command"] + words, io) }
+        if options.has("v") {
+            let found = words.compactMap { meanings(of: $0, shell).first }
+            try await io.output.write(found.map { $0.word + "\n" }.joined())
+            return !found.isEmpty ? 0 : shell.state.dialect.isBash ? 1 : 127
         }
-        if first == "-p" || first == "--" { words.removeFirst() }
         guard let name = words.first else { return 0 }
         if let builtin = table[name] { return try await builtin(shell, words, io) }
         return try await shell.runProgram(
             words, environment: shell.state.environment, io, isTail: false)
-    }
-
-    private static let umask: Builtin = { shell, arguments, io in
-        guard arguments.count > 1 else {
-            let digits = String(shell.state.mask, radix: 8)
-            try await io.output.write(
-                String(repeating: "0", count: 4 - digits.count) + digits + "\n")
-            return 0
-        }
-        guard let mask = UInt16(arguments[1], radix: 8), mask <= 0o777 else {
-            throw ShellFailure("umask: \(arguments[1]): invalid mode", status: 1, isFatal: false)
-        }
-        shell.state.mask = mask
-        return 0
-    }
-}
-
-extension Interpreter {
-    /// Where the program `name` is, if the search path has it.
-    func path(of name: String) -> String? {
-        guard
-            let path = try? process.machine.find(
-                name, path: state.value("PATH") ?? "", workingDirectory: process.workingDirectory),
-            let status = try? process.files.stat(path), status.kind != .directory,
-            status.mode & 0o111 != 0
-        else { return nil }
-        return path
     }
 }
 

@@ -63,10 +63,12 @@ extension String {
 }
 
 extension Array where Element == UInt8 {
-    /// The lines, without their newlines; a last newline ends a line and starts none.
-    var lines: [ArraySlice<UInt8>] {
-        var parts = split(separator: .newline, omittingEmptySubsequences: false)
-        if parts.last?.isEmpty == true { parts.removeLast() }
-        return parts
+    /// The same for lines that end in another byte.
+    func lines(endingIn end: UInt8) -> [ArraySlice<UInt8>] {
+        split(separator: end, omittingEmptySubsequences: false).dropLast(
+            isEmpty || last == end ? 1 : 0)
     }
+
+    /// The lines, without their newlines; a last newline ends a line and starts none.
+    var lines: [ArraySlice<UInt8>] { lines(endingIn: .newline) }
 }

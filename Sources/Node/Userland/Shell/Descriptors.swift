@@ -140,7 +140,7 @@ extension Process {
 
     /// Opens a file for writing, made if need be; emptied unless `appends`.
     func openForWriting(
-        _ path: String, appends: Bool, mask: UInt16 = 0o022
+        _ path: String, appends: Bool
     ) throws(FileError) -> any ByteSink {
         let path = resolve(path)
         switch path {

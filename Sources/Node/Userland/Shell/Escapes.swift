@@ -20,8 +20,17 @@ enum Escapes {
             let next = bytes[index + 1]
             if next == UInt8(ascii: "c"), style == .echo { return (result, true) }
             index += 2
-            if let simple = simple[next] {
+            if let simple = simple[next],
+                style == .ansi || next != .singleQuote && next != .doubleQuote
+            {
                 result.append(simple)
+            } else if next.lowered == UInt8(ascii: "u"),
+                case let digits = bytes[index...].prefix(next.isUpper ? 8 : 4).prefix(while: {
+                    $0.hexValue != nil
+                }),
+                let scalar = UInt32(text(digits), radix: 16).flatMap(Unicode.Scalar.init)
+            {
+                (result, index) = (result + String(scalar).utf8, index + digits.count)
             } else if next == UInt8(ascii: "x") {
                 let digits = bytes[index...].prefix(2).prefix { $0.hexValue != nil }
                 index += digits.count
@@ -46,7 +55,7 @@ enum Escapes {
     private static let simple: [UInt8: UInt8] = [
         UInt8(ascii: "n"): 10, UInt8(ascii: "t"): 9, UInt8(ascii: "r"): 13,
         UInt8(ascii: "a"): 7, UInt8(ascii: "b"): 8, UInt8(ascii: "f"): 12,
-        UInt8(ascii: "v"): 11, UInt8(ascii: "e"): 27, .backslash: 92,
+        UInt8(ascii: "v"): 11, UInt8(ascii: "e"): 27, UInt8(ascii: "E"): 27, .backslash: 92,
         .singleQuote: 39, .doubleQuote: 34,
     ]
 }

@@ -1,18 +1,21 @@
+import Patterns
 import Machine
 
-/// A shell pattern: `*`, `?`, `[a-z]`, `[!a-z]`, and `\x` for a plain x.
+/// A shell pattern: `*`, `?`, `[a-z]`, `[!a-z]`, `\x` for a plain x, and bash's `@(a|b)` and its like.
 struct Glob: Sendable {
     private enum Element: Sendable {
         case literal(Unicode.Scalar)
         case any
         case run
         case set([ClosedRange<UInt32>], isNegated: Bool)
+        /// With its sign: `?`, `*`, `+`, `@` or `!`.
+        case group(Unicode.Scalar, [Glob])
 
         func matches(_ scalar: Unicode.Scalar) -> Bool {
             switch self {
             case .literal(let wanted): return scalar == wanted
             case .any: return true
-            case .run: return false
+            case .run, .group: return false
             case .set(let ranges, let isNegated):
                 return ranges.contains { $0.contains(scalar.value) } != isNegated
             }
@@ -24,12 +27,23 @@ struct Glob: Sendable {
     /// The text it matches if it has no wildcards.
     private(set) var plainText = ""
 
-    init(_ pattern: String) {
-        let scalars = Array(pattern.unicodeScalars)
+    private var hasGroups = false
+    private let ignoresCase: Bool
+
+    init(_ pattern: String, ignoresCase: Bool = false) {
+        self.ignoresCase = ignoresCase
+        let scalars = Array((ignoresCase ? pattern.lowercased() : pattern).unicodeScalars)
         var index = 0
         while index < scalars.count {
             let scalar = scalars[index]
             index += 1
+            if "?*+@!".unicodeScalars.contains(scalar),
+                let (choices, next) = Self.choices(scalars, from: index)
+            {
+                add(.group(scalar, choices))
+                (index, hasGroups) = (next, true)
+                continue
+            }
             switch scalar {
             case "\\" where index < scalars.count:
                 add(.literal(scalars[index]))
@@ -56,6 +70,28 @@ struct Glob: Sendable {
         if case .literal = element {} else { hasWildcards = true }
         if case .run = element, case .run? = elements.last { return }
         elements.append(element)
+    }
+
+    /// Reads `(a|b)`; nil if none stands at `start`.
+    private static func choices(_ scalars: [Unicode.Scalar], from start: Int) -> (
+        [Glob], next: Int
+    )? {
+        var (index, depth, parts) = (start, 0, [""])
+        while index < scalars.count, depth < 8, depth > 0 || scalars[index] == "(" {
+            let piece = String(
+                String.UnicodeScalarView(scalars[index...].prefix(scalars[index] == "\\" ? 2 : 1)))
+            (index, depth) = (
+                index + piece.unicodeScalars.count,
+                depth + (piece == "(" ? 1 : piece == ")" ? -1 : 0)
+            )
+            if depth == 0 { return (parts.map { Glob($0) }, index) }
+            if depth == 1, piece == "|" {
+                parts.append("")
+            } else if index > start + 1 {
+                parts[parts.count - 1] += piece
+            }
+        }
+        return nil
     }
 
     /// Reads a bracket expression from after its `[`; nil if it is not closed.
@@ -95,9 +131,45 @@ struct Glob: Sendable {
     }
 
     /// Whether the whole of `text` matches. Linear but for the last `*`, which is tried again.
-    func matches(_ text: String) -> Bool { matches(Array(text.unicodeScalars)[...]) }
+    func matches(_ text: String) -> Bool {
+        matches(Array((ignoresCase ? text.lowercased() : text).unicodeScalars)[...])
+    }
+
+    /// Tries every way to share out the text, as long as `steps` last.
+    private func matches(
+        _ elements: ArraySlice<Element>, _ text: ArraySlice<Unicode.Scalar>, _ steps: inout Int
+    ) -> Bool {
+        var (elements, text) = (elements, text)
+        while let element = elements.popFirst() {
+            steps -= 1
+            switch element {
+            case _ where steps < 0 || text.count > 500: return false
+            case .run:
+                return (text.startIndex...text.endIndex).contains {
+                    matches(elements, text[$0...], &steps)
+                }
+            case .group(let sign, let choices):
+                if sign == "?" || sign == "*", matches(elements, text, &steps) { return true }
+                return (text.startIndex...text.endIndex).contains { end in
+                    let isChoice = choices.contains {
+                        $0.matches($0.elements[...], text[..<end], &steps)
+                    }
+                    let again: [Element] =
+                        (sign == "*" || sign == "+") && end > text.startIndex
+                        ? [.group("*", choices)] : []
+                    return isChoice != (sign == "!")
+                        && matches((again + elements)[...], text[end...], &steps)
+                }
+            default:
+                guard let scalar = text.popFirst(), element.matches(scalar) else { return false }
+            }
+        }
+        return text.isEmpty
+    }
 
     func matches(_ text: ArraySlice<Unicode.Scalar>) -> Bool {
+        var steps = 100_000
+        if hasGroups { return matches(elements[...], text, &steps) }
         var position = text.startIndex
         var element = 0
         var retry: (element: Int, position: Int)?
@@ -126,7 +198,7 @@ struct Glob: Sendable {
     static func escape(_ bytes: some Sequence<UInt8>) -> [UInt8] {
         var result: [UInt8] = []
         for byte in bytes {
-            if "*?[]\\!-^".utf8.contains(byte) { result.append(.backslash) }
+            if "*?[]\\!-^()|&+.{}$".utf8.contains(byte) { result.append(.backslash) }
             result.append(byte)
         }
         return result
@@ -148,56 +220,57 @@ enum CharacterClass {
             name.unicodeScalars.append(scalars[end])
             end += 1
         }
-        guard end + 1 < scalars.count, scalars[end + 1] == "]", let members = members(name) else {
+        guard end + 1 < scalars.count, scalars[end + 1] == "]",
+            let members = ScalarSet.members(ofClass: name)
+        else {
             return nil
         }
         return (members, end + 2)
     }
 
-    static func members(_ name: String) -> [ClosedRange<UInt32>]? {
-        switch name {
-        case "alpha": [65...90, 97...122]
-        case "digit": [48...57]
-        case "alnum": [48...57, 65...90, 97...122]
-        case "upper": [65...90]
-        case "lower": [97...122]
-        case "space": [9...13, 32...32]
-        case "blank": [9...9, 32...32]
-        case "punct": [33...47, 58...64, 91...96, 123...126]
-        case "print": [32...126]
-        case "graph": [33...126]
-        case "cntrl": [0...31, 127...127]
-        case "xdigit": [48...57, 65...70, 97...102]
-        default: nil
-        }
-    }
 }
 
 extension Process {
     /// The paths that match a pattern, sorted; empty if none does.
     ///
     /// A part that is followed by a slash matches only directories, also at the end: `*/`.
-    package func paths(matching pattern: String) -> [String] {
-        let isAbsolute = pattern.hasPrefix("/")
+    package func paths(matching pattern: String) -> [String] { paths(matching: pattern, []) }
+
+    func paths(matching pattern: String, _ options: Set<ShellOption>) -> [String] {
         let parts = pattern.split(separator: "/").map(String.init)
-        var found = [isAbsolute ? "/" : ""]
+        var found = parts.isEmpty ? [] : [pattern.hasPrefix("/") ? "/" : ""]
         for (index, part) in parts.enumerated() {
-            let glob = Glob(part)
-            let next = found.flatMap { base -> [String] in
-                guard glob.hasWildcards else {
-                    let path = base + glob.plainText
-                    return (try? files.linkStat(resolve(path))) == nil ? [] : [path]
-                }
-                let names = (try? files.list(resolve(base.isEmpty ? "." : base))) ?? []
-                let showsHidden = part.hasPrefix(".")
-                return names.filter { (showsHidden || !$0.hasPrefix(".")) && glob.matches($0) }
-                    .map { base + $0 }
+            let (glob, isLast) = (Glob(part), index == parts.count - 1)
+            let wanted = options.contains(.nocaseglob) ? Glob(part, ignoresCase: true) : glob
+            func entries(_ base: String) -> [String] {
+                ((try? files.list(resolve(base.isEmpty ? "." : base))) ?? []).filter {
+                    (part.hasPrefix(".") || part.hasPrefix("\\.") || options.contains(.dotglob)
+                        || !$0.hasPrefix(".")) && wanted.matches($0)
+                }.map { base + $0 }
             }
-            let endsInSlash = index < parts.count - 1 || pattern.hasSuffix("/")
+            func tree(_ base: String, depth: Int) -> [String] {
+                entries(base).flatMap {
+                    [$0]
+                        + (depth < 30 && (try? files.linkStat(resolve($0)))?.kind == .directory
+                            ? tree($0 + "/", depth: depth + 1) : [])
+                }
+            }
+            let isDeep = part == "**" && options.contains(.globstar)
+            let next = found.flatMap { base in
+                isDeep
+                    ? tree(base, depth: 0)
+                    : glob.hasWildcards
+                        ? entries(base)
+                        : [base + glob.plainText].filter {
+                            (try? files.linkStat(resolve($0))) != nil
+                        }
+            }
             found =
-                endsInSlash ? next.filter { files.isDirectory(resolve($0)) }.map { $0 + "/" } : next
+                (isDeep ? found.filter { !isLast || !$0.isEmpty } : [])
+                + (!isLast || pattern.hasSuffix("/")
+                    ? next.filter { files.isDirectory(resolve($0)) }.map { $0 + "/" } : next)
             if found.count > 10_000 { return [] }
         }
-        return found
+        return found.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 }

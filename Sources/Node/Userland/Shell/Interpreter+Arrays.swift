@@ -38,6 +38,11 @@ struct ShellArray: Sendable {
 extension Interpreter {
     /// A plain variable counts as an array of one element.
     func array(_ name: String) -> ShellArray {
+        let name = state.resolved(name)
+        if name == "FUNCNAME" { return ShellArray(state.functionNames.reversed()) }
+        if name == "BASH_VERSINFO", state.dialect.isBash {
+            return ShellArray(ShellDialect.bashVersion.split { !$0.isNumber }.map(String.init))
+        }
         if name == "PIPESTATUS" { return ShellArray(state.stageStatuses.map(String.init)) }
         if state.variables[name]?.isInvented == false { TypedWork.current?.inform() }
         return state.variables[name]?.array ?? ShellArray(state.value(name).map { [$0] } ?? [])
@@ -49,7 +54,8 @@ extension Interpreter {
             return nil
         }
         let (name, index) = (
-            String(reference[..<bracket]), String(reference[bracket...].dropFirst().dropLast())
+            state.resolved(String(reference[..<bracket])),
+            String(reference[bracket...].dropFirst().dropLast())
         )
         if array(name).isAssociative { return (name, index) }
         // Arithmetic reads elements, whose indices are arithmetic again.
@@ -75,6 +81,7 @@ extension Interpreter {
     }
 
     func assign(_ name: String, array: ShellArray) throws {
+        let name = state.resolved(name)
         try checkWritable(name)
         state.variables[name, default: ShellState.Variable()].array = array
         state.variables[name]?.value = nil
@@ -83,6 +90,7 @@ extension Interpreter {
     }
 
     func assign(_ name: String, key: String, _ value: String?) throws {
+        let name = state.resolved(name)
         try assign(name, array: array(name))
         guard value == nil || array(name).elements.count <= ShellLimits.braceWords else {
             throw ShellFailure(
@@ -120,7 +128,8 @@ extension Interpreter {
         var items: [String] { isArray ? array(parameter.name).values : state.positional }
         switch parameter.modifier {
         case .length: return [String(isArray ? array(parameter.name).elements.count : items.count)]
-        case .indirect: return array(parameter.name).keys
+        case .keys: return array(parameter.name).keys
+        case .names: return state.variables.keys.filter { $0.hasPrefix(parameter.name) }.sorted()
         case .fallback(let sign, _, _) where items.isEmpty || sign == "+": return nil
         case .substring(let offset, let length):
             let (all, start) = (

@@ -4,6 +4,20 @@ import Simulation
 extension Interpreter {
     /// Runs one command with its redirections.
     func run(_ command: Command, _ io: Descriptors, isTail: Bool = false) async throws -> Int32 {
+        let held = state.held.count
+        do {
+            let status = try await runHolding(command, io, isTail: isTail)
+            if state.held.count > held { await releaseHeld(after: held) }
+            return status
+        } catch {
+            await releaseHeld(after: held)
+            throw error
+        }
+    }
+
+    private func runHolding(_ command: Command, _ io: Descriptors, isTail: Bool) async throws
+        -> Int32
+    {
         let io = state.permanent.map { io.inheriting($0) } ?? io
         if case .simple(let assignments, let words) = command.kind {
             return try await runSimple(
@@ -53,11 +67,23 @@ extension Interpreter {
             state.functions[name] = body
             return 0
         case .test(let condition):
-            return try await reporting(io) { try await evaluate(condition, io) } ? 0 : 1
+            return try await judging(io) { try await evaluate(condition, io) }
         case .arithmetic(let word):
-            return try await reporting(io) {
-                try arithmetic(try await singleText(word, io))
-            } != 0 ? 0 : 1
+            return try await judging(io) {
+                try arithmetic(await singleText(word, io), in: "((") != 0
+            }
+        }
+    }
+
+    /// The status of a condition; a mistake in it is shown, and the script goes on.
+    private func judging(_ io: Descriptors, _ body: () async throws -> Bool) async throws -> Int32 {
+        try await reporting(io) {
+            do { return try await body() ? 0 : 1 } catch let failure as ShellFailure
+                where !failure.isFatal
+            {
+                await complain(failure, io)
+                return failure.status
+            }
         }
     }
 
@@ -67,15 +93,18 @@ extension Interpreter {
     ) async throws -> Result {
         do { return try await body() } catch let failure as ShellFailure {
             await complain(failure, io)
-            throw givingUp(failure.status)
+            throw givingUp(failure)
         }
     }
 
     /// How a fatal failure leaves this shell.
-    func givingUp(_ status: Int32) -> Unwind {
-        state.lastStatus = status
-        return state.isInteractive || state.dialect.isBash && status == 1
-            ? .abandon(status) : .exit(status)
+    func givingUp(_ failure: ShellFailure) -> Unwind {
+        state.lastStatus = failure.status
+        let goesOn =
+            state.isInteractive
+            || state.dialect.isBash && failure.status == 1 && !failure.endsScript
+                && !state.options.contains(.errexit)
+        return goesOn ? .abandon(failure.status) : .exit(failure.status)
     }
 
     private func holds(_ condition: Script, _ io: Descriptors) async throws -> Bool {
@@ -131,6 +160,7 @@ extension Interpreter {
         state.loopDepth += 1
         defer { state.loopDepth -= 1 }
         _ = try await holds(start)
+        state.lastStatus = 0
         while try await holds(condition), try await turn({ try await run(body, io) }) {
             _ = try await holds(step)
         }
@@ -155,16 +185,20 @@ extension Interpreter {
         return true
     }
 
-    private func choose(
-        _ subject: Word, _ clauses: [(patterns: [Word], body: Script)], _ io: Descriptors
-    ) async throws -> Int32 {
+    private func choose(_ subject: Word, _ clauses: [Clause], _ io: Descriptors) async throws
+        -> Int32
+    {
         let value = try await reporting(io) { try await singleText(subject, io) }
+        var (status, isChosen) = (Int32(0), false)
         for clause in clauses {
-            for word in clause.patterns {
-                let glob = Glob(try await reporting(io) { try await pattern(word, io) })
-                if glob.matches(value) { return try await run(clause.body, io) }
+            for word in clause.patterns where !isChosen {
+                isChosen = try await reporting(io) { try await glob(word, io) }.matches(value)
             }
+            guard isChosen else { continue }
+            status = clause.body.items.isEmpty ? 0 : try await run(clause.body, io)
+            if clause.ending == .stop { break }
+            isChosen = clause.ending == .fallThrough
         }
-        return 0
+        return status
     }
 }

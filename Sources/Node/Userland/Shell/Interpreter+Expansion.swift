@@ -6,30 +6,35 @@ extension Interpreter {
     /// The fields that `words` become.
     func fields(_ words: [Word], _ io: Descriptors) async throws -> [String] {
         var result: [String] = []
-        for word in state.dialect.isBash ? try words.flatMap({ try $0.expandingBraces() }) : words {
+        for word in state.dialect.isBash && state.options.contains(.braceexpand)
+            ? try words.flatMap({ try $0.expandingBraces() }) : words
+        {
             if let plain = word.plainText, isPlain(plain) {
                 result.append(plain)
                 continue
             }
             var builder = FieldBuilder(splits: true, separators: state.separators)
             try await expand(word.parts, into: &builder, isQuoted: false, io)
-            for field in builder.finish() { result += paths(field) }
+            for field in builder.finish() { result += try paths(field) }
         }
         return result
     }
 
     /// Text that no expansion changes: most words.
     private func isPlain(_ text: String) -> Bool {
-        !text.isEmpty && text.utf8.allSatisfy { !"~*?[\\".utf8.contains($0) }
+        !text.isEmpty && text.utf8.allSatisfy { !"~*?[\\(".utf8.contains($0) }
     }
 
-    private func paths(_ field: FieldBuilder.Field) -> [String] {
+    private func paths(_ field: FieldBuilder.Field) throws -> [String] {
         let plain = text(field.text)
-        guard !state.options.avoidsGlobbing, Glob(text(field.pattern)).hasWildcards else {
+        guard !state.options.contains(.noglob), Glob(text(field.pattern)).hasWildcards else {
             return [plain]
         }
-        let found = process.paths(matching: text(field.pattern))
-        return found.isEmpty ? [plain] : found
+        let found = process.paths(matching: text(field.pattern), state.options)
+        if found.isEmpty, state.options.contains(.failglob) {
+            throw ShellFailure("no match: \(plain)", status: 1)
+        }
+        return found.isEmpty && !state.options.contains(.nullglob) ? [plain] : found
     }
 
     /// The one text that a word becomes where no splitting takes place.
@@ -77,7 +82,12 @@ extension Interpreter {
                     builder.appendSplitting(output)
                 }
             case .processOutput(let script):
-                let file = try hold(try await output(of: script, io))
+                let file = try makeHeldFile(try await output(of: script, io))
+                state.held.append(.file(file))
+                builder.append(file.bytes, isQuoted: true)
+            case .processInput(let script):
+                let file = try makeHeldFile([])
+                state.held.append(.feed(file, script, io))
                 builder.append(file.bytes, isQuoted: true)
             case .list: throw ShellFailure(state.dialect.message(.unexpected("(", expecting: nil)))
             case .arithmetic(let word):
@@ -142,64 +152,36 @@ extension Interpreter {
         var inner = io
         inner.set(1, to: sink)
         let child = try startSubshell(inner, text: "$()") { shell, io in
-            try await shell.run(script, io, isTail: true)
+            shell.state.substitutionDepth += shell.state.dialect.isBash ? 1 : 0
+            if shell.state.dialect.isBash, !shell.state.options.contains(.inheritErrexit) {
+                shell.state.options.remove(.errexit)
+            }
+            return try await shell.run(script.readingAsCat, io, isTail: true)
         }
         state.substitutionStatus = try await wait(for: child)
         if sink.isFull { throw Self.tooLong }
         return sink.bytes
     }
 
-    /// Stores the output of `<(...)` in a file that exists for one command.
-    ///
-    /// Differs: `<(...)` writes to a file first; bash uses a pipe, so that both commands run
-    /// concurrently.
-    private func hold(_ bytes: [UInt8]) throws -> String {
-        let names = (10...63).reversed().map { "/dev/fd/\($0)" }
-        guard let path = names.first(where: { !process.files.exists($0) }) else {
-            throw ShellFailure("cannot make pipe for process substitution", status: 1)
-        }
-        do throws(FileError) {
-            try process.files.makeDirectory("/dev/fd", withParents: true)
-            try process.files.write(path, bytes)
-        } catch { throw ShellFailure("\(path): \(error.text)", status: 1) }
-        state.heldFiles.append(path)
-        return path
-    }
-
-    /// Removes the files of `<(...)` that are younger than the first `count`.
-    func releaseHeldFiles(after count: Int) {
-        while state.heldFiles.count > count {
-            try? process.files.remove(state.heldFiles.removeLast())
-        }
-    }
-
-    /// The value of an expression, its assignments made.
-    func arithmetic(_ expression: String) throws -> Int {
+    /// The value of an expression, its assignments made. A mistake ends only `command`, if it has one.
+    func arithmetic(_ expression: String, in command: String? = nil) throws -> Int {
         var evaluator = Arithmetic(expression) { [self] in try? value(at: $0) }
         do {
             let value = try evaluator.evaluate()
             for (name, value) in evaluator.assignments { try assign(name, String(value)) }
             return value
         } catch let failure as Arithmetic.Failure {
-            throw arithmeticFailure(failure, expression)
-        }
-    }
-
-    private func arithmeticFailure(
-        _ failure: Arithmetic.Failure, _ expression: String
-    ) -> ShellFailure {
-        let isBash = state.dialect.isBash
-        switch failure {
-        case .divisionByZero:
-            return ShellFailure(
-                isBash ? "\(expression): division by 0 (error token is \"0\")" : "divide by zero",
-                status: isBash ? 1 : 2)
-        default:
-            return ShellFailure(
-                isBash
-                    ? "\(expression): syntax error: operand expected (error token is \"\(expression)\")"
-                    : "arithmetic syntax error",
-                status: isBash ? 1 : 2)
+            var (bash, ash) = (
+                "syntax error: operand expected (error token is \"\(expression)\")",
+                "arithmetic syntax error"
+            )
+            if case .divisionByZero = failure {
+                (bash, ash) = ("division by 0 (error token is \"0\")", "divide by zero")
+            }
+            guard state.dialect.isBash else { throw ShellFailure(ash, status: 2) }
+            throw ShellFailure(
+                (command.map { $0 + ": " } ?? "") + "\(expression): \(bash)", status: 1,
+                isFatal: command == nil)
         }
     }
 
@@ -230,7 +212,9 @@ extension Interpreter {
             return String(process.simulation.random("shell").int(in: 0..<32_768))
         case "LINENO": return String(state.line)
         case "SECONDS" where state.dialect.isBash:
-            return String(started.duration(to: process.simulation.now).components.seconds)
+            return state.secondsStart.map {
+                String($0.duration(to: process.simulation.now).components.seconds)
+            }
         case "PPID": return String(process.parent)
         case "UID", "EUID":
             return state.dialect.isBash ? String(process.machine.user.id) : state.value(name)
@@ -239,8 +223,33 @@ extension Interpreter {
                 return number > 0 && number <= state.positional.count
                     ? state.positional[number - 1] : nil
             }
-            return state.value(name)
+            return state.value(name) ?? (state.dialect.isBash ? bashVariable(name) : nil)
         }
+    }
+
+    private func bashVariable(_ name: String) -> String? {
+        switch name {
+        case "_": state.lastArgument
+        case "BASH": "/bin/bash"
+        case "BASH_VERSION": ShellDialect.bashVersion
+        case "BASH_SUBSHELL": String(state.subshellDepth)
+        case "BASHPID": String(process.id)
+        case "EPOCHSECONDS": String(process.simulation.now.secondsSinceEpoch)
+        case "HOSTNAME": process.machine.hostname
+        case "OSTYPE": "linux-gnu"
+        case "FUNCNAME", "PIPESTATUS", "BASH_VERSINFO": array(name)["0"]
+        default: nil
+        }
+    }
+
+    /// The failure of `set -u` and `${name?}`.
+    private func missing(_ message: String) -> ShellFailure {
+        var failure = ShellFailure(
+            message,
+            status: !state.dialect.isBash
+                ? 2 : state.runsArgument && state.subshellDepth == 0 ? 127 : 1)
+        failure.endsScript = true
+        return failure
     }
 
     private func expand(
@@ -251,8 +260,14 @@ extension Interpreter {
             return expandAll(
                 items, name: parameter.allSign ?? "@", into: &builder, isQuoted: isQuoted)
         }
-        let name = try await reference(
+        var name = try await reference(
             parameter.name, parameter.allSign == nil ? parameter.index : nil, io)
+        if parameter.isIndirect { name = try value(at: name) ?? "" }
+        if parameter.isIndirect, name.hasSuffix("[@]") || name.hasSuffix("[*]") {
+            return expandAll(
+                array(String(name.dropLast(3))).values, name: String(name.suffix(2).prefix(1)),
+                into: &builder, isQuoted: isQuoted)
+        }
         let current = try value(at: name)
         if case .fallback(let sign, let coversEmpty, let word) = parameter.modifier {
             let isMissing = current == nil || (coversEmpty && current == "")
@@ -272,16 +287,18 @@ extension Interpreter {
                 return add(new, to: &builder, isQuoted: isQuoted)
             case "?" where isMissing:
                 let message = try await singleText(word, io)
-                let standard = coversEmpty ? "parameter not set or null" : "parameter not set"
-                throw ShellFailure(
-                    "\(name): " + (message.isEmpty ? standard : message),
-                    status: state.dialect.isBash ? 127 : 2)
+                let standard =
+                    !coversEmpty
+                    ? "parameter not set"
+                    : state.dialect.isBash
+                        ? "parameter null or not set" : "parameter not set or null"
+                throw missing("\(name): " + (message.isEmpty ? standard : message))
             default: return add(current ?? "", to: &builder, isQuoted: isQuoted)
             }
         }
-        if current == nil, state.options.refusesUnset, name != "@", name != "*" {
+        if current == nil, state.options.contains(.nounset), name != "@", name != "*" {
             let text = state.dialect.isBash ? "unbound variable" : "parameter not set"
-            throw ShellFailure("\(name): \(text)", status: state.dialect.isBash ? 127 : 2)
+            throw missing("\(state.dialect.isBash && Int(name) != nil ? "$" : "")\(name): \(text)")
         }
         if case .length = parameter.modifier {
             return add(
@@ -323,15 +340,31 @@ extension Interpreter {
         _ items: [String], _ modifier: Parameter.Modifier, _ io: Descriptors
     ) async throws -> [String] {
         switch modifier {
-        case .none, .fallback, .length: return items
-        case .indirect: return try items.map { try value(at: $0) ?? "" }
+        case .none, .fallback, .length, .keys, .names: return items
+        case .transform("Q"):
+            return items.map {
+                $0.utf8.contains { $0 < 32 } ? Quoting.escaped($0) : Quoting.single($0)
+            }
+        case .transform("E"):
+            return items.map { text(Escapes.decode($0.bytes, style: .ansi).bytes) }
+        case .transform(let letter):
+            return try await modified(
+                items, .changeCase(toUpper: letter != "L", all: letter != "u"), io)
         case .trim(let fromEnd, let longest, let word):
             let glob = Glob(try await pattern(word, io))
             return items.map { Trimming.trim($0, glob, fromEnd: fromEnd, longest: longest) }
         case .replace(let all, let anchor, let word, let with):
             let glob = Glob(try await pattern(word, io))
-            let new = try await singleText(with, io)
-            return items.map { Trimming.replace($0, glob, new, all: all, anchor: anchor) }
+            let new = try await single(with, io)
+            // In bash an `&` that is not quoted stands for what was found.
+            let hasFound = state.dialect.isBash && new.text.contains(UInt8(ascii: "&"))
+            return items.map { item in
+                Trimming.replace(item, glob, all: all, anchor: anchor) { found in
+                    hasFound
+                        ? text(new.pattern).replacing(/\\(.)|&/) { $0.1 ?? found[...] }
+                        : text(new.text)
+                }
+            }
         case .substring(let offset, let length):
             let start = try arithmetic(try await singleText(offset, io))
             var count: Int?
@@ -344,5 +377,19 @@ extension Interpreter {
                 return changed + item.dropFirst(head.count)
             }
         }
+    }
+}
+
+extension Script {
+    /// `$(< FILE)` is `$(cat < FILE)`.
+    fileprivate var readingAsCat: Script {
+        guard items.count == 1, let command = items[0].list.first.commands.first,
+            case .simple(let assignments, let words) = command.kind,
+            assignments.isEmpty, words.isEmpty, case .read? = command.redirections.first?.kind
+        else { return self }
+        var script = self
+        script.items[0].list.first.commands[0].kind = .simple(
+            assignments: [], words: [Word(parts: [.literal("cat")])])
+        return script
     }
 }

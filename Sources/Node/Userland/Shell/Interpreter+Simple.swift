@@ -18,8 +18,7 @@ extension Interpreter {
     ) async throws -> Int32 {
         state.line = command.line
         state.substitutionStatus = 0
-        let heldFiles = state.heldFiles.count
-        defer { releaseHeldFiles(after: heldFiles) }
+
         var inner = io
         do {
             let fields = try await commandFields(words, io)
@@ -31,7 +30,9 @@ extension Interpreter {
             for assignment in assignments {
                 values.append((assignment.name, try await value(of: assignment, io)))
             }
-            await trace(values.map { "\($0.0)=\($0.1)" } + fields, io)
+            for (name, value) in values { await trace([value], prefix: name + "=", io) }
+            await trace(fields, io)
+            defer { state.lastArgument = fields[fields.count - 1] }
             do { inner = try await redirect(command.redirections, io) } catch var failure
                 as ShellFailure
             {
@@ -51,7 +52,7 @@ extension Interpreter {
             return status
         } catch let failure as ShellFailure {
             await complain(failure, inner)
-            if failure.isFatal { throw givingUp(failure.status) }
+            if failure.isFatal { throw givingUp(failure) }
             return failure.status
         } catch let error as WriteError {
             return try await writeFailed(error, words, inner)
@@ -72,6 +73,7 @@ extension Interpreter {
             try await pause(ShellLimits.builtin)
             if name == "exec", fields.count == 1 {
                 state.permanent = io
+                state.heldForever += exchange(&state.held, with: [])
                 return 0
             }
             if !state.dialect.isBash, Builtins.special.contains(name) {
@@ -155,7 +157,7 @@ extension Interpreter {
         for assignment in assignments {
             if try await assignList(assignment, io) { continue }
             let value = try await value(of: assignment, io)
-            await trace(["\(assignment.name)=\(value)"], io)
+            await trace([value], prefix: assignment.name + "=", io)
             let name = try await reference(assignment.name, assignment.index, io)
             try await TypedWork.running(
                 "=", .text, arguments: ["\(name)=\(value)"], on: process.machine.hostname
@@ -167,7 +169,14 @@ extension Interpreter {
     private func value(of assignment: Assignment, _ io: Descriptors) async throws -> String {
         let new = try await assignedText(assignment.value, io)
         guard assignment.isAppending else { return new }
-        return (try value(at: await reference(assignment.name, assignment.index, io)) ?? "") + new
+        return try appending(new, to: await reference(assignment.name, assignment.index, io))
+    }
+
+    /// What `+=` assigns: the sum for an integer.
+    func appending(_ new: String, to reference: String) throws -> String {
+        let old = try value(at: reference) ?? ""
+        return state.variables[state.resolved(reference)]?.attributes.contains("i") == true
+            ? "\(old)+(\(new))" : old + new
     }
 
     func checkWritable(_ name: String) throws {
@@ -179,11 +188,23 @@ extension Interpreter {
 
     /// Sets a variable, or the element `name[index]`.
     func assign(_ name: String, _ value: String) throws {
+        let name = state.resolved(name)
+        let attributes = state.variables[String(name.prefix { $0 != "[" })]?.attributes ?? []
+        let value =
+            attributes.contains("i")
+            ? String(try arithmetic(value))
+            : attributes.contains("l")
+                ? value.lowercased() : attributes.contains("u") ? value.uppercased() : value
         if let (array, key) = try element(name) { return try assign(array, key: key, value) }
         if state.variables[name]?.array != nil { return try assign(name, key: "0", value) }
         try checkWritable(name)
         if name == "OPTIND" { state.getoptsOffset = 1 }
+        if name == "SECONDS" {
+            state.secondsStart = process.simulation.now.advanced(
+                by: .seconds(-Int(Int32(value) ?? 0)))
+        }
         state.variables[name, default: ShellState.Variable()].value = value
+        if state.options.contains(.allexport) { state.variables[name]?.isExported = true }
         state.variables[name]?.isInvented = TypedWork.current?.isInformed == false
         if state.isInteractive { TypedWork.report(.change(.shell)) }
     }
@@ -218,7 +239,9 @@ extension Interpreter {
         state.callDepth += 1
         state.loopDepth = 0
         state.hidden.append([:])
+        state.functionNames.append(fields[0])
         defer {
+            state.functionNames.removeLast()
             state.positional = positional
             state.loopDepth = loopDepth
             state.callDepth -= 1
@@ -233,9 +256,16 @@ extension Interpreter {
     }
 
     /// What `set -x` shows.
-    private func trace(_ words: [String], _ io: Descriptors) async {
-        guard state.options.traces else { return }
-        let prefix = state.value("PS4") ?? "+ "
-        await io.complain(prefix + words.map(Quoting.ifNeeded).joined(separator: " ") + "\n")
+    private func trace(_ words: [String], prefix: String = "", _ io: Descriptors) async {
+        guard state.options.contains(.xtrace) else { return }
+        let shown =
+            words == [""] && !prefix.isEmpty
+            ? ""
+            : words.map { $0 == "[" && !state.dialect.isBash ? $0 : Quoting.ifNeeded($0) }.joined(
+                separator: " ")
+        let mark = state.value("PS4") ?? "+ "
+        await io.complain(
+            String(repeating: mark.prefix(1).description, count: state.substitutionDepth) + mark
+                + prefix + shown + "\n")
     }
 }

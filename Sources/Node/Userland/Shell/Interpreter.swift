@@ -18,7 +18,7 @@ import Simulation
 final class Interpreter: Sendable {
     let process: Process
     let shellID: Int
-    let started: SimulatedInstant
+
     private let confined: Confined<ShellState>
     /// The processes that this shell waits for; they receive Ctrl-C.
     let foreground: Confined<[RunningProcess]>
@@ -30,8 +30,8 @@ final class Interpreter: Sendable {
     init(process: Process, state: ShellState, shellID: Int? = nil) {
         self.process = process
         self.shellID = shellID ?? process.id
-        started = process.simulation.now
         confined = Confined(process.simulation, state)
+        confined.value.secondsStart = state.secondsStart ?? process.simulation.now
         foreground = Confined(process.simulation, [])
         pendingSignals = Confined(process.simulation, [])
         changes = WaitQueue(process.simulation)
@@ -49,6 +49,8 @@ final class Interpreter: Sendable {
     func run(_ script: Script, _ io: Descriptors, isTail: Bool = false) async throws -> Int32 {
         for (index, item) in script.items.enumerated() {
             try await runTraps(io)
+            if state.options.contains(.noexec), !state.isInteractive { break }
+            state.currentText = item.text
             if item.isBackground {
                 try startJob(item, io)
                 state.lastStatus = 0
@@ -68,26 +70,50 @@ final class Interpreter: Sendable {
             if index > 0, entry.isAnd != (state.lastStatus == 0) { continue }
             let isLast = index == pipelines.count - 1
             let isCondition = !isLast || entry.pipeline.isNegated
-            if isCondition { state.conditionDepth += 1 }
-            defer { if isCondition { state.conditionDepth -= 1 } }
+            // Below `!`, bash keeps the trap for ERR unless `-e` is set.
+            let hidesFailures =
+                !isLast || entry.pipeline.isNegated && state.options.contains(.errexit)
+            if hidesFailures { state.conditionDepth += 1 }
+            defer { if hidesFailures { state.conditionDepth -= 1 } }
             let status = try await run(
                 entry.pipeline, io, isTail: isTail && isLast && !entry.pipeline.isNegated)
             state.lastStatus = status
-            if status != 0, !isCondition, state.options.exitsOnError, state.conditionDepth == 0 {
-                throw Unwind.exit(status)
+            guard status != 0, !isCondition, state.conditionDepth == 0, entry.pipeline.failsByItself
+            else { continue }
+            if state.functionNames.isEmpty || state.options.contains(.errtrace),
+                let action = state.traps.removeValue(forKey: "ERR")
+            {
+                defer { (state.traps["ERR"], state.lastStatus) = (action, status) }
+                try await runText(action, io, line: state.line)
             }
+            if state.options.contains(.errexit) { throw Unwind.exit(status) }
         }
     }
 
-    private func run(
-        _ pipeline: Pipeline, _ io: Descriptors, isTail: Bool
-    ) async throws -> Int32 {
+    private func run(_ pipeline: Pipeline, _ io: Descriptors, isTail: Bool) async throws -> Int32 {
         var status: Int32
+        let start = process.simulation.now
         if pipeline.commands.count == 1 {
-            status = try await run(pipeline.commands[0], io, isTail: isTail)
-            state.stageStatuses = [status]
+            status = try await run(pipeline.commands[0], io, isTail: isTail && !pipeline.isTimed)
+            if pipeline.failsByItself { state.stageStatuses = [status] }
         } else {
             status = try await runStages(pipeline.commands, io)
+        }
+        if pipeline.isTimed {
+            let seconds = start.duration(to: process.simulation.now).inSeconds
+            let format =
+                state.dialect.isBash
+                ? "\nreal\t%dm%.3fs\nuser\t0m0.000s\nsys\t0m0.000s\n"
+                : "real\t%dm %.2fs\nuser\t0m 0.00s\nsys\t0m 0.00s\n"
+            await io.complain(
+                text(
+                    PrintfFormat(
+                        format,
+                        [
+                            String(Int(seconds) / 60),
+                            String(seconds.truncatingRemainder(dividingBy: 60)),
+                        ]
+                    ).output))
         }
         if pipeline.isNegated { status = status == 0 ? 1 : 0 }
         return status
@@ -113,10 +139,9 @@ final class Interpreter: Sendable {
                     },
                     body: { shell, io in try await shell.run(command, io, isTail: true) }))
         }
-        var codes: [Int32] = []
-        for child in children { codes.append(try await wait(for: child)) }
+        let codes = try await wait(for: children)
         state.stageStatuses = codes
-        if state.options.failsInPipes { return codes.last { $0 != 0 } ?? 0 }
+        if state.options.contains(.pipefail) { return codes.last { $0 != 0 } ?? 0 }
         return codes.last ?? 0
     }
 
@@ -131,9 +156,10 @@ final class Interpreter: Sendable {
         try checkForkLimit()
         var copy = state
         copy.subshellDepth += 1
-        copy.traps = [:]
+        copy.traps = state.traps.filter { $0.key == "ERR" && state.options.contains(.errtrace) }
+        (copy.held, copy.heldForever) = ([], [])
         copy.isInteractive = false
-        copy.jobs = []
+
         copy.loopDepth = 0
         let (snapshot, shellID) = (copy, shellID)
         let program = InlineProgram { process in
@@ -162,14 +188,18 @@ final class Interpreter: Sendable {
     }
 
     /// Waits for a child in the foreground.
-    func wait(for child: RunningProcess) async throws -> Int32 {
-        foreground.value.append(child)
-        defer { foreground.value.removeAll { $0 === child } }
-        do { return try await child.wait() } catch {
-            // Nobody will wait for it again; a terminal that hangs up ends its programs too.
-            child.signal(.hangUp)
+    func wait(for child: RunningProcess) async throws -> Int32 { try await wait(for: [child])[0] }
+
+    func wait(for children: [RunningProcess]) async throws -> [Int32] {
+        foreground.value += children
+        defer { foreground.value.removeAll { child in children.contains { $0 === child } } }
+        var codes: [Int32] = []
+        do { for child in children { codes.append(try await child.wait()) } } catch {
+            // Nobody will wait for them again; a terminal that hangs up ends its programs too. A stopped one is a job now.
+            for child in children where !child.process.work.isStopped { child.signal(.hangUp) }
             throw Unwind.cancelled
         }
+        return codes
     }
 
     /// Starts the program that a command names and waits for it.
@@ -178,7 +208,7 @@ final class Interpreter: Sendable {
     ) async throws -> Int32 {
         let executable = try executable(words)
         try await pause(ShellLimits.programStart)
-        if isTail, state.traps.isEmpty {
+        if isTail, state.traps.isEmpty, state.heldForever.isEmpty {
             return try await replace(with: executable, environment: environment, io)
         }
         try checkForkLimit()
@@ -217,8 +247,13 @@ final class Interpreter: Sendable {
                 workingDirectory: process.workingDirectory, shell: "/bin/sh")
         } catch {
             switch error {
-            case .notInPath, .noSuchFile:
-                throw ShellFailure(state.dialect.notFound(name), status: 127, isFatal: false)
+            case .noInterpreter where state.dialect.isBash:
+                throw ShellFailure(
+                    "\(name): cannot execute: required file not found", status: 127, isFatal: false)
+            case .notInPath, .noSuchFile, .noInterpreter:
+                throw ShellFailure(
+                    MissingPrograms.refusal(of: name, process) ?? state.dialect.notFound(name),
+                    status: 127, isFatal: false)
             case .execFormat(let path):
                 let shown = name.contains("/") ? name : path
                 let reason = state.dialect.isBash ? "cannot execute binary file: " : ""
@@ -244,15 +279,21 @@ final class Interpreter: Sendable {
         let child = try startSubshell(inner, text: item.text, isInBackground: true) { shell, io in
             try await shell.run(script, io, isTail: true)
         }
-        let number = (state.jobs.map(\.number).max() ?? 0) + 1
-        state.jobs.append(ShellState.Job(number: number, process: child, text: item.text))
+        let job = addJob([child], text: item.text)
         state.lastBackground = child.process.id
+        if state.isInteractive { io.terminal?.show("[\(job.number)] \(child.process.id)\n".bytes) }
+    }
+
+    func addJob(_ stages: [RunningProcess], text: String) -> ShellState.Job {
+        let job = ShellState.Job(
+            number: (state.jobs.map(\.number).max() ?? 0) + 1, stages: stages, text: text)
+        state.jobs.append(job)
         TypedWork.report(.change(.shell))
         process.simulation.spawn("job") { [changes] in
-            _ = try? await child.wait()
+            _ = try? await job.process.wait()
             changes.wakeAll()
         }
-        if state.isInteractive { io.terminal?.show("[\(number)] \(child.process.id)\n".bytes) }
+        return job
     }
 
     /// Lets a little of the cluster's time pass.
@@ -275,8 +316,9 @@ final class Interpreter: Sendable {
 
     /// Runs text as the shell would: `eval`, a trap.
     @discardableResult
-    func runText(_ text: String, _ io: Descriptors) async throws -> Int32 {
-        var parser = Parser(text.bytes, dialect: state.dialect, aliases: state.aliases)
+    func runText(_ text: String, _ io: Descriptors, line: Int = 1) async throws -> Int32 {
+        var parser = Parser(text.bytes, state)
+        parser.lexer.line = line
         state.callDepth += 1
         defer { state.callDepth -= 1 }
         guard state.callDepth <= ShellLimits.callDepth else {
@@ -285,7 +327,7 @@ final class Interpreter: Sendable {
         var status: Int32 = 0
         while let script = try next(&parser) {
             status = try await run(script, io)
-            parser.aliases = state.aliases
+            parser.adopt(state)
         }
         return status
     }
@@ -305,10 +347,12 @@ final class Interpreter: Sendable {
             state.lastStatus = status
             let before = status
             status = await outcome(io) {
-                try await runText(action, io)
+                try await runText(action, state.permanent.map { io.inheriting($0) } ?? io)
                 return before
             }
         }
+        state.held = exchange(&state.heldForever, with: [])
+        await releaseHeld(after: 0)
         return status
     }
 
@@ -364,6 +408,16 @@ extension Signal {
         case .user2: "USR2"
         case .kill: "KILL"
         case .terminate: "TERM"
+        }
+    }
+}
+
+extension Pipeline {
+    /// Whether `set -e` looks at its status. A loop, choice or group only hands on that of a command inside.
+    var failsByItself: Bool {
+        switch commands[0].kind {
+        case .simple, .subshell, .test, .arithmetic: true
+        default: commands.count > 1
         }
     }
 }

@@ -26,8 +26,10 @@ extension Lexer {
         return .parameter(Parameter(name: text([next])))
     }
 
-    /// Whether a `<(...)` begins here, which only bash has.
-    var startsProcessOutput: Bool { dialect.isBash && starts(with: [UInt8(ascii: "<"), 40]) }
+    /// Whether a `<(...)` or `>(...)` begins here, which only bash has.
+    var startsProcessOutput: Bool {
+        dialect.isBash && peek(1) == UInt8(ascii: "(") && "<>".utf8.contains(input[position])
+    }
 
     /// Reads a `<(...)`; nil if none begins here.
     mutating func processOutput() throws(SyntaxError) -> WordPart? {
@@ -35,7 +37,8 @@ extension Lexer {
         try deeper()
         defer { depth -= 1 }
         position += 2
-        return .processOutput(try nestedScript())
+        return try input[position - 2] == UInt8(ascii: "<")
+            ? .processOutput(nestedScript()) : .processInput(nestedScript())
     }
 
     mutating func name() -> String {
@@ -117,11 +120,18 @@ extension Lexer {
             position += 1
             parameter.index = try bracedWord(isQuoted: false, stops: "]".bytes).word
         }
-        if let sign {
+        if sign == "#" || sign == "!" && (parameter.index != nil && parameter.allSign != nil) {
             try expectBrace()
-            parameter.modifier = sign == "#" ? .length : .indirect
+            parameter.modifier = sign == "#" ? .length : .keys
+        } else if sign == "!", starts(with: "*}".bytes) || starts(with: "@}".bytes) {
+            (parameter.modifier, parameter.index) = (
+                .names, Word(parts: [.literal(text([input[position]]))])
+            )
+            position += 2
         } else {
-            parameter.modifier = try modifier(isQuoted: isQuoted)
+            (parameter.isIndirect, parameter.modifier) = (
+                sign == "!", try modifier(isQuoted: isQuoted)
+            )
         }
         return parameter
     }
@@ -158,8 +168,17 @@ extension Lexer {
         case UInt8(ascii: "^"), UInt8(ascii: ","):
             let isAll = peek() == byte
             if isAll { position += 1 }
+            guard peek() == UInt8(ascii: "}") else { throw .unsupported("a pattern after ^ or ,") }
             try expectBrace()
             return .changeCase(toUpper: byte == UInt8(ascii: "^"), all: isAll)
+        case UInt8(ascii: "@") where dialect.isBash:
+            let letter = rest()
+            guard ["Q", "E", "U", "u", "L"].contains(letter) else {
+                throw .unsupported("the operator @\(letter)")
+            }
+            position += 1
+            try expectBrace()
+            return .transform(Character(letter))
         default: throw .badSubstitution(rest())
         }
     }
@@ -189,7 +208,9 @@ extension Lexer {
         }
         let (pattern, stop) = try bracedWord(isQuoted: false, stops: [UInt8(ascii: "/")])
         var with = Word()
-        if stop == UInt8(ascii: "/") { with = try bracedWord(isQuoted: isQuoted) }
+        if stop == UInt8(ascii: "/") {
+            with = try bracedWord(isQuoted: isQuoted && !dialect.isBash)
+        }
         return .replace(all: isAll, anchor: anchor, pattern: pattern, with: with)
     }
 
@@ -219,7 +240,10 @@ extension Lexer {
         case .backslash:
             guard let next = peek(1) else { throw .incomplete(expecting: "}") }
             position += 2
-            parts.quoted([next])
+            parts.quoted(isQuoted && !"$`\"\\}/&".utf8.contains(next) ? [byte, next] : [next])
+        case .dollar where peek(1) == .singleQuote:
+            position += 2
+            parts.quoted(try ansiQuoted())
         case .singleQuote where !isQuoted:
             position += 1
             let start = position

@@ -20,6 +20,8 @@ struct Lexer: Sendable {
     var depth = 0
     var aliases: [String: String] = [:]
     let dialect: ShellDialect
+    /// Whether `@(a|b)` and its like belong to a word.
+    var hasExtendedGlobs = false
     /// Nothing follows the text: what is unfinished stays so.
     let isFinal: Bool
     /// Whether the text has ended right after a backslash and a newline.
@@ -36,11 +38,18 @@ struct Lexer: Sendable {
         return index < input.count ? input[index] : nil
     }
 
-    /// Puts an alias's text before what comes next.
-    mutating func insert(_ text: [UInt8]) { input.insert(contentsOf: text, at: position) }
+    /// Where the names of aliases stand before their texts.
+    private(set) var aliasNames: [Range<Int>] = []
+
+    /// Puts the text of the alias that was just read before what comes next.
+    mutating func insert(_ text: [UInt8], for name: String) {
+        aliasNames.append(max(0, position - name.utf8.count)..<position)
+        input.insert(contentsOf: text, at: position)
+    }
 
     private static let operators = [
-        "<<-", "<<<", "&>>", "&&", "||", ";;", "<<", ">>", "<&", ">&", "<>", ">|", "&>", "|&",
+        "<<-", "<<<", "&>>", ";;&", ";&", "&&", "||", ";;", "<<", ">>", "<&", ">&", "<>", ">|",
+        "&>", "|&",
         "<", ">", "|", "&", ";", "(", ")",
     ].map { Array($0.utf8) }
 
@@ -66,7 +75,7 @@ struct Lexer: Sendable {
     /// Skips blanks, comments and continued lines.
     mutating func skipBlanks() {
         while let byte = peek() {
-            if byte == .space || byte == .tab || byte == .carriageReturn {
+            if byte.isBlank {
                 position += 1
             } else if byte == .backslash, peek(1) == .newline {
                 position += 2
@@ -108,13 +117,26 @@ struct Lexer: Sendable {
     /// In a regular expression after `=~`, parentheses and bars belong to the word.
     mutating func word(isRegularExpression: Bool = false) throws(SyntaxError) -> Word {
         var parts = PartList()
-        while let byte = peek() {
-            if byte.isBlank || byte == .newline { break }
-            if !isRegularExpression, let output = try processOutput() {
+        let start = position
+        var open = 0
+        while let byte = peek(), byte != .newline {
+            if open == 0, !isRegularExpression, let output = try processOutput() {
                 parts.append(output)
                 continue
             }
-            if !isRegularExpression, byte.isShellOperator { break }
+            if byte == UInt8(ascii: "("),
+                isRegularExpression || open > 0
+                    || hasExtendedGlobs && position > start
+                        && "?*+@!".utf8.contains(input[position - 1])
+            {
+                open += 1
+            } else if open > 0 {
+                if byte == UInt8(ascii: ")") { open -= 1 }
+            } else if byte.isBlank
+                || byte.isShellOperator && !(isRegularExpression && byte == UInt8(ascii: "|"))
+            {
+                break
+            }
             try part(into: &parts, byte)
         }
         return Word(parts: parts.finish())
@@ -140,8 +162,7 @@ struct Lexer: Sendable {
         case .dollar where peek(1) == .singleQuote:
             position += 2
             parts.quoted(try ansiQuoted())
-        case .dollar where peek(1) == .doubleQuote:
-            position += 1
+        case .dollar where peek(1) == .doubleQuote: position += 1
         case .dollar, .backquote:
             if let substitution = try substitution() {
                 parts.append(substitution)
@@ -167,7 +188,7 @@ struct Lexer: Sendable {
     }
 
     /// The inside of `$'...'` with its escapes.
-    private mutating func ansiQuoted() throws(SyntaxError) -> [UInt8] {
+    mutating func ansiQuoted() throws(SyntaxError) -> [UInt8] {
         var raw: [UInt8] = []
         while let byte = peek() {
             position += 1

@@ -21,6 +21,9 @@ extension Parser {
     /// A compound command, if one starts here.
     mutating func compound() throws(SyntaxError) -> CommandKind? {
         if try peekOperator() == "(" { return try parenthesised() }
+        if lexer.dialect.isBash, let word = try peekPlain(), word == "select" || word == "coproc" {
+            throw .unsupported(word)
+        }
         guard let word = try peekPlain(), Self.reserved.contains(word) else { return nil }
         if Self.closers.contains(word) { throw try unexpected() }
         advance()
@@ -36,6 +39,8 @@ extension Parser {
         case "case": return try choice()
         case "function": return try namedFunction()
         case "[[":
+            let outer = exchange(&lexer.hasExtendedGlobs, with: true)
+            defer { lexer.hasExtendedGlobs = outer }
             let condition = try conditionOr()
             try expectWord("]]")
             return .test(condition)
@@ -127,7 +132,7 @@ extension Parser {
         advance()
         try skipNewlines()
         try expectWord("in")
-        var clauses: [(patterns: [Word], body: Script)] = []
+        var clauses: [Clause] = []
         while true {
             try skipNewlines()
             if try takeWord("esac") { return .choice(subject: subject, clauses: clauses) }
@@ -142,8 +147,12 @@ extension Parser {
                 advance()
             } while try peekOperator() == "|"
             try expectOperator(")")
-            clauses.append((patterns, try script(until: [";;", "esac"])))
-            if try peekOperator() == ";;" { advance() }
+            let (body, ending) = try (
+                script(until: [";;", ";&", ";;&", "esac"]),
+                Clause.Ending(rawValue: peekOperator() ?? "")
+            )
+            clauses.append(Clause(patterns: patterns, body: body, ending: ending ?? .stop))
+            if ending != nil { advance() }
         }
     }
 

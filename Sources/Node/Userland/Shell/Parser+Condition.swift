@@ -11,9 +11,11 @@ extension Parser {
 
     private mutating func conditionAnd() throws(SyntaxError) -> Condition {
         var left = try conditionPrimary()
+        try skipNewlines()
         while try peekOperator() == "&&" {
             advance()
             left = .both(left, try conditionPrimary())
+            try skipNewlines()
         }
         return left
     }
@@ -41,6 +43,9 @@ extension Parser {
             return .binary(first, comparison, try conditionWord())
         }
         guard let comparison = try peekPlain(), comparison != "]]" else { return .word(first) }
+        guard comparison == "=~" || TestExpression.isBinary(comparison) else {
+            throw try unexpected()
+        }
         advance()
         if comparison == "=~" {
             lexer.skipBlanks()

@@ -14,6 +14,11 @@ extension Parser {
             guard case .word(var word) = try peek() else { break }
             if words.isEmpty, try expandAlias(word, &expanded) { continue }
             advance()
+            if lexer.dialect.isBash, "<>".utf8.contains(lexer.peek() ?? 0),
+                word.plainText?.wholeMatch(of: /\{\w+\}/) != nil
+            {
+                throw .unsupported("a descriptor in braces")
+            }
             if lexer.peek() == UInt8(ascii: "("), Assignment(word)?.value.parts.isEmpty == true {
                 word.parts.append(.list(try list()))
             }
@@ -69,7 +74,7 @@ extension Parser {
             expanded.insert(name).inserted
         else { return false }
         advance()
-        lexer.insert(alias.bytes)
+        lexer.insert(alias.bytes, for: name)
         return true
     }
 
@@ -94,7 +99,8 @@ extension Parser {
             descriptor: descriptor ?? standard, kind: .read, target: target)
         switch text {
         case "<": redirection.kind = .read
-        case ">", ">|": redirection.kind = .write
+        case ">": redirection.kind = .write
+        case ">|": redirection.kind = .overwrite
         case ">>": redirection.kind = .append
         case "<>": redirection.kind = .readWrite
         case "&>": redirection.kind = .both(appends: false)

@@ -23,6 +23,17 @@ struct Parser {
         self.aliases = aliases
     }
 
+    /// A parser that knows the shell's aliases and options.
+    init(_ text: [UInt8], _ state: ShellState, isFinal: Bool = true) {
+        self.init(text, dialect: state.dialect, isFinal: isFinal)
+        adopt(state)
+    }
+
+    /// Takes over what the last command may have changed.
+    mutating func adopt(_ state: ShellState) {
+        (aliases, lexer.hasExtendedGlobs) = (state.activeAliases, state.options.contains(.extglob))
+    }
+
     // MARK: - Tokens
 
     mutating func peek() throws(SyntaxError) -> Lexer.Token {
@@ -152,10 +163,11 @@ struct Parser {
 
     private mutating func pipeline() throws(SyntaxError) -> Pipeline {
         var isNegated = false
-        while try peekPlain() == "!" {
-            isNegated.toggle()
-            advance()
+        let isTimed = try takeWord("time")
+        if isTimed, try peekPlain()?.hasPrefix("-") == true {
+            throw .unsupported("an option of time")
         }
+        while try takeWord("!") { isNegated.toggle() }
         var commands = [try command()]
         while let text = try peekOperator(), text == "|" || text == "|&" {
             advance()
@@ -167,7 +179,7 @@ struct Parser {
             try skipNewlines()
             commands.append(try command())
         }
-        return Pipeline(isNegated: isNegated, commands: commands)
+        return Pipeline(isNegated: isNegated, commands: commands, isTimed: isTimed)
     }
 }
 
@@ -183,7 +195,14 @@ extension Lexer {
     func sourceText(from start: Int, before: Lexer?) -> String {
         let end = min(before?.position ?? position, input.count)
         guard start < end else { return "" }
-        var slice = input[start..<end]
+        let names = aliasNames.reversed().prefix { $0.lowerBound >= start }
+        var slice =
+            names.isEmpty
+            ? input[start..<end]
+            : ArraySlice(
+                (start..<end).filter { place in !names.contains { $0.contains(place) } }.map {
+                    input[$0]
+                })
         while let last = slice.last, last.isSpace { slice = slice.dropLast() }
         return text(slice)
     }

@@ -1,3 +1,5 @@
+import Simulation
+
 /// What `printf FORMAT ARGUMENTS` prints.
 struct PrintfFormat {
     private(set) var output: [UInt8] = []
@@ -7,9 +9,16 @@ struct PrintfFormat {
     private var isStopped = false
     /// `%q` is bash's.
     private let knowsQuoting: Bool
+    /// Whether widths count characters, as in awk, and not bytes.
+    private let countsCharacters: Bool
+    /// For bash's `%(FORMAT)T`, in the local zone.
+    private let now: CivilTime?
 
-    init(_ format: String, _ arguments: [String], knowsQuoting: Bool = false) {
-        self.knowsQuoting = knowsQuoting
+    init(
+        _ format: String, _ arguments: [String], knowsQuoting: Bool = false,
+        countsCharacters: Bool = false, now: CivilTime? = nil
+    ) {
+        (self.knowsQuoting, self.countsCharacters, self.now) = (knowsQuoting, countsCharacters, now)
         self.arguments = arguments[...]
         let bytes = format.bytes
         // The format is used again while arguments are left.
@@ -47,7 +56,7 @@ struct PrintfFormat {
     /// One `%...` from after its percent sign; returns where it ends.
     private mutating func directive(_ bytes: [UInt8], from start: Int) -> Int {
         var index = start
-        var spec = Spec()
+        var spec = Spec(countsCharacters: countsCharacters)
         while index < bytes.count, let flag = Spec.flags[bytes[index]] {
             spec[keyPath: flag] = true
             index += 1
@@ -60,6 +69,18 @@ struct PrintfFormat {
         if index < bytes.count, bytes[index] == UInt8(ascii: ".") {
             index += 1
             spec.precision = number(bytes, &index) ?? 0
+        }
+        while index < bytes.count, "lLhjz".utf8.contains(bytes[index]) { index += 1 }
+        if let now, let found = text(bytes[index...]).prefixMatch(of: /\(([^)]*)\)T/) {
+            let seconds =
+                next().flatMap { Int64($0) }.flatMap { (0..<1 << 33).contains($0) ? $0 : nil }
+                ?? now.secondsSinceEpoch
+            output += spec.pad(
+                TimeFormat.render(
+                    CivilTime(secondsSinceEpoch: seconds, secondsFromUTC: now.secondsFromUTC),
+                    String(found.1)
+                ).bytes)
+            return index + found.0.utf8.count
         }
         guard index < bytes.count else {
             output += [UInt8(ascii: "%")] + bytes[start...]
@@ -97,8 +118,11 @@ struct PrintfFormat {
             output += spec.pad(spec.cut(bytes))
             isStopped = stops
         case UInt8(ascii: "q") where knowsQuoting:
-            output += spec.pad(Quoting.ifNeeded(next() ?? "").bytes)
-        case UInt8(ascii: "c"): output += spec.pad(Array((next() ?? "").utf8.prefix(1)))
+            output += spec.pad(Quoting.escaped(next() ?? "").bytes)
+        case UInt8(ascii: "c"):
+            output += spec.pad(
+                countsCharacters
+                    ? String((next() ?? "").prefix(1)).bytes : Array((next() ?? "").utf8.prefix(1)))
         case UInt8(ascii: "d"), UInt8(ascii: "i"):
             let value = integer(next() ?? "")
             output += spec.number(String(value.magnitude), isNegative: value < 0)
@@ -115,11 +139,12 @@ struct PrintfFormat {
             let prefix = spec.isAlternate && value != 0 ? (isUpper ? "0X" : "0x") : ""
             let digits = String(value, radix: 16, uppercase: isUpper)
             output += spec.number(prefix + digits, isNegative: false)
-        case UInt8(ascii: "f"), UInt8(ascii: "e"), UInt8(ascii: "g"), UInt8(ascii: "F"):
-            let word = next() ?? "0"
+        case _ where "efg".utf8.contains(kind.lowered):
+            let word = next().flatMap { $0.isEmpty ? nil : $0 } ?? "0"
             let value = Double(word) ?? 0
-            if Double(word) == nil { errors.append("invalid number '\(word)'") }
-            let digits = FloatText.render(value.magnitude, kind: kind, precision: spec.precision)
+            if Double(word) == nil { errors.append(invalid(word)) }
+            var digits = FloatText.render(value.magnitude, kind: kind, precision: spec.precision)
+            if kind.isUpper { digits = digits.uppercased() }
             var plain = spec
             plain.precision = nil
             output += plain.number(digits, isNegative: value.sign == .minus)
@@ -136,12 +161,19 @@ struct PrintfFormat {
         let sign = word.hasPrefix("-") ? -1 : 1
         let digits = word.hasPrefix("-") || word.hasPrefix("+") ? String(word.dropFirst()) : word
         if let value = Arithmetic.number(digits), !digits.contains("#") { return sign &* value }
-        errors.append("invalid number '\(word)'")
-        return 0
+        errors.append(invalid(word))
+        // bash prints the digits that the word begins with.
+        return knowsQuoting ? sign * (Int(digits.prefix(while: \.isNumber)) ?? 0) : 0
+    }
+
+    private func invalid(_ word: String) -> String {
+        knowsQuoting ? "\(word): invalid number" : "invalid number '\(word)'"
     }
 
     /// Flags, width and precision of one directive.
     struct Spec {
+        var countsCharacters = false
+        var isGrouped = false
         var isLeft = false
         var hasZeros = false
         var hasPlus = false
@@ -154,14 +186,20 @@ struct PrintfFormat {
             UInt8(ascii: "-"): \.isLeft, UInt8(ascii: "0"): \.hasZeros,
             UInt8(ascii: "+"): \.hasPlus,
             UInt8(ascii: " "): \.hasSpace, UInt8(ascii: "#"): \.isAlternate,
+            // The C locale groups no digits.
+            .singleQuote: \.isGrouped,
         ]
 
         func cut(_ bytes: [UInt8]) -> [UInt8] {
-            precision.map { Array(bytes.prefix(max(0, $0))) } ?? bytes
+            precision.map {
+                countsCharacters
+                    ? String(text(bytes).prefix(max(0, $0))).bytes : Array(bytes.prefix(max(0, $0)))
+            } ?? bytes
         }
 
         func pad(_ bytes: [UInt8]) -> [UInt8] {
-            let missing = max(0, (width ?? 0) - bytes.count)
+            let missing = max(
+                0, (width ?? 0) - (countsCharacters ? text(bytes).count : bytes.count))
             let blanks = [UInt8](repeating: .space, count: missing)
             return isLeft ? bytes + blanks : blanks + bytes
         }

@@ -9,6 +9,35 @@ enum Quoting {
         return isPlain ? word : single(word)
     }
 
+    /// As bash's `printf %q` does it: with backslashes, or as `$'...'` if it has control characters.
+    static func escaped(_ word: String) -> String {
+        guard word.utf8.contains(where: { $0 < 32 || $0 == 127 }) else {
+            return word.isEmpty
+                ? "''"
+                : word.enumerated().map {
+                    (" !\"$&'()*,;<>?[\\]^`{|}".contains($1) || $0 == 0 && "#~".contains($1)
+                        ? "\\" : "") + String($1)
+                }.joined()
+        }
+        let names: [UInt8: String] = [
+            7: "a", 8: "b", 9: "t", 10: "n", 11: "v", 12: "f", 13: "r", 27: "E", 39: "'", 92: "\\",
+        ]
+        return "$'"
+            + text(
+                word.utf8.flatMap { byte in
+                    (names[byte]
+                        ?? (byte < 32 || byte == 127 ? String(byte, radix: 8).zeroPadded(3) : nil))
+                        .map { ("\\" + $0).bytes } ?? [byte]
+                }) + "'"
+    }
+
+    /// In double quotes, as `declare -p` shows a value.
+    static func double(_ word: String) -> String {
+        word.utf8.contains { $0 < 32 }
+            ? escaped(word)
+            : "\"" + word.map { ("\"$`\\".contains($0) ? "\\" : "") + String($0) }.joined() + "\""
+    }
+
     /// In single quotes.
     static func single(_ word: String) -> String {
         "'"

@@ -13,6 +13,8 @@ package struct ShellDialect: Sendable, Hashable {
         (self.kind, self.name, self.showsLines) = (kind, name, showsLines)
     }
 
+    static let bashVersion = "5.2.15(1)-release"
+
     /// A container's `sh`.
     package static let ash = ShellDialect(.ash, name: "sh")
     /// The master's login shell.
@@ -25,7 +27,7 @@ package struct ShellDialect: Sendable, Hashable {
 
     func notFound(_ command: String) -> String {
         isBash && !command.contains("/")
-            ? "\(command): command not found"
+            ? "\(command.utf8.contains { $0 < 32 } ? Quoting.escaped(command) : command): command not found"
             : isBash ? "\(command): No such file or directory" : "\(command): not found"
     }
 
@@ -41,13 +43,9 @@ package struct ShellDialect: Sendable, Hashable {
         return "can't create \(path): \(reason)"
     }
 
-    func cannotChangeDirectory(_ path: String, _ error: FileError) -> String {
-        isBash ? "cd: \(path): \(error.text)" : "cd: can't cd to \(path): \(error.text)"
-    }
-
     func message(_ error: SyntaxError) -> String {
         switch error {
-        case .unsupported(let what): return "\(what): not supported by this shell"
+        case .unsupported(let what): return "\(what) is not supported by Kubarium"
         case .tooDeep: return "syntax error: nested too deeply"
         default: return isBash ? bashMessage(error) : ashMessage(error)
         }
@@ -75,7 +73,8 @@ package struct ShellDialect: Sendable, Hashable {
         case .unterminatedQuote(let quote):
             return "unexpected EOF while looking for matching `\(quote)'"
         case .unexpected(let token, _):
-            return "syntax error near unexpected token `\(token)'"
+            return
+                "syntax error near unexpected token `\(token.utf8.contains { $0 < 32 } ? Quoting.escaped(token) : token)'"
         case .badSubstitution(let text): return "${\(text)}: bad substitution"
         case .badLoopVariable: return "syntax error: not a valid identifier"
         default: return "syntax error"

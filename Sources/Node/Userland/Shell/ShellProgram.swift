@@ -15,6 +15,7 @@ package struct ShellProgram: Program {
         var positional: [String] = []
         var isLogin: Bool
         var isInteractive = false
+        var skipsStartup = false
         var options: [String] = []
         var problem: String?
 
@@ -22,14 +23,16 @@ package struct ShellProgram: Program {
             name = arguments.first ?? "sh"
             isLogin = name.hasPrefix("-")
             var rest = arguments.dropFirst()
-            var wantsText = false
+            var (wantsText, readsInput) = (false, false)
             while let word = rest.first, let sign = word.first, sign == "-" || sign == "+",
                 word.utf8.count > 1
             {
                 rest.removeFirst()
                 if word == "--" { break }
-                if word == "--login" {
-                    isLogin = true
+                if word.hasPrefix("--") {
+                    isLogin = isLogin || word == "--login"
+                    skipsStartup = skipsStartup || word == "--norc" || word == "--noprofile"
+                    if !["--login", "--norc", "--noprofile"].contains(word) { problem = word }
                     continue
                 }
                 for letter in word.dropFirst() {
@@ -37,8 +40,9 @@ package struct ShellProgram: Program {
                     case "c": wantsText = true
                     case "l": isLogin = true
                     case "i": isInteractive = true
-                    case "s": break
-                    case "e", "x", "u", "f", "E": options.append("\(sign)\(letter)")
+                    case "s": readsInput = true
+                    case _ where ShellOption.letters.contains { $0.key == letter }:
+                        options.append("\(sign)\(letter)")
                     case "o": options += ["\(sign)o", rest.popFirst() ?? ""]
                     default: problem = word
                     }
@@ -48,7 +52,7 @@ package struct ShellProgram: Program {
                 text = rest.popFirst()
                 if text == nil { problem = "-c" }
                 if let first = rest.popFirst() { name = first }
-            } else if let file = rest.popFirst() {
+            } else if !readsInput, let file = rest.popFirst() {
                 script = file
                 name = file
             }
@@ -67,10 +71,21 @@ package struct ShellProgram: Program {
         let dialect = ShellDialect(
             kind, name: shown,
             showsLines: invocation.script != nil || (kind == .bash && !isPrompt))
+        if invocation.problem == "--version", kind == .bash {
+            try? await process.output.write(
+                "GNU bash, version \(ShellDialect.bashVersion) (Kubarium's built-in shell)\n")
+            return 0
+        }
         if let problem = invocation.problem {
+            let isReal =
+                RealOptions.gnu["bash"]?.has(
+                    problem.hasPrefix("--") ? problem : "-" + problem.suffix(1)) == true
             let text =
                 problem == "-c"
-                ? "-c requires an argument" : "illegal option \(problem)"
+                ? "-c requires an argument"
+                : isReal
+                    ? "the option \(problem) is not supported by Kubarium"
+                    : kind == .bash ? "\(problem): invalid option" : "illegal option \(problem)"
             try? await process.error.write("\(shown): \(text)\n")
             return 2
         }
@@ -85,13 +100,11 @@ package struct ShellProgram: Program {
         _ terminal: any Terminal
     ) async -> Int32 {
         let session = ShellSession(process: process, dialect: dialect, name: invocation.name)
-        if invocation.isLogin {
-            await session.source("/etc/profile")
-        } else if kind == .bash {
-            await session.source("/etc/bashrc")
+        if !invocation.skipsStartup, invocation.isLogin || kind == .bash {
+            await session.source(invocation.isLogin ? "/etc/profile" : "/etc/bashrc")
         }
         let home = session.value("HOME") ?? process.machine.user.home
-        if kind == .bash { await session.source(home + "/.bashrc") }
+        if kind == .bash, !invocation.skipsStartup { await session.source(home + "/.bashrc") }
         let status = await session.runInteractively(terminal)
         if kind == .bash, session.exitStatus != nil {
             terminal.show((invocation.isLogin ? "logout\n" : "exit\n").bytes)
@@ -103,7 +116,7 @@ package struct ShellProgram: Program {
         _ process: Process, _ dialect: ShellDialect, _ invocation: Invocation
     ) async -> Int32 {
         var state = ShellState(dialect: dialect, name: invocation.name)
-        state.positional = invocation.positional
+        (state.positional, state.runsArgument) = (invocation.positional, invocation.text != nil)
         for (name, value) in process.environment {
             state.variables[name] = ShellState.Variable(value: value, isExported: true)
         }
@@ -127,7 +140,7 @@ package struct ShellProgram: Program {
                 shell.state.enter(file: script)
                 return try await shell.runWhole(content, io)
             }
-            shell.state.options.reads = true
+            shell.state.readsInput = true
             do {
                 return try await shell.runInput(io)
             } catch let failure as AppletFailure {
@@ -152,12 +165,13 @@ extension Interpreter {
     ///
     /// A text that is one simple command is run in place of the shell, as ash does for `sh -c`.
     func runWhole(_ text: [UInt8], _ io: Descriptors) async throws -> Int32 {
-        var parser = Parser(text, dialect: state.dialect, aliases: state.aliases)
+        var parser = Parser(text, state)
         var status: Int32 = 0
         while let script = try next(&parser) {
             let isLast = parser.isAtEnd
-            status = try await run(script, io, isTail: isLast)
-            parser.aliases = state.aliases
+            do { status = try await run(script, io, isTail: isLast) } catch Unwind.abandon(let code)
+            { status = code }
+            parser.adopt(state)
         }
         return status
     }
@@ -189,9 +203,7 @@ extension Interpreter {
                 isAtEnd = true
             }
             let cut = isAtEnd ? pending.count : (pending.lastIndex(of: .newline) ?? -1) + 1
-            var parser = Parser(
-                Array(pending[..<cut]), dialect: state.dialect, aliases: state.aliases,
-                isFinal: isAtEnd)
+            var parser = Parser(Array(pending[..<cut]), state, isFinal: isAtEnd)
             parser.lexer.line = line
             var left = Array(pending[..<cut])
             while true {
@@ -203,7 +215,7 @@ extension Interpreter {
                     }
                     (left, line) = (parser.rest, parser.lexer.line)
                     status = try await run(script, io)
-                    parser.aliases = state.aliases
+                    parser.adopt(state)
                 } catch let error as SyntaxError {
                     if error.wantsMore, !isAtEnd { break }
                     parser = before

@@ -49,8 +49,7 @@ extension ShellSession {
     /// Whether what `line` shows goes through a pager at its end: `kubectl explain pod | less`.
     package func endsInPager(_ line: String) -> Bool {
         guard !wantsMore else { return false }
-        var parser = Parser(
-            (line + "\n").bytes, dialect: shellState.dialect, aliases: shellState.aliases)
+        var parser = Parser((line + "\n").bytes, shellState)
         var last: Script?
         while let script = try? parser.nextCommand() { last = script }
         guard let item = last?.items.last, !item.isBackground,

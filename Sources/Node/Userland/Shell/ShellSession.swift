@@ -16,6 +16,8 @@ package final class ShellSession: Sendable {
         var delimiter: String?
         var exitStatus: Int32?
         var isRunning = false
+        /// What Ctrl-Z does while a line runs.
+        var onSuspend: (@Sendable () -> Void)?
     }
     private let input: Confined<Input>
 
@@ -25,6 +27,10 @@ package final class ShellSession: Sendable {
         self.process = process
         var state = ShellState(dialect: dialect, name: name ?? dialect.name)
         state.isInteractive = isInteractive
+        state.options.insert(.expandAliases)
+        if isInteractive, dialect.isBash, process.hasGNUTools {
+            state.options.formUnion([.histexpand, .extglob])
+        }
         for (name, value) in process.environment {
             state.variables[name] = ShellState.Variable(value: value, isExported: true)
         }
@@ -72,6 +78,22 @@ package final class ShellSession: Sendable {
     /// Runs a line and gives `$?`; an unfinished command only waits for more.
     @discardableResult
     package func run(line: String) async -> Int32 {
+        var line = line.replacingSuffix("\r", with: "")
+        if !wantsMore, shellState.options.contains(.histexpand),
+            line.utf8.contains(where: "!^".utf8.contains)
+        {
+            do {
+                let expanded = try HistoryExpansion(
+                    history: shellState.history, next: shellState.nextHistory
+                ).expand(line)
+                if exchange(&line, with: expanded) != expanded {
+                    await io.complain(expanded + "\n")
+                }
+            } catch {
+                await interpreter.complain(error, io)
+                return lastStatus
+            }
+        }
         // Parsing a pasted here-document again for each of its lines would take quadratic time.
         if wantsMore, let delimiter = input.value.delimiter, !line.hasSuffix(delimiter),
             !line.hasPart("\n")
@@ -81,11 +103,9 @@ package final class ShellSession: Sendable {
         }
         input.value.delimiter = nil
         let text = input.value.pending + line + "\n"
-        let dialect = interpreter.state.dialect
         do throws(SyntaxError) {
             // Looks first whether the lines make up whole commands, so that nothing runs by halves.
-            var check = Parser(
-                text.bytes, dialect: dialect, aliases: interpreter.state.aliases, isFinal: false)
+            var check = Parser(text.bytes, interpreter.state, isFinal: false)
             while try check.nextCommand() != nil {}
         } catch {
             if error.wantsMore {
@@ -171,7 +191,21 @@ package final class ShellSession: Sendable {
             for child in children.value { child.signal(.interrupt) }
             task.cancel()
         }
+        let wasStopped = Confined(simulation, false)
+        input.value.onSuspend = { [interpreter, process] in
+            let stages = interpreter.foreground.value
+            guard !stages.isEmpty, !exchange(&wasStopped.value, with: true) else { return }
+            for stage in stages { process.machine.processes.setStopped(true, stage.process.id) }
+            terminal.show(
+                ("^Z\n"
+                    + interpreter.line(
+                        for: interpreter.addJob(stages, text: interpreter.state.currentText))).bytes
+            )
+            task.cancel()
+        }
         await task.value
+        input.value.onSuspend = nil
+        if wasStopped.value { interpreter.state.lastStatus = 148 }
         terminal.interrupts.remove(token)
         if interpreter.state.lastBackground != lastJob {
             try? await simulation.sleep(for: ShellLimits.jobStartPause)
@@ -182,6 +216,11 @@ package final class ShellSession: Sendable {
         }
         return interpreter.state.lastStatus
     }
+
+    /// Ctrl-Z: makes a stopped job of the programs in front.
+    ///
+    /// Differs: Ctrl-Z gives up the rest of the line, and does nothing while a program reads from the terminal.
+    package func suspend() { input.value.onSuspend?() }
 
     /// Reads lines at the terminal until Ctrl-D or `exit`; gives the exit status.
     package func runInteractively(_ terminal: any Terminal) async -> Int32 {
@@ -255,7 +294,7 @@ enum Prompt {
             return shown == "~" ? shown.bytes : Path.name(shown).bytes
         case UInt8(ascii: "$"): return [machine.user.id == 0 ? UInt8(ascii: "#") : .dollar]
         case UInt8(ascii: "s"): return shell.state.dialect.name.bytes
-        case UInt8(ascii: "v"): return "5.1".bytes
+        case UInt8(ascii: "v"): return Array(ShellDialect.bashVersion.utf8.prefix(3))
         case UInt8(ascii: "n"): return [.newline]
         case UInt8(ascii: "e"): return [27]
         case UInt8(ascii: "t"):
@@ -268,12 +307,7 @@ enum Prompt {
         }
     }
 
-    /// The working directory with `~` for home.
     private static func directory(_ shell: Interpreter) -> String {
-        let home = shell.state.value("HOME") ?? shell.process.machine.user.home
-        let path = shell.process.workingDirectory
-        if home.isEmpty || home == "/" { return path }
-        if path == home { return "~" }
-        return path.hasPrefix(home + "/") ? "~" + path.dropFirst(home.count) : path
+        shell.abbreviated(shell.process.workingDirectory)
     }
 }

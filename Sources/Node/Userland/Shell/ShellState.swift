@@ -1,3 +1,4 @@
+import PodNetwork
 import Machine
 import Simulation
 
@@ -11,13 +12,30 @@ struct ShellState: Sendable {
         var isInvented = false
         /// Set instead of `value` for an array.
         var array: ShellArray?
+        /// Letters of `declare`: `i` for integers, `l` and `u` for case, `n` for a reference.
+        var attributes: Set<Character> = []
     }
 
-    /// A command started with `&`.
+    /// A command started with `&`, or stopped with Ctrl-Z.
     struct Job: Sendable {
         var number: Int
-        var process: RunningProcess
+        /// The stages of its pipeline; the last one stands for all.
+        var stages: [RunningProcess]
         var text: String
+
+        var process: RunningProcess { stages[stages.count - 1] }
+        var isStopped: Bool { process.exitCode == nil && process.process.work.isStopped }
+    }
+
+    /// What a command needs until it ends.
+    enum Held: Sendable {
+        /// For `<(...)` as an argument.
+        case file(String)
+        /// For `>(...)` as an argument: the script reads the file afterwards.
+        case feed(String, Script, Descriptors)
+        /// For either as the target of a redirection; `reader` is that of `>(...)`.
+        case pipe(BytePipe, reader: RunningProcess?)
+        case connection(Connection)
     }
 
     var dialect: ShellDialect
@@ -35,7 +53,18 @@ struct ShellState: Sendable {
     var hidden: [[String: Variable?]] = []
     /// Commands by signal name (`EXIT`, `TERM`, `INT`, `HUP`).
     var traps: [String: String] = [:]
-    var options = Options()
+    var options: Set<ShellOption> = [.braceexpand]
+    /// Whether the commands come from standard input, or from `-c`.
+    var readsInput = false
+    var runsArgument = false
+    /// The functions under way, the outermost first.
+    var functionNames: [String] = []
+    /// `$_`.
+    var lastArgument = ""
+    /// The command under way as it was typed, for Ctrl-Z.
+    var currentText = ""
+    /// What `pushd` has left, the latest first.
+    var directories: [String] = []
     var lastStatus: Int32 = 0
     /// Exit status of the last command substitution, for `x=$(false)`.
     var substitutionStatus: Int32 = 0
@@ -48,39 +77,45 @@ struct ShellState: Sendable {
     var callDepth = 0
     var loopDepth = 0
     var subshellDepth = 0
+    /// How many `$(...)` lie around; `set -x` shows it.
+    var substitutionDepth = 0
     /// Above 0 in conditions, where `set -e` does not apply.
     var conditionDepth = 0
-    var mask: UInt16 = 0o022
+
     var previousDirectory: String?
     /// The descriptors that `exec` with redirections alone left.
     var permanent: Descriptors?
-    /// The files that stand for `<(...)`.
-    var heldFiles: [String] = []
+    var held: [Held] = []
+    /// What `exec` holds until the shell ends.
+    var heldForever: [Held] = []
     /// Where in its argument `getopts` is.
     var getoptsOffset = 1
-
-    struct Options: Sendable {
-        var exitsOnError = false
-        var traces = false
-        var refusesUnset = false
-        var avoidsGlobbing = false
-        var failsInPipes = false
-        /// `set -E`. It only concerns the ERR trap, which `trap` refuses.
-        var inheritsErrorTrap = false
-        var reads = false
-    }
+    /// When `SECONDS` was 0.
+    var secondsStart: SimulatedInstant?
 
     /// The letters of `$-`.
     var optionLetters: String {
-        var letters = ""
-        if options.exitsOnError { letters += "e" }
-        if options.avoidsGlobbing { letters += "f" }
-        if isInteractive { letters += "i" }
-        if options.refusesUnset { letters += "u" }
-        if options.traces { letters += "x" }
-        if options.inheritsErrorTrap { letters += "E" }
-        if options.reads { letters += "s" }
-        return letters
+        String(
+            ShellOption.letters.filter {
+                options.contains($0.value) && (dialect.isBash || $0.key != "B")
+            }.map(\.key)) + (isInteractive ? "i" : "") + (readsInput ? "s" : "")
+    }
+
+    /// A script of bash knows no aliases unless it asks for them.
+    var activeAliases: [String: String] {
+        !dialect.isBash || options.contains(.expandAliases) ? aliases : [:]
+    }
+
+    /// The variable that `name` stands for, after `declare -n`.
+    func resolved(_ name: String) -> String {
+        var name = name
+        for _ in 0..<8 {
+            guard let variable = variables[name], variable.attributes.contains("n"),
+                let target = variable.value
+            else { break }
+            name = target
+        }
+        return name
     }
 
     /// What a program started here gets.
@@ -92,7 +127,9 @@ struct ShellState: Sendable {
         return environment
     }
 
-    func value(_ name: String) -> String? { variables[name]?.value ?? variables[name]?.array?["0"] }
+    func value(_ name: String) -> String? {
+        variables[resolved(name)].flatMap { $0.value ?? $0.array?["0"] }
+    }
 
     /// Puts a file that bash begins to run at the front of `BASH_SOURCE`.
     ///
@@ -127,8 +164,15 @@ struct ShellFailure: Error {
     var isFatal: Bool
     /// The message names its line itself, as a builtin's does in a script of ash.
     var namesLine = false
+    /// Also ends a script of bash, which else goes on in its next line.
+    var endsScript = false
 
     init(_ message: String, status: Int32 = 2, isFatal: Bool = true) {
         (self.message, self.status, self.isFatal) = (message, status, isFatal)
+    }
+
+    /// The refusal of something that real shells have.
+    static func unsupported(_ what: String) -> ShellFailure {
+        ShellFailure("\(what) is not supported by Kubarium", isFatal: false)
     }
 }

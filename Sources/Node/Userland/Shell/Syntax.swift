@@ -28,6 +28,8 @@ struct AndOrList: Sendable {
 struct Pipeline: Sendable {
     var isNegated: Bool
     var commands: [Command]
+    /// After `time`.
+    var isTimed = false
 }
 
 /// One command with its redirections.
@@ -48,10 +50,19 @@ indirect enum CommandKind: Sendable {
     case loop(condition: Script, body: Script, isUntil: Bool)
     /// `for ((start; condition; step))`.
     case counting(start: Word, condition: Word, step: Word, body: Script)
-    case choice(subject: Word, clauses: [(patterns: [Word], body: Script)])
+    case choice(subject: Word, clauses: [Clause])
     case function(name: String, body: Command)
     case test(Condition)
     case arithmetic(Word)
+}
+
+/// One choice of `case`.
+struct Clause: Sendable {
+    enum Ending: String, Sendable { case stop = ";;", fallThrough = ";&", testNext = ";;&" }
+
+    var patterns: [Word]
+    var body: Script
+    var ending: Ending
 }
 
 /// `name=value` or `name+=value` before a command.
@@ -70,6 +81,8 @@ struct Assignment: Sendable {
 struct Redirection: Sendable {
     enum Kind: Sendable {
         case read, write, append, readWrite
+        /// `>|`, which ignores `noclobber`.
+        case overwrite
         /// `2>&1`, `<&3`, `>&-`.
         case duplicate
         /// `&> file`; true for `&>>`.
@@ -115,6 +128,8 @@ indirect enum WordPart: Sendable {
     case command(Script)
     /// `<(...)`: the name of a file that holds what the commands print.
     case processOutput(Script)
+    /// `>(...)`: the name of a file that the commands read.
+    case processInput(Script)
     /// `(a b)` after the `=` of an assignment.
     case list([Word])
     case arithmetic(Word)
@@ -125,8 +140,12 @@ struct Parameter: Sendable {
     enum Modifier: Sendable {
         case none
         case length
-        /// `${!name[@]}` for the keys of an array, `${!name}` for the variable that `name` names.
-        case indirect
+        /// `${!name[@]}`.
+        case keys
+        /// `${!prefix*}`.
+        case names
+        /// `@Q`, `@U` and their like.
+        case transform(Character)
         /// `-`, `=`, `?`, `+`; with `:` also for an empty value.
         case fallback(Character, coversEmpty: Bool, Word)
         /// `#`, `##`, `%`, `%%`.
@@ -138,6 +157,8 @@ struct Parameter: Sendable {
     }
     var name: String
     var modifier: Modifier = .none
+    /// `${!name}`: the variable that `name` names.
+    var isIndirect = false
     /// `${name[index]}`.
     var index: Word?
 

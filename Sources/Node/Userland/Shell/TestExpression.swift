@@ -1,3 +1,4 @@
+import Encoding
 import Machine
 import Simulation
 
@@ -9,30 +10,41 @@ struct TestExpression {
 
     private let words: [String]
     private let process: Process
+    /// Answers `-v` and `-o`.
+    private let shell: Interpreter?
     private var position = 0
     private var depth = 0
 
     /// Whether `words` (without a closing `]`) hold.
-    static func evaluate(_ words: [String], _ process: Process) throws(Failure) -> Bool {
+    static func evaluate(_ words: [String], _ process: Process, in shell: Interpreter? = nil)
+        throws(Failure) -> Bool
+    {
         if words.isEmpty { return false }
         // POSIX decides by the number of arguments, so that `[ "$x" = y ]` works for any x.
         if words.count == 1 { return !words[0].isEmpty }
-        var expression = TestExpression(words: words, process: process)
+        var expression = TestExpression(words: words, process: process, shell: shell)
         if words.count == 3, isBinary(words[1]) {
             return try expression.binary(words[0], words[1], words[2])
         }
         let result = try expression.either()
+        if expression.position < words.count, shell?.state.dialect.isBash == true {
+            throw Failure(
+                text: words.count == 2
+                    ? "\(words[0]): unary operator expected"
+                    : words.count == 3
+                        ? "\(words[1]): binary operator expected" : "too many arguments")
+        }
         if expression.position < words.count {
             throw Failure(text: "\(words[expression.position]): unknown operand")
         }
         return result
     }
 
-    private init(words: [String], process: Process) {
-        (self.words, self.process) = (words, process)
+    private init(words: [String], process: Process, shell: Interpreter?) {
+        (self.words, self.process, self.shell) = (words, process, shell)
     }
 
-    private static func isBinary(_ word: String) -> Bool {
+    static func isBinary(_ word: String) -> Bool {
         [
             "=", "==", "!=", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot",
             "-ef",
@@ -121,7 +133,7 @@ struct TestExpression {
     }
 
     private func number(_ word: String) throws(Failure) -> Int {
-        let trimmed = word.split(separator: " ").joined()
+        let trimmed = word.trimmed
         guard let value = Int(trimmed) else { throw Failure(text: "\(word): bad number") }
         return value
     }
@@ -148,11 +160,18 @@ struct TestExpression {
         case "-x": return status(operand).map { process.allows($0, 1) } ?? false
         case "-O": return status(operand)?.user == process.machine.user.id
         case "-G": return status(operand)?.group == process.machine.user.groupID
-        case "-b", "-p", "-S", "-u", "-g", "-k": return false
+        case "-b", "-p", "-S": return false
+        case "-u", "-g", "-k":
+            return (status(operand)?.mode ?? 0)
+                & (flag == "-u" ? 0o4000 : flag == "-g" ? 0o2000 : 0o1000) != 0
         case "-t":
             return operand == "0"
                 ? process.streams.terminal != nil : process.streams.isOutputTerminal
-        case "-v": return process.environment[operand] != nil
+        case "-v":
+            return shell.map { (try? $0.value(at: operand)) != nil }
+                ?? (process.environment[operand] != nil)
+        case "-o": return shell?.state.options.contains { $0.rawValue == operand } ?? false
+        case "-N", "-R": throw Failure(text: "\(flag) is not supported by Kubarium")
         default: throw Failure(text: "\(flag): unknown operand")
         }
     }

@@ -15,8 +15,13 @@ enum Trimming {
     }
 
     static func replace(
-        _ text: String, _ glob: Glob, _ new: String, all: Bool, anchor: Character?
+        _ text: String, _ glob: Glob, all: Bool, anchor: Character?,
+        _ new: (_ found: String) -> String
     ) -> String {
+        if let anchor, !glob.hasWildcards, glob.plainText.isEmpty {
+            return anchor == "#" ? new("") + text : text + new("")
+        }
+        if text.isEmpty, glob.hasWildcards, glob.matches("") { return new("") }
         let scalars = Array(text.unicodeScalars)
         var result = String.UnicodeScalarView()
         var index = 0
@@ -26,7 +31,7 @@ enum Trimming {
             if mayStart, let end = longestMatch(scalars, glob, from: index, anchor: anchor),
                 end > index
             {
-                result.append(contentsOf: new.unicodeScalars)
+                result.append(contentsOf: new(string(scalars[index..<end])).unicodeScalars)
                 index = end
                 isDone = !all
                 continue

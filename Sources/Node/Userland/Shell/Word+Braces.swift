@@ -92,14 +92,16 @@ extension Word {
         }
         guard ends.count == 2 else { return [] }
         guard abs(ends[1] - ends[0]) <= ShellLimits.braceWords else { throw tooMany }
-        let width = words.prefix(2).filter { $0.hasPrefix("0") }.map(\.count).max() ?? 0
+        let width =
+            words.prefix(2).contains { $0.contains(/^-?0./) }
+            ? max(words[0].count, words[1].count) : 0
         return stride(
             from: ends[0], through: ends[1],
             by: max(1, abs(Int(step))) * (ends[1] < ends[0] ? -1 : 1)
         ).map {
             isLetters
                 ? text([UInt8($0)])
-                : String(repeating: "0", count: max(0, width - String($0).count)) + String($0)
+                : String($0).zeroPadded(width)
         }
     }
 }

@@ -54,6 +54,7 @@ struct HostFactory {
                 "mysql", "mysqldump", "psql", "kubeadm", "kubelet",
             ] + Self.programs.keys.sorted())
         containerPrograms = SystemPrograms.catalog(of: cluster)
+        hostPrograms.hasGNUTools = cluster.topology.has(.gnuTools)
         for (name, make) in Self.programs {
             hostPrograms[name] = HostProgram(cluster: cluster, make: make)
         }

@@ -116,9 +116,18 @@ struct TarOptions: Sendable {
             }
         }
 
+        private func refuseIfReal(_ option: String) throws(Refusal) {
+            guard RealOptions.gnu["tar"]?.has(option) == true else { return }
+            throw Refusal(
+                text:
+                    "tar: the option \(option) is not supported by Kubarium\nUsage: tar \(TarProgram.usage)\n",
+                status: 2)
+        }
+
         private mutating func take(long word: String) throws(Refusal) {
             let parts = word.dropFirst(2).split(separator: "=", maxSplits: 1)
             guard let name = parts.first.map(String.init), let letter = TarOptions.long[name] else {
+                try refuseIfReal(String(word.prefix { $0 != "=" }))
                 throw Refusal(
                     text: "tar: unrecognized option '\(word)'\n" + tryHelp, status: usageStatus)
             }
@@ -127,6 +136,7 @@ struct TarOptions: Sendable {
 
         mutating func take(_ letter: Character, attached: String?) throws(Refusal) {
             guard known.contains(letter) else {
+                try refuseIfReal("-\(letter)")
                 throw Refusal(
                     text: "tar: invalid option -- '\(letter)'\n" + tryHelp, status: usageStatus)
             }

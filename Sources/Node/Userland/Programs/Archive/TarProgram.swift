@@ -89,7 +89,23 @@ struct TarProgram: Applet {
                     text: "tar: Refusing to read archive contents from terminal "
                         + "(missing -f option?)\n" + Fatal.notRecoverable)
             }
-            return try await call.all(of: call.process.input)
+            guard !isFiltered else { return try await call.all(of: call.process.input) }
+            // The archive ends at its own mark: a client may keep the connection open, or just close it.
+            var (bytes, header) = ([UInt8](), 0)
+            while let more = try await call.process.input.read(upTo: .max) {
+                bytes += more
+                guard bytes.count <= ShellLimits.inputBytes else {
+                    throw AppletFailure("out of memory")
+                }
+                while header + 1024 <= bytes.count {
+                    if bytes[header..<header + 1024].allSatisfy({ $0 == 0 }) { return bytes }
+                    header +=
+                        512
+                        + (max(0, Int(text(bytes[header + 124..<header + 135]), radix: 8) ?? 0)
+                            + 511) / 512 * 512
+                }
+            }
+            return bytes
         }
         do throws(FileError) { return try call.process.readFile(name) } catch {
             let reason = "\(name): Cannot open: \(error.text)\n"

@@ -32,10 +32,20 @@ struct DiskDumpProgram: Applet {
                 case "count": count = try HeadProgram.count(parts[1])
                 case "skip": skip = try HeadProgram.count(parts[1])
                 case "seek": seek = try HeadProgram.count(parts[1])
-                case "conv": truncates = !parts[1].split(separator: ",").contains("notrunc")
                 case "status": isQuiet = parts[1] == "none"
-                case "oflag", "iflag": continue
-                default: throw AppletFailure("", showsUsage: true)
+                case "conv", "oflag", "iflag":
+                    // Every write is on the disk at once, and every block is full.
+                    let flags = parts[1].split(separator: ",")
+                    if let other = flags.first(where: {
+                        !["notrunc", "fsync", "fdatasync", "direct", "dsync", "fullblock"].contains(
+                            $0)
+                    }) {
+                        throw AppletFailure.unsupported("\(parts[0])=\(other)")
+                    }
+                    if flags.contains("notrunc") { truncates = false }
+                case "ibs", "obs", "cbs", "iseek", "oseek":
+                    throw AppletFailure.unsupported(parts[0])
+                default: throw AppletFailure("unrecognized operand '\(word)'", showsUsage: true)
                 }
             }
         }
@@ -82,7 +92,7 @@ struct DiskDumpProgram: Applet {
             throw AppletFailure("", showsUsage: true)
         }
         try allocate(
-            max(0, try HeadProgram.count(word.filter { $0 != "i" && $0 != "B" })), name, call)
+            max(0, try HeadProgram.count(word)), name, call)
         return 0
     }
 

@@ -24,53 +24,50 @@ enum FileMode {
         return text
     }
 
-    /// Applies `755`, `u+x`, `go-w` or `a=r` to a mode; nil if `word` is invalid.
-    static func apply(_ word: String, to mode: UInt16, isDirectory: Bool) -> UInt16? {
+    /// Applies `755`, `u+x`, `go-w`, `g=u` or `a=r` to a mode; nil if `word` is invalid. A clause that names nobody leaves out `mask`.
+    static func apply(_ word: String, to mode: UInt16, isDirectory: Bool, mask: UInt16 = 0)
+        -> UInt16?
+    {
         if word.utf8.allSatisfy(\.isDigit) {
-            guard let value = UInt16(word, radix: 8), value <= 0o7777 else { return nil }
-            return value
+            return UInt16(word, radix: 8).flatMap { $0 <= 0o7777 ? $0 : nil }
         }
         var mode = mode
         for clause in word.split(separator: ",", omittingEmptySubsequences: false) {
-            guard let next = applyClause(clause, to: mode, isDirectory: isDirectory) else {
-                return nil
+            guard let found = clause.wholeMatch(of: /([ugoa]*)((?:[-+=](?:[ugo]|[rwxXst]*))+)/)
+            else { return nil }
+            let who = found.1.reduce(found.1.isEmpty ? 0o7777 & ~mask : 0) {
+                $0 | (["u": 0o4700, "g": 0o2070, "o": 0o1007][$1] ?? 0o7777)
             }
-            mode = next
+            for step in found.2.matches(of: /([-+=])(\w*)/) {
+                let bits = step.2.reduce(UInt16(0)) { bits, letter in
+                    if let shift = ["u": 6, "g": 3, "o": 0][letter] as UInt16? {
+                        return (mode >> shift & 7) * 0o111
+                    }
+                    return bits
+                        | (["r": 0o444, "w": 0o222, "x": 0o111, "s": 0o6000, "t": 0o1000][letter]
+                            ?? (isDirectory || mode & 0o111 != 0 ? 0o111 : 0))
+                }
+                mode =
+                    step.1 == "-"
+                    ? mode & ~(bits & who)
+                    : (step.1 == "="
+                        ? mode
+                            & ~((found.1.isEmpty ? 0o7777 : who) & (isDirectory ? 0o1777 : 0o7777))
+                        : mode) | bits & who
+            }
         }
         return mode
     }
+}
 
-    private static func applyClause(
-        _ clause: Substring, to mode: UInt16, isDirectory: Bool
-    ) -> UInt16? {
-        guard let place = clause.firstIndex(where: { "+-=".contains($0) }) else { return nil }
-        var who: UInt16 = 0
-        for letter in clause[..<place] {
-            switch letter {
-            case "u": who |= 0o4700
-            case "g": who |= 0o2070
-            case "o": who |= 0o1007
-            case "a": who |= 0o7777
-            default: return nil
-            }
-        }
-        if who == 0 { who = 0o7777 }
-        var bits: UInt16 = 0
-        for letter in clause[clause.index(after: place)...] {
-            switch letter {
-            case "r": bits |= 0o444
-            case "w": bits |= 0o222
-            case "x": bits |= 0o111
-            case "X": if isDirectory || mode & 0o111 != 0 { bits |= 0o111 }
-            case "s": bits |= 0o6000
-            case "t": bits |= 0o1000
-            default: return nil
-            }
-        }
-        switch clause[place] {
-        case "+": return mode | (bits & who)
-        case "-": return mode & ~(bits & who)
-        default: return (mode & ~(who & 0o777)) | (bits & who)
+extension FileStatus {
+    /// As `stat` says it.
+    var kindName: String {
+        switch kind {
+        case .file: size == 0 ? "regular empty file" : "regular file"
+        case .directory: "directory"
+        case .link: "symbolic link"
+        case .device: "character special file"
         }
     }
 }
@@ -112,6 +109,23 @@ extension Process {
 
 /// Sizes for people: `4.0K`, `1.2M`.
 enum HumanSize {
+    static func render(_ bytes: Int, _ call: Call) -> String {
+        call.isGNU ? roundedUp(bytes) : render(bytes)
+    }
+
+    /// GNU's way: rounded up, with a digit after the point only below 10.
+    static func roundedUp(_ bytes: Int, base: Int = 1024) -> String {
+        guard bytes >= base else { return String(bytes) }
+        var value = Double(bytes)
+        for unit in "KMGTPE" {
+            value /= Double(base)
+            let tenths = Int((value * 10 - 1e-9).rounded(.up))
+            if tenths < 100 { return "\(tenths / 10).\(tenths % 10)\(unit)" }
+            if value.rounded(.up) < Double(base) { return "\(Int(value.rounded(.up)))\(unit)" }
+        }
+        return String(bytes)
+    }
+
     /// BusyBox's way: one digit after the point, below 1024 the plain number.
     static func render(_ bytes: Int) -> String {
         var value = Double(max(0, bytes))

@@ -7,123 +7,162 @@ enum FilePrograms {
         ("mkdir", SmallProgram("[-m MODE] [-p] DIRECTORY...", mkdir)),
         ("rmdir", SmallProgram("[-p] DIRECTORY...", rmdir)),
         ("rm", SmallProgram("[-irf] FILE...", rm)),
-        ("touch", SmallProgram("[-cham] [-d DATE] [-t DATE] [-r FILE] FILE...", touch)),
-        ("ln", SmallProgram("[-sfnbtv] [-S SUF] TARGET... LINK|DIR", ln)),
-        ("chmod", SmallProgram("[-Rcvf] MODE[,MODE]... FILE...", chmod)),
-        ("chown", SmallProgram("[-Rh] USER[:[GRP]] FILE...", chown)),
-        ("chgrp", SmallProgram("[-Rh] GROUP FILE...", chown)),
+        ("touch", SmallProgram("[-cm] [-d DATE] [-t DATE] [-r FILE] FILE...", touch)),
+        ("ln", SmallProgram("-s [-fnvT] [-t DIR] TARGET... LINK|DIR", ln)),
+        ("chmod", SmallProgram("[-Rf] MODE[,MODE]... FILE...", chmod)),
+        ("chown", SmallProgram("[-Rf] USER[:[GRP]] FILE...", chown)),
+        ("chgrp", SmallProgram("[-Rf] GROUP FILE...", chown)),
         ("fallocate", SmallProgram("-l SIZE FILE", DiskDumpProgram.fallocate)),
         ("truncate", SmallProgram("[-c] -s SIZE FILE...", truncate)),
-        ("mktemp", SmallProgram(mktemp)),
+        ("mktemp", SmallProgram("[-dtu] [-p DIRECTORY] [TEMPLATE]", mktemp)),
     ]
 
-    /// Runs `body` for each operand; failures are shown and make the exit code 1.
-    private static func forEach(
-        _ call: Call, _ operands: some Sequence<String>, _ body: (String) async throws -> Void
-    ) async throws -> Int32 {
-        var status: Int32 = 0
-        for operand in operands {
-            do { try await body(operand) } catch let failure as AppletFailure {
-                try await call.warn(failure.message)
-                status = 1
-            }
+    /// Makes a directory and those above it that are missing.
+    static func makeDirectories(_ name: String, _ call: Call, isVerbose: Bool) async throws {
+        for end in name.indices.dropFirst().filter({ name[$0] == "/" }) + [name.endIndex]
+        where !call.files.isDirectory(call.process.resolve(String(name[..<end]))) {
+            try await makeDirectory(String(name[..<end]), call, isVerbose: isVerbose)
         }
-        return status
     }
 
-    private static func needOperands(_ options: Options, _ count: Int = 1) throws {
-        if options.operands.count < count {
-            throw AppletFailure("", showsUsage: true)
+    private static func makeDirectory(_ name: String, _ call: Call, isVerbose: Bool) async throws {
+        let path = call.process.resolve(name)
+        try call.attempt("\(call.cannot) create directory '\(name)'") { () throws(FileError) in
+            try call.process.checkWriteDirectory(of: path)
+            try call.files.makeDirectory(path, mode: 0o777 & ~call.process.mask)
+            try call.process.own(path)
+        }
+        if isVerbose {
+            try await call.print(
+                call.says(
+                    gnu: "\(call.name): created directory '\(name)'",
+                    busyBox: "created directory: '\(name)'"))
         }
     }
 
     private static func mkdir(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "pm:v", long: ["parents": "p", "mode": "m"])
-        try needOperands(options)
-        var mode: UInt16 = 0o755
-        if let word = options["m"] {
-            guard let given = FileMode.apply(word, to: 0o777, isDirectory: true) else {
-                throw AppletFailure("invalid mode '\(word)'")
-            }
-            mode = given
+        let options = try Options(call, "p,parents m,mode= v,verbose")
+        try options.expectOperands(1...)
+        guard let mode = FileMode.apply(options["m"] ?? "0", to: 0o777, isDirectory: true) else {
+            throw AppletFailure("invalid mode '\(options["m"] ?? "")'")
         }
-        return try await forEach(call, options.operands) { name in
-            let path = call.process.resolve(name)
-            if options.has("p"), (try? call.files.stat(path))?.kind == .directory { return }
-            try call.attempt("can't create directory '\(name)'") { () throws(FileError) in
-                if !options.has("p") || call.files.exists(Path.parent(path)) {
-                    try call.process.checkWriteDirectory(of: path)
-                }
-                try call.files.makeDirectory(path, withParents: options.has("p"), mode: mode)
-                try call.process.own(path)
+        return try await call.forEach(options.operands) { name in
+            let isNew = !call.files.exists(call.process.resolve(name))
+            if options.has("p") {
+                try await makeDirectories(name, call, isVerbose: options.has("v"))
+            } else {
+                try await makeDirectory(name, call, isVerbose: options.has("v"))
             }
+            if isNew, options.has("m") { try? call.files.setMode(call.process.resolve(name), mode) }
         }
     }
 
     private static func rmdir(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "p")
-        try needOperands(options)
-        return try await forEach(call, options.operands) { name in
-            let path = call.process.resolve(name)
-            try call.attempt("'\(name)'") { () throws(FileError) in
-                if try call.files.linkStat(path).kind != .directory { throw .notDirectory }
-                try call.process.checkWriteDirectory(of: path)
-                try call.files.remove(path)
+        let options = try Options(call, "p,parents")
+        try options.expectOperands(1...)
+        return try await call.forEach(options.operands) { operand in
+            for name in sequence(
+                first: operand,
+                next: {
+                    options.has("p") && $0.dropFirst().dropLast().contains("/")
+                        ? Path.parent($0) : nil
+                })
+            {
+                let path = call.process.resolve(name)
+                try call.attempt(call.says(gnu: "failed to remove ", busyBox: "") + "'\(name)'") {
+                    () throws(FileError) in
+                    if try call.files.linkStat(path).kind != .directory { throw .notDirectory }
+                    try call.process.checkWriteDirectory(of: path)
+                    try call.files.remove(path)
+                }
             }
         }
     }
 
     private static func rm(_ call: Call) async throws -> Int32 {
-        let options = try Options(
-            call.arguments, "rRfiv", long: ["recursive": "r", "force": "f"])
-        let isForced = options.has("f")
-        let isRecursive = options.has("r") || options.has("R")
-        if !isForced { try needOperands(options) }
-        return try await forEach(call, options.operands) { name in
-            let path = call.process.resolve(name)
-            if [".", ".."].contains(Path.name(name)) || path == "/" {
-                throw AppletFailure("can't remove '.' or '..'")
-            }
+        let options = try Options(call, "r,R,recursive f,force i d,dir v,verbose")
+        let (isForced, asks) = (
+            options.last(of: "f", "i") == "f", options.last(of: "f", "i") == "i"
+        )
+        if !isForced { try options.expectOperands(1...) }
+        /// One by one only where that shows.
+        func remove(_ name: String, depth: Int) async throws {
+            let (path, complaint) = (call.process.resolve(name), "\(call.cannot) remove '\(name)'")
             guard !name.isEmpty, let status = try? call.files.linkStat(path) else {
                 if isForced { return }
-                throw AppletFailure("can't remove '\(name)': No such file or directory")
+                throw AppletFailure("\(complaint): No such file or directory")
             }
-            if status.kind == .directory, !isRecursive {
-                throw AppletFailure("'\(name)' is a directory")
+            let isDirectory = status.kind == .directory
+            if isDirectory, options.last(of: "r", "d") == nil {
+                throw AppletFailure(
+                    call.says(
+                        gnu: "\(complaint): Is a directory", busyBox: "'\(name)' is a directory"))
             }
-            if options.has("i") {
-                let question =
-                    status.kind == .directory
-                    ? "descend into directory '\(name)'? " : "remove '\(name)'? "
-                guard try await call.confirm(question) else { return }
+            let inner =
+                isDirectory && options.has("r") && (asks || options.has("v")) && depth < 60
+                ? (try? call.files.list(path)) ?? [] : []
+            if asks, !inner.isEmpty, try await !call.confirm("descend into directory '\(name)'? ") {
+                return
             }
-            try call.attempt("can't remove '\(name)'") { () throws(FileError) in
+            for child in inner { try await remove(Path.join(name, child), depth: depth + 1) }
+            if asks,
+                try await !call.confirm(
+                    "remove \(call.isGNU ? status.kindName + " " : isDirectory ? "directory " : "")'\(name)'? "
+                )
+            {
+                return
+            }
+            try call.attempt(complaint) { () throws(FileError) in
                 try call.process.checkWriteDirectory(of: path)
-                try call.files.removeAll(path)
+                if options.has("r"), !asks {
+                    try call.files.removeAll(path)
+                } else {
+                    try call.files.remove(path)
+                }
             }
+            if options.has("v") {
+                try await call.print("removed \(isDirectory ? "directory " : "")'\(name)'")
+            }
+        }
+        return try await call.forEach(options.operands) { name in
+            if [".", ".."].contains(Path.name(name)) || call.process.resolve(name) == "/" {
+                let gnu =
+                    name.hasSuffix(".")
+                    ? "refusing to remove '.' or '..' directory: skipping '\(name)'"
+                    : "it is dangerous to operate recursively on '/'"
+                throw AppletFailure(call.says(gnu: gnu, busyBox: "can't remove '.' or '..'"))
+            }
+            try await remove(name, depth: 0)
         }
     }
 
     private static func touch(_ call: Call) async throws -> Int32 {
-        let options = try Options(
-            call.arguments, "camd:r:t:h", long: ["no-create": "c", "date": "d"])
-        try needOperands(options)
-        var instant = call.simulation.now
-        if let word = options["d"] {
-            guard let given = DateProgram.parse(word, call.process.secondsFromUTC, now: instant)
-            else {
-                throw AppletFailure("invalid date '\(word)'")
+        let options = try Options(call, "c,no-create m f d,date= r,reference= t=")
+        try options.expectOperands(1...)
+        var instant =
+            try options["r"].map { name in
+                try call.attempt(name) { () throws(FileError) in
+                    try call.files.stat(call.process.resolve(name)).modified
+                }
+            } ?? call.simulation.now
+        if let word = options["d"] ?? options["t"] {
+            let stamp =
+                options.has("t")
+                ? word.wholeMatch(of: /(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(?:\.(\d\d))?/).map {
+                    "\($0.1)-\($0.2)-\($0.3) \($0.4):\($0.5):\($0.6 ?? "00")"
+                } : word
+            guard let stamp else {
+                throw AppletFailure.unsupported("a time for -t other than YYYYMMDDhhmm[.ss]")
             }
-            instant = given
+            instant = try DateText.instant(stamp, from: instant, call)
         }
-        return try await forEach(call, options.operands) { name in
+        return try await call.forEach(options.operands) { name in
             let path = call.process.resolve(name)
-            try call.attempt(name) { () throws(FileError) in
+            try call.attempt(call.says(gnu: "cannot touch '\(name)'", busyBox: name)) {
+                () throws(FileError) in
                 if !call.files.exists(path) {
                     if options.has("c") { return }
-                    try call.process.checkWrite(path)
-                    try call.files.write(path, [], mode: 0o644)
-                    try call.process.own(path)
+                    _ = try call.process.openForWriting(path, appends: true)
                 }
                 try call.process.checkWrite(path)
                 try call.files.setModified(path, instant)
@@ -132,132 +171,146 @@ enum FilePrograms {
     }
 
     private static func ln(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "sfnvT", long: ["symbolic": "s", "force": "f"])
-        try needOperands(options)
-        guard options.has("s") else { throw AppletFailure("hard links are not supported: use -s") }
-        var targets = options.operands
-        var destination = targets.count > 1 ? targets.removeLast() : Path.name(targets[0])
-        return try await forEach(call, targets) { target in
-            var path = call.process.resolve(destination)
-            if !options.has("n"), (try? call.files.stat(path))?.kind == .directory {
-                destination = Path.join(destination, Path.name(target))
-                path = call.process.resolve(destination)
-            }
-            try call.attempt(destination) { () throws(FileError) in
+        let table =
+            "s,symbolic f,force n,no-dereference v,verbose t,target-directory= T,no-target-directory"
+        var options = try Options(call, table)
+        if options.operands.count == 1, !options.has("t") {
+            options = try Options(call.arguments + ["."], table: table)
+        }
+        guard options.has("s") || options.operands.isEmpty else {
+            throw AppletFailure("hard links are not supported by Kubarium: use -s")
+        }
+        return try await call.forEachTarget(options) { target, name in
+            let path = call.process.resolve(name)
+            try call.attempt(
+                call.says(gnu: "failed to create symbolic link '\(name)'", busyBox: name)
+            ) { () throws(FileError) in
                 try call.process.checkWriteDirectory(of: path)
                 if options.has("f"), (try? call.files.linkStat(path)) != nil {
                     try call.files.remove(path)
                 }
                 try call.files.link(path, to: target)
             }
+            if options.has("v") { try await call.print("'\(name)' -> '\(target)'") }
         }
     }
 
     private static func chmod(_ call: Call) async throws -> Int32 {
         // A mode such as -w looks like an option.
-        let isRecursive = call.arguments.contains("-R")
-        var words = call.arguments.filter { $0 != "-R" && $0 != "-v" && $0 != "-f" }
-        guard words.count > 1 else { throw AppletFailure("", showsUsage: true) }
-        let word = words.removeFirst()
-        return try await forEach(call, words) { name in
-            try walk(call, name, isRecursive) { path, status throws(AppletFailure) in
-                guard
-                    let mode = FileMode.apply(
-                        word, to: status.mode, isDirectory: status.kind == .directory)
-                else { throw AppletFailure("invalid mode '\(word)'") }
-                do throws(FileError) {
-                    let user = call.process.machine.user.id
-                    guard user == 0 || user == status.user else { throw .permissionDenied }
-                    try call.files.setMode(path, mode)
-                } catch {
-                    throw AppletFailure("\(name): \(error.text)")
-                }
+        var options = try Options(
+            call.arguments.map { $0.wholeMatch(of: /-[rwxXst]+/) == nil ? $0 : " " + $0 },
+            table: "R,recursive f,silent,quiet")
+        try options.expectOperands(2...)
+        let word = String(options.takeOperand()?.drop { $0 == " " } ?? "")
+        return try await change(call, options) { path, status in
+            guard
+                let mode = FileMode.apply(
+                    word, to: status.mode, isDirectory: status.kind == .directory,
+                    mask: call.process.mask)
+            else {
+                throw AppletFailure("invalid mode\(call.says(gnu: ":", busyBox: "")) '\(word)'")
             }
+            guard [0, status.user].contains(call.process.machine.user.id) else {
+                throw FileError.permissionDenied
+            }
+            try call.files.setMode(path, mode)
         }
     }
 
     private static func chown(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "Rhfv")
-        try needOperands(options, 2)
-        let word = options.operands[0]
-        let parts = word.split(
-            whereSeparator: { $0 == ":" || $0 == "." }).map(String.init)
-        let isGroupOnly = call.name == "chgrp" || word.hasPrefix(":")
-        let userWord = isGroupOnly ? nil : parts.first
-        let groupWord = isGroupOnly ? parts.first : parts.dropFirst().first
-        let user = try userWord.map { word in
-            guard let id = call.process.userID(word) else {
-                throw AppletFailure("unknown user \(word)")
-            }
-            return id
-        }
-        let group = try groupWord.map { word in
-            guard let id = call.process.groupID(word) else {
-                throw AppletFailure("unknown group \(word)")
-            }
-            return id
-        }
-        return try await forEach(call, options.operands.dropFirst()) { name in
-            try walk(call, name, options.has("R")) { path, status throws(AppletFailure) in
-                guard call.process.machine.user.id == 0 else {
-                    throw AppletFailure("\(name): Operation not permitted")
+        var options = try Options(call, "R,recursive f,silent,quiet")
+        try options.expectOperands(2...)
+        let word = (call.name == "chgrp" ? ":" : "") + (options.takeOperand() ?? "")
+        let (user, group) = word.halves(at: ":") ?? word.halves(at: ".") ?? (word, "")
+        let ids = try [("user", user, call.process.userID), ("group", group, call.process.groupID)]
+            .map { kind, name, find -> Int? in
+                guard name.isEmpty || find(name) != nil else {
+                    throw AppletFailure(
+                        call.says(
+                            gnu: "invalid \(kind): '\(call.name == "chgrp" ? name : word)'",
+                            busyBox: "unknown \(kind) \(name)"))
                 }
-                do throws(FileError) {
-                    try call.files.setOwner(
-                        path, user: user ?? status.user, group: group ?? status.group)
-                } catch {
-                    throw AppletFailure("\(name): \(error.text)")
-                }
+                return find(name)
             }
+        return try await change(call, options) { path, status in
+            guard call.process.machine.user.id == 0 else {
+                throw AppletFailure("\(path): Operation not permitted")
+            }
+            try call.files.setOwner(
+                path, user: ids[0] ?? status.user, group: ids[1] ?? status.group)
         }
     }
 
-    private static func walk(
-        _ call: Call, _ name: String, _ isRecursive: Bool,
-        _ body: (String, FileStatus) throws(AppletFailure) -> Void
-    ) throws {
-        var pending = [call.process.resolve(name)]
-        while let path = pending.popLast() {
-            let status = try call.attempt(name) { () throws(FileError) in
-                try call.files.stat(path)
-            }
-            try body(path, status)
-            if isRecursive, status.kind == .directory {
-                for child in ((try? call.files.list(path)) ?? []).reversed() {
-                    let inner = Path.join(path, child)
-                    if (try? call.files.linkStat(inner))?.kind != .link { pending.append(inner) }
+    /// Runs `body` for each operand, and with `-R` for all below it.
+    private static func change(
+        _ call: Call, _ options: Options, _ body: (String, FileStatus) throws -> Void
+    ) async throws -> Int32 {
+        var isSilenced = false
+        let status = try await call.forEach(options.operands) { name in
+            var pending = [call.process.resolve(name)]
+            while let path = pending.popLast() {
+                do { try body(path, call.files.stat(path)) } catch let error as FileError {
+                    guard !options.has("f") else { return isSilenced = true }
+                    throw AppletFailure(
+                        call.says(
+                            gnu: error == .notFound
+                                ? "cannot access '\(name)'" : "changing '\(name)'", busyBox: name)
+                            + ": \(error.text)")
                 }
+                guard options.has("R") else { return }
+                pending += ((try? call.files.list(path)) ?? []).reversed().map {
+                    Path.join(path, $0)
+                }.filter { (try? call.files.linkStat($0))?.kind != .link }
             }
         }
+        return isSilenced ? 1 : status
     }
 
     private static func truncate(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "cs:", long: ["size": "s"])
-        try needOperands(options)
+        let options = try Options(call, "c,no-create s,size=")
+        try options.expectOperands(1...)
         guard let word = options["s"] else { throw AppletFailure("", showsUsage: true) }
-        let size = try HeadProgram.count(word)
-        guard (0...(64 << 20)).contains(size) else { throw AppletFailure("File too large") }
-        return try await forEach(call, options.operands) { name in
-            let path = call.process.resolve(name)
-            try call.attempt(name) { () throws(FileError) in
-                try call.process.checkWrite(path)
-                let old = call.files.exists(path) ? try call.files.read(path) : []
-                let missing = max(0, size - old.count)
-                try call.files.write(
-                    path, Array(old.prefix(size)) + [UInt8](repeating: 0, count: missing))
+        let count = try HeadProgram.count(word)
+        return try await call.forEach(
+            options.operands.filter {
+                !options.has("c") || call.files.exists(call.process.resolve($0))
             }
+        ) { name in
+            let old = (try? call.process.readFile(name)) ?? []
+            let size = max(0, count + ("+-".contains(word.prefix(1)) ? old.count : 0))
+            guard size <= 64 << 20 else { throw AppletFailure("File too large") }
+            try call.replace(
+                name,
+                with: Array(old.prefix(size))
+                    + [UInt8](repeating: 0, count: max(0, size - old.count)))
         }
     }
 
     private static func mktemp(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "dp:tqu")
+        let options = try Options(call, "d,directory u,dry-run t p= tmpdir=? suffix=")
+        try options.expectOperands(...1)
+        let given = options["p"] ?? options["tmpdir"].flatMap { $0.isEmpty ? nil : $0 }
+        let folder =
+            given
+            ?? (options.operands.isEmpty || options.last(of: "t", "tmpdir") != nil
+                ? call.process.environment["TMPDIR"] ?? "/tmp" : nil)
         let template =
-            options.operands.first
-            ?? Path.join(call.process.environment["TMPDIR"] ?? "/tmp", "tmp.XXXXXX")
-        guard template.hasSuffix("XXXXXX") else { throw AppletFailure("Invalid argument") }
-        let name = template.dropLast(6) + call.simulation.random("mktemp").nameSuffix(6)
-        let path = call.process.resolve(String(name))
-        try call.attempt(String(name)) { () throws(FileError) in
+            options.operands.first ?? call.says(gnu: "tmp.XXXXXXXXXX", busyBox: "tmp.XXXXXX")
+        guard let found = template.wholeMatch(of: /(.*?)(XXX+)([^X]*)/),
+            call.isGNU || template.hasSuffix("XXXXXX")
+        else {
+            throw AppletFailure(
+                call.says(gnu: "too few X's in template '\(template)'", busyBox: "Invalid argument")
+            )
+        }
+        let file =
+            found.1 + call.simulation.random("mktemp").nameSuffix(found.2.count) + found.3
+            + (options["suffix"] ?? "")
+        let name = folder.map { Path.join($0, String(file)) } ?? String(file)
+        let path = call.process.resolve(name)
+        try call.attempt(name) { () throws(FileError) in
+            if options.has("u") { return }
+            try call.process.checkWriteDirectory(of: path)
             if options.has("d") {
                 try call.files.makeDirectory(path, mode: 0o700)
             } else {
@@ -265,7 +318,6 @@ enum FilePrograms {
             }
             try call.process.own(path)
         }
-        try await call.print(String(name))
-        return 0
+        return try await call.succeed(name)
     }
 }

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `ls`: BusyBox's layout.
+/// `ls`. GNU's columns are as wide as their contents; BusyBox's are fixed:
 ///
 /// ```
 /// total 24
@@ -19,8 +19,12 @@ struct LsProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(
-            call.arguments, "1AaCxdLHRFplinshrSXvctuw:gok",
-            long: ["all": "a", "almost-all": "A", "color": "k", "full-time": "l"])
+            call,
+            """
+            1 a,all A,almost-all C d,directory L,dereference H R,recursive F,classify p l i,inode n,numeric-uid-gid s,size h,human-readable r,reverse S t v X
+            g o G,no-group m w,width= k,kibibytes color=? full-time group-directories-first
+            """)
+        _ = try options.choice("color", ["": (), "auto": (), "never": ()])
         let listing = Listing(call: call, options: options)
         return try await listing.run()
     }
@@ -29,14 +33,18 @@ struct LsProgram: Applet {
         let call: Call
         let options: Options
 
+        private var isLong: Bool { options.last(of: "l", "n", "g", "o", "full-time") != nil }
+
         func run() async throws -> Int32 {
             var status: Int32 = 0
             var files: [Item] = []
             var directories: [Item] = []
             for name in options.operands.isEmpty ? ["."] : options.operands {
                 guard let item = item(name, call.process.resolve(name), isArgument: true) else {
-                    try await call.warn("\(name): No such file or directory")
-                    status = 1
+                    try await call.warn(
+                        call.says(gnu: "cannot access '\(name)'", busyBox: name)
+                            + ": No such file or directory")
+                    status = call.isGNU ? 2 : 1
                     continue
                 }
                 if item.status.kind == .directory, !options.has("d") {
@@ -60,7 +68,8 @@ struct LsProgram: Applet {
             // With -l a link given as an argument is shown itself, unless a slash leads behind it.
             let follows =
                 options.has("L") || options.has("H") && isArgument
-                || isArgument && (name.hasSuffix("/") || !options.has("l") && !options.has("d"))
+                || isArgument
+                    && (name.hasSuffix("/") || !isLong && options.last(of: "d", "F") == nil)
             if follows, let status = try? call.files.stat(path) {
                 return Item(name: name, path: path, status: status)
             }
@@ -73,7 +82,9 @@ struct LsProgram: Applet {
             guard call.process.allows(directory.status, 4),
                 var names = try? call.files.list(directory.path)
             else {
-                throw AppletFailure("can't open '\(directory.name)': Permission denied")
+                throw AppletFailure(
+                    "\(call.says(gnu: "cannot open directory", busyBox: "can't open")) '\(directory.name)': Permission denied"
+                )
             }
             if options.has("a") {
                 names = [".", ".."] + names
@@ -82,10 +93,11 @@ struct LsProgram: Applet {
             }
             let items = sorted(
                 names.compactMap { item($0, call.process.resolve(Path.join(directory.path, $0))) })
-            if options.has("l") || options.has("s") {
+            if isLong || options.has("s") {
                 let blocks = items.reduce(0) { $0 + $1.status.diskKiB }
                 try await call.print(
-                    "total \(options.has("h") ? HumanSize.render(blocks * 1024) : String(blocks))")
+                    "total \(options.has("h") ? HumanSize.render(blocks * 1024, call) : String(blocks))"
+                )
             }
             try await show(items)
             guard options.has("R"), depth < 30 else { return }
@@ -101,13 +113,24 @@ struct LsProgram: Applet {
         private func sorted(_ items: [Item]) -> [Item] {
             var result = items.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
             // Sorting by enumerated position keeps equal ones in the order of their names.
-            if options.has("S") {
-                result = stably(result) { $0.status.size > $1.status.size }
+            switch options.last(of: "S", "t", "v", "X") {
+            case "S": result = stably(result) { $0.status.size > $1.status.size }
+            case "t": result = stably(result) { $0.status.modified > $1.status.modified }
+            case "v":
+                result = stably(result) {
+                    SortKey.versionOrder($0.name.bytes[...], $1.name.bytes[...]) < 0
+                }
+            case "X":
+                result = stably(result) {
+                    ($0.name.firstMatch(of: /\.[^.]*$/)?.0 ?? "")
+                        < ($1.name.firstMatch(of: /\.[^.]*$/)?.0 ?? "")
+                }
+            default: break
             }
-            if options.has("t") {
-                result = stably(result) { $0.status.modified > $1.status.modified }
-            }
-            return options.has("r") ? result.reversed() : result
+            if options.has("r") { result.reverse() }
+            return options.has("group-directories-first")
+                ? stably(result) { $0.status.kind == .directory && $1.status.kind != .directory }
+                : result
         }
 
         private func stably(_ items: [Item], _ precedes: (Item, Item) -> Bool) -> [Item] {
@@ -121,26 +144,85 @@ struct LsProgram: Applet {
         // MARK: - Lines
 
         private func show(_ items: [Item]) async throws {
-            if options.has("l") {
-                for item in items { try await call.print(line(item)) }
-                return
+            let rows = items.map(cells)
+            let widths = (rows.first ?? []).indices.map { column in
+                call.isGNU
+                    ? rows.map { $0[column].text.count }.max() ?? 0 : abs(rows[0][column].width)
             }
-            let names = items.map { prefix($0) + $0.name + mark($0) }
-            let width = call.process.streams.terminal?.size.columns ?? 80
-            if options.has("C") || (call.process.streams.isOutputTerminal && !options.has("1")) {
-                for row in Columns.layOut(names, width: max(20, width)) {
-                    try await call.print(row)
-                }
-            } else {
-                for name in names { try await call.print(name) }
+            let lines = zip(items, rows).map { item, cells in
+                zip(cells, widths).map {
+                    ($0.width < 0 ? $0.text.leftAligned($1) : $0.text.rightAligned($1)) + " "
+                }.joined() + item.name
+                    + (isLong && item.status.kind == .link
+                        ? " -> " + ((try? call.files.readLink(item.path)) ?? "") : mark(item))
+            }
+            let width = max(
+                20, try options.number("w") ?? call.process.streams.terminal?.size.columns ?? 80)
+            switch isLong
+                ? "1"
+                : options.last(of: "1", "C", "m")
+                    ?? (call.process.streams.isOutputTerminal ? "C" : "1")
+            {
+            case "C":
+                try await call.print(Columns.layOut(lines, width: width, areEqual: !call.isGNU))
+            case "m" where !lines.isEmpty:
+                try await call.print(
+                    lines.dropFirst().reduce(lines[0]) {
+                        $0
+                            + ($0.reversed().prefix { $0 != "\n" }.count + $1.count + 2 < width
+                                ? ", " : ",\n") + $1
+                    })
+            default: try await call.print(lines)
             }
         }
 
-        private func prefix(_ item: Item) -> String {
-            var text = ""
-            if options.has("i") { text += String(item.status.inode).rightAligned(7) + " " }
-            if options.has("s") { text += String(item.status.diskKiB).rightAligned(6) + " " }
-            return text
+        /// What stands before the name, with BusyBox's widths; a negative one aligns to the left.
+        private func cells(_ item: Item) -> [(text: String, width: Int)] {
+            let (status, isHuman) = (item.status, options.has("h"))
+            var cells = options.has("i") ? [(String(status.inode), 7)] : []
+            if options.has("s") {
+                cells.append(
+                    (
+                        isHuman
+                            ? HumanSize.render(status.diskKiB * 1024, call)
+                            : String(status.diskKiB), 6
+                    ))
+            }
+            guard isLong else { return cells }
+            cells += [(FileMode.shown(status), 10), (String(status.links), 4)]
+            if !options.has("g") {
+                cells.append(
+                    (
+                        options.has("n") ? String(status.user) : call.process.userName(status.user),
+                        -8
+                    ))
+            }
+            if options.last(of: "o", "G") == nil {
+                cells.append(
+                    (
+                        options.has("n")
+                            ? String(status.group) : call.process.groupName(status.group), -8
+                    ))
+            }
+            cells.append(
+                (
+                    status.kind == .device
+                        ? call.says(gnu: "1, 3", busyBox: "1,   3")
+                        : isHuman ? HumanSize.render(status.size, call) : String(status.size),
+                    isHuman ? 7 : 9
+                ))
+            let zone = call.process.secondsFromUTC
+            let full = TimeFormat.render(
+                CivilTime(status.modified, secondsFromUTC: zone),
+                call.says(gnu: "%F %T.%N %z", busyBox: "%F %T %z"))
+            return cells + [
+                (
+                    options.has("full-time")
+                        ? full
+                        : ListTime.render(
+                            status.modified, now: call.simulation.now, secondsFromUTC: zone), 12
+                )
+            ]
         }
 
         private func mark(_ item: Item) -> String {
@@ -153,33 +235,6 @@ struct LsProgram: Applet {
             }
         }
 
-        private func line(_ item: Item) -> String {
-            let status = item.status
-            var text = prefix(item) + FileMode.shown(status)
-            text += " " + String(status.links).rightAligned(4) + " "
-            if options.has("n") {
-                text +=
-                    String(status.user).leftAligned(8) + " " + String(status.group).leftAligned(8)
-            } else {
-                text += call.process.userName(status.user).leftAligned(8) + " "
-                text += call.process.groupName(status.group).leftAligned(8)
-            }
-            if status.kind == .device {
-                text += "    1,   3 "
-            } else if options.has("h") {
-                text += " " + HumanSize.render(status.size).rightAligned(7) + " "
-            } else {
-                text += " " + String(status.size).rightAligned(9) + " "
-            }
-            text += ListTime.render(
-                status.modified, now: call.simulation.now,
-                secondsFromUTC: call.process.secondsFromUTC)
-            text += " " + item.name
-            if status.kind == .link, let target = try? call.files.readLink(item.path) {
-                return text + " -> " + target
-            }
-            return text + mark(item)
-        }
     }
 }
 
@@ -197,22 +252,20 @@ enum ListTime {
 
 /// Names in columns, filled downwards.
 enum Columns {
-    /// As many columns as fit, each as wide as the longest name and two blanks.
-    ///
-    /// Upstream: busybox coreutils/ls.c `display_files`.
-    static func layOut(_ names: [String], width: Int) -> [String] {
-        guard let longest = names.map(\.unicodeScalars.count).max() else { return [] }
-        let columnWidth = longest + 2
-        let columns = max(1, width / columnWidth)
-        let rows = (names.count + columns - 1) / columns
-        return (0..<rows).map { row in
-            var line = ""
-            var blanks = 0
-            for index in stride(from: row, to: names.count, by: max(rows, 1)) {
-                line += String(repeating: " ", count: blanks) + names[index]
-                blanks = columnWidth - names[index].unicodeScalars.count
+    /// As many columns as fit, with two blanks between them. BusyBox makes each as wide as the longest name.
+    static func layOut(_ names: [String], width: Int, areEqual: Bool) -> [String] {
+        guard let longest = names.map(\.count).max() else { return [] }
+        for count in (1...max(1, min(names.count, width / (areEqual ? longest + 2 : 3)))).reversed()
+        {
+            let columns = names.pieces(of: (names.count + count - 1) / count)
+            let widths = columns.map { (areEqual ? longest : $0.map(\.count).max() ?? 0) + 2 }
+            guard count == 1 || areEqual || widths.reduce(0, +) - 2 < width else { continue }
+            return columns[0].indices.map { row in
+                let cells = columns.compactMap { $0.dropFirst(row).first }
+                return zip(cells.dropLast(), widths).map { $0.leftAligned($1) }.joined()
+                    + cells[cells.count - 1]
             }
-            return line
         }
+        return names
     }
 }

@@ -11,42 +11,46 @@ enum PathPrograms {
         ("mount", SmallProgram(mount)), ("pwd", SmallProgram(pwd)), ("which", SmallProgram(which)),
         (
             "umount",
-            SmallProgram { _ in throw AppletFailure("can't unmount: Operation not permitted") }
+            SmallProgram {
+                throw $0.process.machine.privileges.isPrivileged
+                    ? .unsupported("unmounting by hand")
+                    : AppletFailure("can't unmount: Operation not permitted")
+            }
         ),
     ]
 
     private static func basename(_ call: Call) async throws -> Int32 {
-        guard let path = call.arguments.first else { throw AppletFailure("", showsUsage: true) }
-        var name = Path.name(path)
-        if call.arguments.count > 1, name != call.arguments[1], name.hasSuffix(call.arguments[1]) {
-            name.removeLast(call.arguments[1].count)
-        }
-        try await call.print(name)
+        let options = try Options(call, "a,multiple s,suffix=", stopsAtOperand: true)
+        try options.expectOperands(1...(options.given.isEmpty ? 2 : .max))
+        let suffix =
+            options["s"] ?? (options.given.isEmpty ? options.operands.dropFirst().first : nil) ?? ""
+        let names = options.operands.prefix(options.given.isEmpty ? 1 : .max).map(Path.name)
+        try await call.print(names.map { $0 != suffix ? $0.replacingSuffix(suffix, with: "") : $0 })
         return 0
     }
 
     private static func dirname(_ call: Call) async throws -> Int32 {
-        guard let path = call.arguments.first else { throw AppletFailure("", showsUsage: true) }
-        try await call.print(Path.parent(path))
+        let options = try Options(call, "")
+        try options.expectOperands(1...)
+        try await call.print(options.operands.map(Path.parent))
         return 0
     }
 
     private static func pwd(_ call: Call) async throws -> Int32 {
-        try await call.print(call.process.workingDirectory)
-        return 0
+        let path = call.process.workingDirectory
+        return try await call.succeed(
+            Options(call, "L,logical P,physical").has("L")
+                ? path : canonical(call.process, path) ?? path)
     }
 
     private static func which(_ call: Call) async throws -> Int32 {
-        var status: Int32 = 0
-        for name in call.arguments {
-            if let path = try? call.process.machine.find(
-                name, path: call.process.environment["PATH"] ?? "",
-                workingDirectory: call.process.workingDirectory), call.files.exists(path)
-            {
-                try await call.print(path)
-            } else {
-                status = 1
-            }
+        let options = try Options(call, "a")
+        var status: Int32 = options.operands.isEmpty ? 1 : 0
+        for name in options.operands {
+            let paths = call.process.programs(
+                named: name, path: call.process.environment["PATH"] ?? "")
+            if paths.isEmpty { status = 1 }
+            try await call.print(options.has("a") ? paths : Array(paths.prefix(1)))
         }
         return status
     }
@@ -78,55 +82,55 @@ enum PathPrograms {
     }
 
     private static func readlink(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "fnvq")
-        guard let name = options.operands.first else { throw AppletFailure("", showsUsage: true) }
-        var shown: String?
-        if options.has("f") {
-            shown = canonical(call.process, name)
-        } else {
-            shown = try? call.files.readLink(call.process.resolve(name))
+        let options = try Options(
+            call,
+            "f,canonicalize e,canonicalize-existing m,canonicalize-missing n,no-newline q,s,quiet,silent"
+        )
+        try options.expectOperands(1...)
+        let found = options.operands.compactMap { name in
+            options.last(of: "f", "e", "m") == nil
+                ? try? call.files.readLink(call.process.resolve(name))
+                : resolved(name, call, options)
         }
-        guard let shown else { return 1 }
-        try await call.write((shown + (options.has("n") ? "" : "\n")).bytes)
-        return 0
+        try await call.write(found.map { $0 + (options.has("n") ? "" : "\n") }.joined().utf8)
+        return found.count == options.operands.count ? 0 : 1
+    }
+
+    /// The path without links, if as much of it exists as `-e` or `-m` demand; by default its directory.
+    private static func resolved(_ name: String, _ call: Call, _ options: Options) -> String? {
+        canonical(call.process, name).flatMap {
+            options.has("m") || call.files.exists(options.has("e") ? $0 : Path.parent($0))
+                ? $0 : nil
+        }
     }
 
     private static func realpath(_ call: Call) async throws -> Int32 {
-        var status: Int32 = 0
-        for name in call.arguments.filter({ !$0.hasPrefix("-") }) {
-            if let path = canonical(call.process, name), call.files.exists(path) {
-                try await call.print(path)
-            } else {
-                try await call.warn("\(name): No such file or directory")
-                status = 1
+        let options = try Options(call, "e,canonicalize-existing m,canonicalize-missing")
+        try options.expectOperands(1...)
+        return try await call.forEach(options.operands) { name in
+            guard let path = resolved(name, call, options) else {
+                throw AppletFailure("\(name): No such file or directory")
             }
+            try await call.print(path)
         }
-        return status
     }
 
     private static func stat(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "c:Ltf", long: ["format": "c"])
-        guard !options.operands.isEmpty else { throw AppletFailure("", showsUsage: true) }
-        for name in options.operands {
+        let options = try Options(call, "c,format= printf= L,dereference")
+        try options.expectOperands(1...)
+        let format =
+            options["c"].map { $0 + "\n" }
+            ?? options["printf"].map { text(Escapes.decode($0.bytes, style: .ansi).bytes) }
+        return try await call.forEach(options.operands) { name in
             let path = call.process.resolve(name)
-            let status = try call.attempt("can't stat '\(name)'") { () throws(FileError) in
+            let status = try call.attempt(
+                "\(call.says(gnu: "cannot statx", busyBox: "can't stat")) '\(name)'"
+            ) { () throws(FileError) in
                 options.has("L") ? try call.files.stat(path) : try call.files.linkStat(path)
             }
-            if let format = options["c"] {
-                try await call.print(statFormat(call, format, name, status))
-            } else {
-                try await call.write(statText(call, name, path, status).bytes)
-            }
-        }
-        return 0
-    }
-
-    private static func kindName(_ status: FileStatus) -> String {
-        switch status.kind {
-        case .file: status.size == 0 ? "regular empty file" : "regular file"
-        case .directory: "directory"
-        case .link: "symbolic link"
-        case .device: "character special file"
+            try await call.write(
+                (format.map { try statFormat(call, $0, name, status) }
+                    ?? statText(call, name, path, status)).utf8)
         }
     }
 
@@ -138,7 +142,7 @@ enum PathPrograms {
 
     private static func statFormat(
         _ call: Call, _ format: String, _ name: String, _ status: FileStatus
-    ) -> String {
+    ) throws -> String {
         var result = ""
         var rest = format[...]
         while let character = rest.popFirst() {
@@ -155,12 +159,18 @@ enum PathPrograms {
             case "g": result += String(status.group)
             case "U": result += call.process.userName(status.user)
             case "G": result += call.process.groupName(status.group)
-            case "F": result += kindName(status)
+            case "F": result += status.kindName
             case "i": result += String(status.inode)
             case "h": result += String(status.links)
             case "Y", "Z", "X": result += String(status.modified.secondsSinceEpoch)
             case "y", "z", "x": result += time(call, status.modified)
-            default: result += "%\(letter)"
+            case "N":
+                result +=
+                    "'\(name)'"
+                    + ((try? call.files.readLink(call.process.resolve(name))).map { " -> '\($0)'" }
+                        ?? "")
+            case "%": result += "%"
+            default: throw AppletFailure.unsupported("%\(letter) in a format")
             }
         }
         return result
@@ -178,7 +188,7 @@ enum PathPrograms {
         let stamp = time(call, status.modified)
         return "  File: \(shown)\n"
             + "  Size: \(String(status.size).leftAligned(10))\tBlocks: \(String(status.diskKiB * 2).leftAligned(10))"
-            + " IO Block: 4096   \(kindName(status))\n"
+            + " IO Block: 4096   \(status.kindName)\n"
             + "Device: 8,1\tInode: \(String(status.inode).leftAligned(10))  Links: \(status.links)\n"
             + "Access: (\(padding)\(mode)/\(FileMode.shown(status)))"
             + "  Uid: (\(String(status.user).rightAligned(5))/\(call.process.userName(status.user).rightAligned(8)))"
@@ -187,87 +197,113 @@ enum PathPrograms {
     }
 
     private static func du(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "hsakmcd:x", long: ["max-depth": "d"])
+        let options = try Options(
+            call,
+            "h,human-readable s,summarize a,all k m b,bytes c,total d,max-depth= x,one-file-system")
         let limit = options.has("s") ? 0 : try options.number("d") ?? 60
-        for name in options.operands.isEmpty ? ["."] : options.operands {
-            guard (try? call.files.linkStat(call.process.resolve(name))) != nil else {
-                throw AppletFailure("\(name): No such file or directory")
+        let mounts = Set(call.files.mounts.map(\.path))
+        func show(_ bytes: Int, _ name: String) async throws {
+            let unit = ["k": 1 << 10, "m": 1 << 20, "b": 1][
+                options.last(of: "k", "m", "b", "h") ?? "k"]
+            try await call.print(
+                (unit.map { String((bytes + $0 - 1) / $0) } ?? HumanSize.render(bytes, call)) + "\t"
+                    + name)
+        }
+        func measure(_ name: String, depth: Int) async throws -> Int {
+            let path = call.process.resolve(name)
+            guard let status = try? call.files.linkStat(path), depth < 60,
+                depth == 0 || !options.has("x") || !mounts.contains(path)
+            else { return 0 }
+            var total = options.has("b") ? status.size : status.diskKiB * 1024
+            for child in status.kind == .directory ? (try? call.files.list(path)) ?? [] : [] {
+                total += try await measure(Path.join(name, child), depth: depth + 1)
             }
-            _ = try await measure(call, name, options, depth: 0, limit: limit)
-        }
-        return 0
-    }
-
-    /// **Unit**: KiB.
-    private static func measure(
-        _ call: Call, _ name: String, _ options: Options, depth: Int, limit: Int
-    ) async throws -> Int {
-        let path = call.process.resolve(name)
-        guard let status = try? call.files.linkStat(path), depth < 60 else { return 0 }
-        var total = status.diskKiB
-        if status.kind == .directory {
-            for child in (try? call.files.list(path)) ?? [] {
-                total += try await measure(
-                    call, Path.join(name, child), options, depth: depth + 1, limit: limit)
+            if depth <= limit, status.kind == .directory || options.has("a") || depth == 0 {
+                try await show(total, name)
             }
+            return total
         }
-        if depth <= limit, status.kind == .directory || options.has("a") || depth == 0 {
-            let shown = options.has("h") ? HumanSize.render(total * 1024) : String(total)
-            try await call.print("\(shown)\t\(name)")
+        var total = 0
+        let status = try await call.forEach(options.operands.isEmpty ? ["."] : options.operands) {
+            name in
+            _ = try call.attempt(call.says(gnu: "cannot access '\(name)'", busyBox: name)) {
+                () throws(FileError) in try call.files.linkStat(call.process.resolve(name))
+            }
+            total += try await measure(name, depth: 0)
         }
-        return total
+        if options.has("c") { try await show(total, "total") }
+        return status
     }
 
     private static func df(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "hkmTPai")
-        var status: Int32 = 0
-        let isHuman = options.has("h")
-        func amount(_ kib: Int) -> String { isHuman ? HumanSize.render(kib * 1024) : String(kib) }
-        try await call.print(
-            "Filesystem           " + (isHuman ? "     Size      Used" : "1K-blocks      Used")
-                + " Available Use% Mounted on")
-        let machine = call.process.machine
-        let diskKiB = HostDisk.capacity / 1024
-        let usedKiB =
+        let options = try Options(call, "h,human-readable k m T,print-type P,portability")
+        let (machine, unit) = (call.process.machine, options.last(of: "h", "k", "m") ?? "k")
+        let (diskKiB, usedKiB) = (
+            HostDisk.capacity / 1024,
             (machine.hardware.disk.map { HostDisk.capacity - $0.available } ?? HostDisk.systemBytes)
-            / 1024
-        var rows = [(machine.isContainer ? "overlay" : "/dev/vda1", diskKiB, usedKiB, "/")]
+                / 1024
+        )
+        var disks = [
+            (
+                device: machine.isContainer ? "overlay" : "/dev/vda1",
+                type: machine.isContainer ? "overlay" : "xfs", size: diskKiB, used: usedKiB,
+                path: "/"
+            )
+        ]
         for mount in call.files.mounts
         where !["proc", "sysfs", "cgroup2", "mqueue"].contains(mount.type) {
             let isMemory = mount.type == "tmpfs"
-            rows.append(
+            disks.append(
                 (
-                    mount.device,
+                    mount.device, mount.type,
                     mount.sizeBytes.map { $0 / 1024 }
-                        ?? (isMemory
-                            ? call.process.machine.hardware.memoryBytes / 2048 : diskKiB),
+                        ?? (isMemory ? machine.hardware.memoryBytes / 2048 : diskKiB),
                     isMemory ? 12 : usedKiB, mount.path
                 ))
         }
-        var wanted: [String] = []
-        for operand in options.operands {
-            let path = call.process.resolve(operand)
-            if call.files.exists(path) {
-                wanted.append(path)
-            } else {
-                try await call.warn("\(operand): can't find mount point")
-                status = 1
+        var wanted = options.operands.isEmpty ? disks : []
+        let status = try await call.forEach(options.operands) { name in
+            let path = call.process.resolve(name)
+            guard call.files.exists(path) else {
+                throw AppletFailure(
+                    "\(name): "
+                        + call.says(
+                            gnu: "No such file or directory", busyBox: "can't find mount point"))
             }
+            wanted += disks.filter {
+                $0.path == "/" || path == $0.path || path.hasPrefix($0.path + "/")
+            }.sorted { $0.path.count < $1.path.count }.suffix(1)
         }
-        if !options.operands.isEmpty {
-            rows = wanted.compactMap { path in
-                rows.filter { $0.3 == "/" || path == $0.3 || path.hasPrefix($0.3 + "/") }
-                    .max { $0.3.utf8.count < $1.3.utf8.count }
+        func amount(_ kib: Int) -> String {
+            unit == "h"
+                ? HumanSize.render(kib * 1024, call)
+                : String(unit == "m" ? (kib + 1023) / 1024 : kib)
+        }
+        let titles = [
+            "Filesystem", "Type", unit == "h" ? "Size" : "1\(unit.uppercased())-blocks", "Used",
+            unit == "h" && call.isGNU ? "Avail" : "Available", "Use%", "Mounted on",
+        ]
+        let rows =
+            [titles]
+            + wanted.map {
+                [
+                    $0.device, $0.type, amount($0.size), amount($0.used), amount($0.size - $0.used),
+                    "\($0.size == 0 ? 0 : ($0.used * 100 + $0.size - 1) / $0.size)%", $0.path,
+                ]
             }
-        }
-        for (device, size, used, path) in rows {
-            let percent = size == 0 ? 0 : (used * 100 + size - 1) / size
-            var name = device.leftAligned(20)
-            if device.utf8.count > 20 { name = device + "\n" + String(repeating: " ", count: 20) }
+        let widths =
+            call.isGNU
+            ? zip(0..., [14, 4, 5, 5, 5, 4]).map { column, least in
+                max(least, rows.map { $0[column].count }.max() ?? 0)
+            } : [20, 10, 9, 9, 9, 4]
+        for row in rows {
+            let device =
+                row[0].count > widths[0] && !options.has("P")
+                ? row[0] + "\n" + "".leftAligned(widths[0]) : row[0].leftAligned(widths[0])
             try await call.print(
-                "\(name) \(amount(size).rightAligned(9)) \(amount(used).rightAligned(9)) "
-                    + "\(amount(size - used).rightAligned(9)) \(String(percent).rightAligned(3))% \(path)"
-            )
+                ([device] + (options.has("T") ? [row[1].leftAligned(widths[1])] : [])
+                    + (2...5).map { row[$0].rightAligned(widths[$0]) } + [row[6]]).joined(
+                        separator: " "))
         }
         return status
     }
@@ -276,7 +312,9 @@ enum PathPrograms {
         // `mount -t TYPE` lists the mounts of one type.
         let isQuestion = call.arguments.count == 2 && call.arguments[0] == "-t"
         guard call.arguments.isEmpty || isQuestion else {
-            throw AppletFailure("permission denied (are you root?)")
+            throw call.process.machine.privileges.isPrivileged
+                ? .unsupported("mounting by hand")
+                : AppletFailure("permission denied (are you root?)")
         }
         let type = isQuestion ? call.arguments[1] : nil
         if type == nil || type == "overlay" {
@@ -288,5 +326,16 @@ enum PathPrograms {
                 "\(mount.device) on \(mount.path) type \(mount.type) (\(access),relatime)")
         }
         return 0
+    }
+}
+
+extension Process {
+    /// The executable files of that name along `path`.
+    func programs(named name: String, path: String) -> [String] {
+        (name.contains("/")
+            ? [name] : path.split(separator: ":").map { Path.join(String($0), name) }).filter {
+                (try? files.stat(resolve($0))).map { $0.kind != .directory && $0.mode & 0o111 != 0 }
+                    ?? false
+            }
     }
 }

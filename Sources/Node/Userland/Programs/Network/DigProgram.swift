@@ -44,7 +44,7 @@ struct DigProgram: Applet {
                 } else if let type = DigProgram.types[word.uppercased()] {
                     self.type = type
                 } else if word.hasPrefix("-") {
-                    throw AppletFailure("Invalid option: \(word)", showsUsage: true)
+                    throw .option(word)
                 } else if word != "IN" {
                     names.append(word)
                 }
@@ -91,6 +91,43 @@ struct DigProgram: Applet {
             }
         }
         return 0
+    }
+
+    /// `host`: the same answers as sentences.
+    static let host = SmallProgram("[-t TYPE] NAME [SERVER]") { call in
+        let options = try Options(call, "t=")
+        var (resolver, typed) = (NameResolver(call.process), try options.operand(0, "the name"))
+        var type =
+            try options.choice("t", types.merging(types.map { ($0.lowercased(), $1) }) { $1 }) ?? .a
+        if IPv4Address(typed) != nil {
+            (typed, type) = (
+                typed.split(separator: ".").reversed().joined(separator: ".") + ".in-addr.arpa.",
+                .ptr
+            )
+        }
+        do throws(NameResolver.Failure) {
+            if options.operands.count > 1 {
+                resolver.use(try await resolver.address(of: options.operands[1]))
+            }
+        } catch {
+            throw AppletFailure("couldn't get address for '\(options.operands[1])': not found")
+        }
+        for candidate in resolver.candidates(typed) {
+            guard let answer = try? await resolver.ask(candidate, type, usesTCP: false) else {
+                return try await call.fail(";; no servers could be reached")
+            }
+            if answer.responseCode == .nameError { continue }
+            let verbs: [DNSType: String] = [
+                .a: "has address", .cname: "is an alias for", .ptr: "domain name pointer",
+            ]
+            try await call.print(
+                answer.answers.map {
+                    "\($0.name) \(verbs[$0.type] ?? "has \(name($0.type)) record") \(data($0))"
+                })
+            return 0
+        }
+        try await call.print("Host \(typed) not found: 3(NXDOMAIN)")
+        return 1
     }
 
     private static func lines(

@@ -9,10 +9,12 @@ struct GitProgram: Applet {
     static let usage = "clone URL [DIRECTORY]"
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try LongOptions(call.arguments, "depth= b,branch= q,quiet single-branch")
+        let options = try Options(call.arguments, table: "depth= b,branch= q,quiet single-branch")
         guard try options.operand(0, "the command") == "clone" else {
             throw AppletFailure.unsupported("the command \(options.operands[0])")
         }
+        // The simulated repositories have one commit, on their first branch.
+        _ = try options.choice("branch", ["main": 0, "master": 0])
         let url = try options.operand(1, "the URL").replacing(
             "git@github.com:", with: "https://github.com/"
         ).replacingSuffix("/", with: "").replacingSuffix(".git", with: "")

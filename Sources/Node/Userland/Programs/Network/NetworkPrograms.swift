@@ -25,7 +25,7 @@ enum NetworkPrograms {
     // MARK: - ping
 
     private static func ping(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "c:W:w:i:s:q46I:t:")
+        let options = try Options(call.arguments, "c:W:w:i:s:q4")
         guard let host = options.operands.first else { throw AppletFailure("", showsUsage: true) }
         let count = try options.number("c") ?? .max
         let size = min(try options.number("s") ?? 56, 65_507)
@@ -50,7 +50,13 @@ enum NetworkPrograms {
             }
             return times.isEmpty ? 1 : 0
         }
-        while sent < count {
+        let end = try options.number("w").map {
+            call.simulation.now.advanced(by: .seconds(min($0, 1 << 30)))
+        }
+        while sent < count,
+            end.map({ call.simulation.now.advanced(by: .seconds(sent > 0 ? interval : 0)) < $0 })
+                ?? true
+        {
             if sent > 0 { try await call.sleep(.seconds(interval)) }
             sent += 1
             // Services do not forward ICMP, so their addresses do not answer a ping.
@@ -60,6 +66,7 @@ enum NetworkPrograms {
                 let milliseconds = Double(trip.nanoseconds) / 1e6
                 times.append(milliseconds)
                 let shown = FloatText.render(milliseconds, kind: UInt8(ascii: "f"), precision: 3)
+                guard !options.has("q") else { break }
                 try await call.print(
                     "\(size + 8) bytes from \(address): seq=\(sent - 1) ttl=64 time=\(shown) ms")
                 try await call.flush()
@@ -68,7 +75,9 @@ enum NetworkPrograms {
             case .failure: break
             }
         }
-        if times.count < sent { try await call.sleep(.seconds(try options.number("W") ?? 10)) }
+        if times.count < sent, end == nil {
+            try await call.sleep(.seconds(try options.number("W") ?? 10))
+        }
         return try await statistics()
     }
 
@@ -87,11 +96,12 @@ enum NetworkPrograms {
     // MARK: - nc
 
     private static func netcat(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "zvw:lp:nue:q:kt")
+        let options = try Options(call.arguments, "zvw:lp:nuq:kt")
         if options.has("l") {
             guard let port = try options.number("p") ?? options.operands.last.flatMap(Int.init),
                 (1...65_535).contains(port)
             else { throw AppletFailure("", showsUsage: true) }
+            while options.has("k") { _ = try await listen(call, port) }
             return try await listen(call, port)
         }
         guard options.operands.count == 2, let port = Int(options.operands[1]),

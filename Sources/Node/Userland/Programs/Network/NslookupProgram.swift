@@ -13,7 +13,7 @@ import Simulation
 struct NslookupProgram: Applet {
     static let usage = "[-type=TYPE] HOST [DNS_SERVER]"
 
-    /// Whether it is one of the versions that stop at the first name that exists.
+    /// Whether it is one of the versions that stop at the first name that exists, and number the addresses.
     var stopsAtFirst = false
 
     func main(_ call: Call) async throws -> Int32 {
@@ -62,11 +62,38 @@ struct NslookupProgram: Applet {
                 "write to '\(server)': Connection refused\n;; connection timed out; no servers could be reached\n"
             )
         }
+        if stopsAtFirst { return try await showAsOld(host, answers, server, resolver, call) }
         try await call.print("Server:\t\t\(server)")
         try await call.print("Address:\t\(server):53")
         try await call.print("")
         for (name, message) in answers { try await show(call, name, message) }
         return answers.allSatisfy { $0.message.responseCode == .noError } ? 0 : 1
+    }
+
+    private func showAsOld(
+        _ host: String, _ answers: [(name: String, message: DNSMessage)], _ server: IPv4Address,
+        _ resolver: NameResolver, _ call: Call
+    ) async throws -> Int32 {
+        func line(_ address: IPv4Address, number: Int) async -> String {
+            let reverse =
+                address.description.split(separator: ".").reversed().joined(separator: ".")
+                + ".in-addr.arpa"
+            let names = ((try? await resolver.ask(reverse, .ptr))?.answers ?? []).compactMap {
+                if case .ptr(let target) = $0.data { " \(target)" } else { nil }
+            }
+            return "Address \(number): \(address)" + (names.first ?? "")
+        }
+        try await call.print(["Server:    \(server)", line(server, number: 1), ""])
+        let found = answers.flatMap(\.message.answers).compactMap {
+            if case .a(let bits) = $0.data { IPv4Address(bits: bits) } else { nil }
+        }
+        let addresses = IPv4Address(host).map { [$0] } ?? found
+        guard !addresses.isEmpty else { throw AppletFailure("can't resolve '\(host)'") }
+        try await call.print("Name:      " + host)
+        for (index, address) in addresses.enumerated() {
+            try await call.print(line(address, number: index + 1))
+        }
+        return 0
     }
 
     private func ask(

@@ -139,7 +139,9 @@ struct WgetProgram: Applet {
             return
         }
         let last = Path.name(String(url.target.prefix { $0 != "?" }))
-        let name = options["O"] ?? (last == "/" || last.isEmpty ? "index.html" : last)
+        let name =
+            options["O"] ?? (options["P"].map { $0 + "/" } ?? "")
+            + (last == "/" || last.isEmpty ? "index.html" : last)
         var sink: any ByteSink = call.process.output
         if name != "-" {
             if options["O"] == nil, call.files.exists(call.process.resolve(name)) {

@@ -36,7 +36,7 @@ struct FileServerProgram: Applet {
                 streams: process.streams, on: process.machine, parent: 1)
             return 0
         }
-        let verbosity = options.order.filter { $0 == "v" }.count
+        let verbosity = options.given.filter { $0.name == "v" }.count
         await HTTPServer(process.simulation) { request, connection in
             let response = Self.answer(request, home, process)
             let client = "[::ffff:\(connection.remote.address)]:\(connection.remote.port)"

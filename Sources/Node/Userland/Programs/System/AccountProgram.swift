@@ -7,9 +7,10 @@ struct AccountProgram: Applet {
     static let names = ["adduser", "useradd", "addgroup", "groupadd"]
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try LongOptions(
+        let options = try Options(
             call.arguments,
-            "u,uid= g,gid= G,ingroup= h,home= d,home-dir= s,shell= gecos= D,disabled-password S,system r,reserved m,create-home H,no-create-home"
+            table:
+                "u,uid= g,gid= G,ingroup= h,home= d,home-dir= s,shell= gecos= D,disabled-password S,system r,reserved m,create-home H,no-create-home"
         )
         let name = try options.operand(0, "the name")
         guard !call.name.contains("group") else {

@@ -7,8 +7,10 @@ struct EnvProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(
-            call.arguments, "i0u:", long: ["ignore-environment": "i", "unset": "u"],
-            stopsAtOperand: true)
+            call, "i,ignore-environment u,unset= 0,null C,chdir=", stopsAtOperand: true)
+        if let folder = options["C"] {
+            call.process.workingDirectory = call.process.resolve(folder)
+        }
         var environment = options.has("i") ? [:] : call.process.environment
         for name in options.all("u") { environment[name] = nil }
         var words = options.operands[...]
@@ -21,19 +23,17 @@ struct EnvProgram: Applet {
             words.removeFirst()
         }
         guard let program = words.first else {
-            try await Self.show(call, environment)
+            try await call.write(
+                environment.map { "\($0)=\($1)" + (options.has("0") ? "\0" : "\n") }.joined().utf8)
             return 0
         }
         return try await call.runProgram(Array(words), environment: environment) { error in
-            AppletFailure("can't execute '\(program)': \(error.text)", status: error.exitCode)
+            AppletFailure(
+                call.says(gnu: "", busyBox: "can't execute ") + "'\(program)': \(error.text)",
+                status: error.exitCode)
         }
     }
 
-    static func show(_ call: Call, _ environment: Environment) async throws {
-        for (name, value) in environment {
-            try await call.print("\(name)=\(value)")
-        }
-    }
 }
 
 /// `printenv`.
@@ -41,12 +41,13 @@ struct PrintenvProgram: Applet {
     static let usage = "[VARIABLE]..."
 
     func main(_ call: Call) async throws -> Int32 {
-        if call.arguments.isEmpty {
-            try await EnvProgram.show(call, call.process.environment)
+        let names = try Options(call, "").operands
+        if names.isEmpty {
+            try await call.print(call.process.environment.map { "\($0)=\($1)" })
             return 0
         }
         var status: Int32 = 0
-        for name in call.arguments {
+        for name in names {
             if let value = call.process.environment[name] {
                 try await call.print(value)
             } else {
@@ -60,7 +61,7 @@ struct PrintenvProgram: Applet {
 extension LaunchError {
     var text: String {
         switch self {
-        case .notInPath, .noSuchFile: "No such file or directory"
+        case .notInPath, .noSuchFile, .noInterpreter: "No such file or directory"
         case .isDirectory, .permissionDenied: "Permission denied"
         case .execFormat: "Exec format error"
         }
@@ -68,7 +69,7 @@ extension LaunchError {
 
     var exitCode: Int32 {
         switch self {
-        case .notInPath, .noSuchFile: 127
+        case .notInPath, .noSuchFile, .noInterpreter: 127
         case .isDirectory, .permissionDenied, .execFormat: 126
         }
     }
@@ -78,23 +79,35 @@ extension Call {
     /// Starts a program and waits for it; `failure` builds the error if it cannot be started.
     func runProgram(
         _ words: [String], environment: Environment? = nil, input: (any ByteSource)? = nil,
+        output: (any ByteSink)? = nil,
         on machine: SimulatedMachine? = nil, failure: (LaunchError) -> AppletFailure
     ) async throws -> Int32 {
+        let child = try await start(
+            words, environment: environment, input: input, output: output, on: machine,
+            failure: failure)
+        do { return try await child.wait() } catch {
+            child.signal(.hangUp)
+            throw error
+        }
+    }
+
+    func start(
+        _ words: [String], environment: Environment? = nil, input: (any ByteSource)? = nil,
+        output: (any ByteSink)? = nil,
+        on machine: SimulatedMachine? = nil, failure: (LaunchError) -> AppletFailure
+    ) async throws -> RunningProcess {
         try await flush()
         let executable: Executable
-        do throws(LaunchError) {
-            executable = try process.executable(for: words)
-        } catch {
-            throw failure(error)
+        do throws(LaunchError) { executable = try process.executable(for: words) } catch {
+            throw MissingPrograms.refusal(of: words.first ?? "", process).map {
+                AppletFailure($0, status: 127)
+            } ?? failure(error)
         }
         guard process.machine.processes.all.count < ShellLimits.processes else {
             throw AppletFailure("can't fork: Resource temporarily unavailable")
         }
         try await process.work.pass(ShellLimits.programStart)
-        let child = process.start(executable, environment: environment, input: input, on: machine)
-        do { return try await child.wait() } catch {
-            child.signal(.hangUp)
-            throw error
-        }
+        return process.start(
+            executable, environment: environment, input: input, output: output, on: machine)
     }
 }

@@ -1,12 +1,72 @@
 import Machine
 import Simulation
 
-/// `sudo` and `man`: what people type on hosts by habit. Images have neither.
+/// `sudo`, `man`, `tput` and others that people type on hosts by habit. Images do not have them.
 enum HostPrograms {
     static let all: [(String, any Program)] = [
         ("sudo", SmallProgram("[-EHin] [-u root] [VAR=value]... COMMAND", sudo)),
         ("man", SmallProgram("[SECTION] PAGE", man)),
     ]
+    static let more: [(String, any Program)] = [
+        ("tput", SmallProgram("cols | lines | bold | sgr0 | setaf N | ...", tput)),
+        ("lsb_release", SmallProgram("[-aidrs]", release)),
+        (
+            "uuidgen",
+            SmallProgram("") {
+                try Options($0, "r,random").expectOperands(...0);
+                return try await $0.succeed($0.simulation.random("uuidgen").uuid())
+            }
+        ),
+        (
+            "service",
+            SmallProgram("NAME start|stop|restart|status") { call in
+                try Options(call, "").expectOperands(2...2)
+                return try await call.runProgram(["systemctl"] + call.arguments.reversed()) {
+                    AppletFailure("systemctl: \($0.text)")
+                }
+            }
+        ),
+    ]
+
+    private static func tput(_ call: Call) async throws -> Int32 {
+        let options = try Options(call, "")
+        let (name, size) = (
+            try options.operand(0, "the capability"),
+            call.process.streams.terminal?.size ?? TerminalSize()
+        )
+        if let number = ["cols": size.columns, "lines": size.rows, "colors": 256][name] {
+            return try await call.succeed(String(number))
+        }
+        var code = [
+            "bold": "[1m", "smul": "[4m", "rmul": "[24m", "rev": "[7m", "sgr0": "(B\u{1b}[m",
+            "clear": "[H\u{1b}[2J", "el": "[K",
+        ][name]
+        if let ground = ["setaf": 3, "setab": 4][name],
+            let color = UInt8(options.operands.last ?? "")
+        {
+            code = color < 8 ? "[\(ground)\(color)m" : "[\(ground)8;5;\(color)m"
+        }
+        guard let code else { throw AppletFailure.unsupported("the capability \(name)") }
+        try await call.write(("\u{1b}" + code).utf8)
+        return 0
+    }
+
+    private static func release(_ call: Call) async throws -> Int32 {
+        let options = try Options(call, "a,all i,id d,description r,release c,codename s,short")
+        let facts = (call.files.text("/etc/os-release") ?? "").split(separator: "\n").compactMap {
+            $0.halves(at: "=")
+        }
+        for (letter, title, key) in [
+            ("i", "Distributor ID", "NAME"), ("d", "Description", "PRETTY_NAME"),
+            ("r", "Release", "VERSION_ID"), ("c", "Codename", "VERSION_CODENAME"),
+        ]
+        where options.last(of: letter, "a") != nil {
+            try await call.print(
+                (options.has("s") ? "" : title + ":\t")
+                    + (facts.first { $0.0 == key }?.1.filter { $0 != "\"" } ?? "n/a"))
+        }
+        return 0
+    }
 
     /// Just runs the command: the user on the master is already root.
     private static func sudo(_ call: Call) async throws -> Int32 {

@@ -8,7 +8,8 @@ struct HostnameProgram: Applet {
     static let usage = "[-sidf]"
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "sidfI")
+        let options = try Options(
+            call, "s,short i,ip-address I,all-ip-addresses d,domain f,fqdn,long")
         let machine = call.process.machine
         if options.has("i") || options.has("I") {
             try await call.print(
@@ -25,7 +26,9 @@ struct HostnameProgram: Applet {
         } else if options.operands.isEmpty {
             try await call.print(machine.hostname)
         } else {
-            throw AppletFailure("sethostname: Operation not permitted")
+            throw machine.isContainer
+                ? AppletFailure("sethostname: Operation not permitted")
+                : .unsupported("renaming a host")
         }
         return 0
     }
@@ -36,7 +39,7 @@ struct IDProgram: Applet {
     static let usage = "[-ugGnr] [USER]"
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "ugGnr")
+        let options = try Options(call, "u,user g,group G,groups n,name r,real")
         var user = call.process.machine.user
         if let name = options.operands.first, name != user.name {
             guard name == "root" else { throw AppletFailure("unknown user \(name)") }
@@ -86,10 +89,11 @@ struct UnameProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(
-            call.arguments, "amnrspvio",
-            long: ["all": "a", "kernel-release": "r", "machine": "m", "nodename": "n"])
+            call,
+            "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine p,processor i,hardware-platform o,operating-system"
+        )
         let machine = call.process.machine
-        let fields: [(Character, String)] = [
+        let fields: [(String, String)] = [
             ("s", "Linux"), ("n", machine.hostname), ("r", machine.hardware.kernelRelease),
             ("v", "#74-Ubuntu SMP Wed Feb 22 14:14:39 UTC 2023"), ("m", "x86_64"),
             ("o", "GNU/Linux"),
@@ -99,31 +103,5 @@ struct UnameProgram: Applet {
         if chosen.isEmpty { chosen = [fields[0]] }
         try await call.print(chosen.map(\.1).joined(separator: " "))
         return 0
-    }
-}
-
-/// `sysctl`: the kernel's settings, which are files under `/proc/sys`.
-struct SysctlProgram: Applet {
-    static let usage = "[-aneqw] [KEY[=VALUE]]..."
-
-    func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "aneqw")
-        var status: Int32 = 0
-        for word in options.operands {
-            let name = String(word.prefix { $0 != "=" }.map { $0 == "/" ? "." : $0 })
-            let path = "/proc/sys/" + name.split(separator: ".").joined(separator: "/")
-            let value: String
-            do throws(FileError) {
-                if word.contains("=") { throw .readOnly }
-                value = String(text(try call.files.read(path)).dropLast())
-            } catch {
-                if options.has("e") { continue }
-                try await call.warn("error: '\(name)': \(error.text)")
-                status = 1
-                continue
-            }
-            try await call.print(options.has("n") ? value : "\(name) = \(value)")
-        }
-        return status
     }
 }

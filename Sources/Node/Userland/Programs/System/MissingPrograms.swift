@@ -1,6 +1,8 @@
 import Machine
 
-/// Programs that courses use and Kubarium lacks. Each says so, and what to use instead.
+/// Programs that courses use and Kubarium lacks. The shell says so, and what to use instead.
+///
+/// They have no files, so that `command -v` does not find them.
 enum MissingPrograms {
     /// By program.
     static let advice: [String: String] = [
@@ -10,7 +12,12 @@ enum MissingPrograms {
         ),
         ("vagrant multipass", "the machines already run; log in with ssh NODE"),
         ("kustomize", "use kubectl kustomize DIRECTORY, and edit kustomization.yaml by hand"),
-        ("yq", "use kubectl with -o json, and jq"),
+        ("python python3 perl ruby node", "write a shell script; jq and yq read JSON and YAML"),
+        ("htpasswd", "write the user's line by hand, as in user:{PLAIN}password"),
+        ("dpkg rpm", "use apt-get list"),
+        ("traceroute tracepath mtr", "use ping, or: trace"), ("lsof fuser", "use ss -lntp"),
+        ("rsync", "use cp -a or scp"), ("zip unzip xz bzip2", "use tar and gzip"),
+        ("dos2unix", "use sed -i 's/\\r$//' FILE"),
         ("kubectx", "use kubectl config use-context NAME"),
         ("kubens", "use kubectl config set-context --current --namespace NAME"),
         ("k9s", "use watch kubectl get pods"), ("stern", "use kubectl logs -f -l LABEL"),
@@ -35,6 +42,24 @@ enum MissingPrograms {
         for name in entry.0.split(separator: " ") { table[String(name)] = entry.1 }
     }
 
+    /// What a server has and Kubarium's hosts lack.
+    private static let usual = Set(
+        """
+        arch b2sum base32 basenc cal chage chattr chcon chroot chrt cksum col colrm cpio crontab csplit diff3 dircolors dmesg ed ethtool factor fdisk file findmnt
+        firewall-cmd flock fmt fsck getconf getenforce getopt hostid hostnamectl iconv iostat ip6tables ipset last ldd link locale logger logname look losetup lsattr lsblk lscpu
+        lsns mkfifo mkfs mknod mountpoint nice nmcli passwd patch pinky pr pstree ptx renice reset runc runuser script sdiff setenforce setsid sha224sum sha384sum shred
+        socat ssh-copy-id ssh-keygen stdbuf strace stty su sum taskset timedatectl tsort ufw unexpand unlink unshare userdel usermod users vdir view vmstat w wall whereis who zgrep zless
+        """.split(whereSeparator: \.isWhitespace))
+
+    /// What to say instead of "not found"; nil if the real machine would not have `name` either.
+    static func refusal(of name: String, _ process: Process) -> String? {
+        guard !process.machine.isContainer, advice[name] != nil || usual.contains(name[...]) else {
+            return nil
+        }
+        return "\(name): not supported by Kubarium" + (advice[name].map { "; " + $0 } ?? "")
+    }
+
+    /// For the files that data folders of earlier releases have.
     static let all: [(String, any Program)] = advice.sorted { $0.key < $1.key }.map { name, text in
         (
             name,

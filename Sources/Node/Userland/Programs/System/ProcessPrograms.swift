@@ -6,7 +6,7 @@ import Simulation
 enum ProcessPrograms {
     static let all: [(String, any Program)] =
         [
-            ("ps", SmallProgram(ps)), ("kill", SmallProgram(kill)),
+            ("ps", PsProgram()), ("kill", SmallProgram(kill)),
             ("killall", SmallProgram(killall)),
             ("pkill", SmallProgram(killall)), ("pgrep", SmallProgram(killall)),
             ("pidof", SmallProgram(killall)), ("top", SmallProgram(top)),
@@ -14,6 +14,7 @@ enum ProcessPrograms {
             (
                 "nproc",
                 SmallProgram { call in
+                    _ = try Options(call, "all")
                     try await call.print(String(call.process.machine.hardware.cpus))
                     return 0
                 }
@@ -52,7 +53,8 @@ enum ProcessPrograms {
             (
                 "nohup",
                 SmallProgram { call in
-                    try await call.runProgram(call.arguments) { error in
+                    try await call.runProgram(Options(call, "", stopsAtOperand: true).operands) {
+                        error in
                         AppletFailure(
                             "can't execute '\(call.arguments.first ?? "")': \(error.text)",
                             status: 127)
@@ -68,33 +70,8 @@ enum ProcessPrograms {
     private static let refused: [(String, String)] = [
 
         ("ssh", "containers cannot log in to machines; use ssh on the master"),
-        ("telnet", "use nc"),
+        ("telnet", "not supported by Kubarium; use nc"),
     ]
-
-    private static func ps(_ call: Call) async throws -> Int32 {
-        let isFull = call.arguments.contains { $0.hasPrefix("-") && $0.contains("f") }
-        if isFull {
-            try await call.print("UID        PID  PPID  C STIME TTY          TIME CMD")
-        } else {
-            try await call.print("PID   USER     TIME  COMMAND")
-        }
-        for entry in call.process.machine.processes.visible {
-            let command = entry.arguments.joined(separator: " ")
-            if isFull {
-                let started = CivilTime(entry.started, secondsFromUTC: call.process.secondsFromUTC)
-                try await call.print(
-                    "\(entry.user.leftAligned(8)) \(String(entry.id).rightAligned(5)) "
-                        + "\(String(entry.parent).rightAligned(5))  0 "
-                        + "\(TimeFormat.render(started, "%H:%M")) ?        00:00:00 \(command)")
-            } else {
-                // CPU time is next to nothing for every simulated process.
-                try await call.print(
-                    "\(String(entry.id).rightAligned(5)) \(entry.user.leftAligned(8))  0:00 \(command)"
-                )
-            }
-        }
-        return 0
-    }
 
     private static func kill(_ call: Call) async throws -> Int32 {
         let outcome = KillRequest.run(call.arguments, on: call.process.machine.processes)
@@ -104,50 +81,69 @@ enum ProcessPrograms {
     }
 
     private static func killall(_ call: Call) async throws -> Int32 {
-        var words = call.arguments
-        var signal = Signal.terminate
-        var matchesLine = false
-        while let word = words.first, word.hasPrefix("-") {
-            words.removeFirst()
-            if word == "-f" {
-                matchesLine = true
-                continue
-            }
-            if ["-q", "-x", "-n", "-l", "-s"].contains(word) { continue }
-            guard let name = SignalName.canonical(String(word.dropFirst())),
-                let given = SignalName.signal(name)
-            else { throw AppletFailure("bad signal name '\(word.dropFirst())'") }
-            signal = given
-        }
-        guard !words.isEmpty else { throw AppletFailure("", showsUsage: true) }
         let isPattern = call.name == "pkill" || call.name == "pgrep"
-        var found: [Int] = []
-        for entry in call.process.machine.processes.visible where entry.id != call.process.id {
-            let name =
-                matchesLine
-                ? entry.arguments.joined(separator: " ") : Path.name(entry.arguments.first ?? "")
-            if words.contains(where: { isPattern ? (name[...].range(of: $0) != nil) : name == $0 })
-            {
-                found.append(entry.id)
-            }
+        let named =
+            call.name.contains("kill")
+            ? call.arguments.first.flatMap {
+                $0.hasPrefix("-") ? SignalName.canonical(String($0.dropFirst())) : nil
+            } : nil
+        let table =
+            isPattern
+            ? "f,full x,exact n,newest o,oldest c,count v,inverse P,parent= u,euid= "
+                + (call.name == "pgrep" ? "l,list-name a,list-full" : "signal=")
+            : call.name == "pidof" ? "s" : "q,quiet signal,s="
+        let options = try Options(call.arguments.dropFirst(named == nil ? 0 : 1), table: table)
+        let name = options["signal"].map { SignalName.canonical($0) ?? $0 } ?? named ?? "TERM"
+        guard let signal = SignalName.signal(name) else {
+            throw AppletFailure.unsupported("the signal \(name)")
         }
-        if call.name == "pgrep" {
-            for id in found { try await call.print(String(id)) }
-        } else if call.name == "pidof" {
-            if !found.isEmpty {
-                try await call.print(found.reversed().map(String.init).joined(separator: " "))
-            }
-        } else {
-            for id in found { _ = call.process.machine.processes.signal(id, signal) }
-            if found.isEmpty, call.name == "killall" {
-                throw AppletFailure("\(words[0]): no process killed")
-            }
+        try options.expectOperands(
+            (options.last(of: "P", "u") == nil ? 1 : 0)...(isPattern ? 1 : .max))
+        let pattern =
+            isPattern
+            ? options.operands.first.flatMap { TextPattern(options.has("x") ? "^(\($0))$" : $0) }
+            : nil
+        var found = call.process.machine.processes.visible.filter { entry in
+            let name =
+                options.has("f")
+                ? entry.arguments.joined(separator: " ") : Path.name(entry.arguments.first ?? "")
+            let isNamed =
+                pattern?.isFound(in: name)
+                ?? (options.operands.isEmpty || options.operands.contains(name))
+            return entry.id != call.process.id
+                && (isNamed && [nil, String(entry.parent)].contains(options["P"])
+                    && [nil, entry.user].contains(options["u"])) != options.has("v")
+        }
+        if let end = options.last(of: "n", "o") {
+            found.sort { ($0.started, $0.id) < ($1.started, $1.id) }
+            found = Array(end == "n" ? found.suffix(1) : found.prefix(1))
+        }
+        if options.has("c") {
+            try await call.print(String(found.count))
+        } else if call.name == "pgrep" {
+            try await call.print(
+                found.map {
+                    String($0.id)
+                        + (options.has("a")
+                            ? " " + $0.arguments.joined(separator: " ")
+                            : options.has("l") ? " " + Path.name($0.arguments.first ?? "") : "")
+                })
+        } else if call.name == "pidof", !found.isEmpty {
+            try await call.print(
+                found.reversed().prefix(options.has("s") ? 1 : .max).map { String($0.id) }.joined(
+                    separator: " "))
+        }
+        for entry in found where call.name.contains("kill") {
+            _ = call.process.machine.processes.signal(entry.id, signal)
+        }
+        if found.isEmpty, call.name == "killall", !options.has("q") {
+            throw AppletFailure("\(options.operands[0]): no process killed")
         }
         return found.isEmpty ? 1 : 0
     }
 
     private static func top(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "bn:d:mHk")
+        let options = try Options(call, "b n= d=")
         let rounds = try options.number("n") ?? .max
         let delay = try options.number("d") ?? 5
         let memory = call.process.machine.hardware.memoryBytes / 1024
@@ -178,6 +174,7 @@ enum ProcessPrograms {
         CivilTime(year: 2023, month: 3, day: 14, hour: 22, minute: 10).instant
 
     private static func uptime(_ call: Call) async throws -> Int32 {
+        _ = try Options(call, "")
         let now = call.simulation.now
         let time = CivilTime(now, secondsFromUTC: call.process.secondsFromUTC)
         let seconds = bootInstant.duration(to: now).components.seconds
@@ -190,11 +187,14 @@ enum ProcessPrograms {
     }
 
     private static func free(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "bkmght")
+        let options = try Options(call, "b,bytes k,kibi m,mebi g,gibi h,human")
         let total = call.process.machine.hardware.memoryBytes
         let (used, shared, cache) = (total / 4, 3 << 20, total / 8)
         func amount(_ bytes: Int) -> String {
-            if options.has("h") { return HumanSize.render(bytes) }
+            if options.has("h") {
+                return HumanSize.render(bytes, call)
+                    + call.says(gnu: bytes < 1024 ? "B" : "i", busyBox: "")
+            }
             let unit =
                 options.has("b")
                 ? 1 : options.has("m") ? 1 << 20 : options.has("g") ? 1 << 30 : 1024
@@ -212,17 +212,37 @@ enum ProcessPrograms {
     }
 
     private static func timeout(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "s:k:", stopsAtOperand: true)
-        guard options.operands.count > 1, let seconds = SleepProgram.seconds(options.operands[0])
-        else {
-            throw AppletFailure("", showsUsage: true)
-        }
-        let words = Array(options.operands.dropFirst())
-        let code = try await TimeLimit.run(call.simulation, .seconds(seconds)) {
-            try await call.runProgram(words) { error in
-                AppletFailure("can't execute '\(words[0])': \(error.text)", status: error.exitCode)
+        let options = try Options(
+            call, "s,signal= k,kill-after= preserve-status foreground", stopsAtOperand: true)
+        try options.expectOperands(2..., status: call.isGNU ? 125 : 1)
+        let limits = try ([options.operands[0]] + options.all("k")).map { word in
+            guard let seconds = SleepProgram.seconds(word) else {
+                throw AppletFailure(
+                    "invalid time interval '\(word)'", status: 125, showsUsage: true)
             }
+            return Duration.seconds(seconds == 0 ? 6e9 : min(seconds, 6e9))
         }
-        return code ?? 143
+        guard let signal = SignalName.canonical(options["s"] ?? "TERM").flatMap(SignalName.signal)
+        else { throw AppletFailure.unsupported("the signal \(options["s"] ?? "")") }
+        let words = Array(options.operands.dropFirst())
+        let child = try await call.start(words) {
+            AppletFailure(
+                "\(call.says(gnu: "failed to run command", busyBox: "can't execute")) '\(words[0])': \($0.text)",
+                status: $0.exitCode)
+        }
+        defer { child.signal(.hangUp) }
+        if let code = try await TimeLimit.run(
+            call.simulation, limits[0], { try await child.wait() })
+        {
+            return code
+        }
+        child.signal(signal)
+        if limits.count > 1,
+            try await TimeLimit.run(call.simulation, limits[1], { try await child.wait() }) == nil
+        {
+            child.signal(.kill)
+        }
+        let code = try await child.wait()
+        return call.isGNU && code != 137 && !options.has("preserve-status") ? 124 : code
     }
 }

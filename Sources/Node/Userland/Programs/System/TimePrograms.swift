@@ -16,7 +16,10 @@ struct SleepProgram: Applet {
                 continue
             }
             guard let seconds = Self.seconds(word) else {
-                throw AppletFailure("invalid number '\(word)'")
+                if word.hasPrefix("--") { throw AppletFailure.option(word) }
+                throw AppletFailure(
+                    "invalid \(call.says(gnu: "time interval", busyBox: "number")) '\(word)'",
+                    showsUsage: call.isGNU)
             }
             total += seconds
         }
@@ -41,72 +44,47 @@ struct DateProgram: Applet {
     static let usage = "[-Ru] [-I[SPEC]] [-d TIME] [+FMT]"
 
     func main(_ call: Call) async throws -> Int32 {
-        var arguments = call.arguments
-        var isoForm: String?
-        if let index = arguments.firstIndex(where: { $0.hasPrefix("-I") || $0.hasPrefix("--iso") })
-        {
-            isoForm = String(arguments.remove(at: index).split(separator: "=").last ?? "")
-        }
         let options = try Options(
-            arguments, "uRd:r:", long: ["utc": "u", "date": "d", "rfc-2822": "R", "reference": "r"])
-        let offset = options.has("u") ? 0 : call.process.secondsFromUTC
-        var instant = call.simulation.now
-        if let word = options["d"] {
-            guard let given = Self.parse(word, offset, now: instant) else {
-                throw AppletFailure("invalid date '\(word)'")
-            }
-            instant = given
+            call, "u,utc,universal R,rfc-email,rfc-2822 d,date= r,reference= I,iso-8601=? rfc-3339="
+        )
+        try options.expectOperands(...1)
+        if options.has("u") { call.process.environment["TZ"] = "UTC" }
+        if call.process.zoneOfTZ == nil {
+            try await call.warn(
+                "the time zone \(call.process.environment["TZ"] ?? "") is not supported by Kubarium; this is the machine's time"
+            )
         }
+        var instant =
+            try options["d"].map { try DateText.instant($0, from: call.simulation.now, call) }
+            ?? call.simulation.now
         if let path = options["r"] {
-            let resolved = call.process.resolve(path)
             instant = try call.attempt(path) { () throws(FileError) in
-                try call.files.stat(resolved).modified
+                try call.files.stat(call.process.resolve(path)).modified
             }
         }
-        let time = CivilTime(instant, secondsFromUTC: offset)
-        var format = "%a %b %e %H:%M:%S %Z %Y"
-        if options.has("R") { format = "%a, %d %b %Y %H:%M:%S %z" }
-        switch isoForm {
-        case "-I", "date": format = "%F"
-        case "-Iseconds", "-Is", "seconds": format = "%FT%T%:z"
-        case "-Iminutes", "-Im", "minutes": format = "%FT%H:%M%:z"
-        case "-Ihours", "-Ih", "hours": format = "%FT%H%:z"
-        default: break
-        }
+        let iso = [
+            "date": "%F", "hours": "%FT%H%:z", "minutes": "%FT%H:%M%:z", "seconds": "%FT%T%:z",
+            "ns": "%FT%T,%N%:z",
+        ]
+        var format = try options.choice(
+            "I", iso.merging(iso.map { (String($0.prefix(1)), $1) } + [("", "%F")]) { $1 })
+        format =
+            try options.choice(
+                "rfc-3339", ["date": "%F", "seconds": "%F %T%:z", "ns": "%F %T.%N%:z"]) ?? format
+            ?? (options.has("R") ? "%a, %d %b %Y %T %z" : nil)
         if let operand = options.operands.first {
             guard operand.hasPrefix("+") else {
-                throw AppletFailure("can't set date: Operation not permitted")
+                throw AppletFailure(
+                    call.says(
+                        gnu: "invalid date '\(operand)'",
+                        busyBox: "can't set date: Operation not permitted"))
             }
             format = String(operand.dropFirst())
         }
-        try await call.print(TimeFormat.render(time, format))
-        return 0
-    }
-
-    /// `@seconds`, RFC 3339, `YYYY-MM-DD[ hh:mm[:ss]]`, `hh:mm`, `now`.
-    static func parse(_ word: String, _ offset: Int, now: SimulatedInstant) -> SimulatedInstant? {
-        if word == "now" { return now }
-        if word.hasPrefix("@") {
-            guard let seconds = Int64(word.dropFirst()), seconds.magnitude < 1 << 33 else {
-                return nil
-            }
-            return SimulatedInstant(secondsSinceEpoch: seconds)
-        }
-        if let time = CivilTime(rfc3339: word) { return time.instant }
-        let parts = word.split(whereSeparator: { $0 == " " || $0 == "T" }).map(String.init)
-        guard let last = parts.last, parts.count <= 2, word.contains("-") || word.contains(":")
-        else {
-            return nil
-        }
-        let zone = offset == 0 ? "Z" : TimeFormat.zone(offset, colon: true)
-        let today = CivilTime(now, secondsFromUTC: offset)
-        let date =
-            word.contains("-")
-            ? parts[0]
-            : "\(padded(today.year, 4))-\(padded(today.month, 2))-\(padded(today.day, 2))"
-        var clock = last.contains(":") ? last : "00:00:00"
-        if clock.split(separator: ":").count == 2 { clock += ":00" }
-        return CivilTime(rfc3339: "\(date)T\(clock)\(zone)")?.instant
+        return try await call.succeed(
+            TimeFormat.render(
+                CivilTime(instant, secondsFromUTC: call.process.secondsFromUTC),
+                format ?? "%a %b %e %T %Z %Y"))
     }
 }
 
@@ -121,25 +99,39 @@ package enum TimeFormat {
     ]
 
     package static func render(_ time: CivilTime, _ format: String) -> String {
-        var result = ""
-        var rest = format.unicodeScalars[...]
-        while let scalar = rest.popFirst() {
-            guard scalar == "%", var letter = rest.popFirst() else {
-                result.unicodeScalars.append(scalar)
+        var (result, rest) = ("", format[...])
+        while let character = rest.popFirst() {
+            let flags = rest.prefix { "-_^:".contains($0) || $0.isNumber }
+            guard character == "%", let letter = rest.dropFirst(flags.count).first else {
+                result.append(character)
                 continue
             }
-            var hasColon = false
-            var isUnpadded = false
-            if letter == ":" || letter == "-" {
-                hasColon = letter == ":"
-                isUnpadded = letter == "-"
-                letter = rest.popFirst() ?? letter
+            rest.removeFirst(flags.count + 1)
+            var shown = field(time, letter, hasColon: flags.contains(":"))
+            let (width, bare) = (
+                Int(flags.filter(\.isNumber).prefix(3)) ?? 0,
+                String(shown.dropLast().drop { $0 == "0" || $0 == " " } + shown.suffix(1))
+            )
+            if letter == "N", width > 0 {
+                shown = String(shown.prefix(width))
+            } else if flags.contains("-") || flags.contains("_") {
+                shown = bare.rightAligned(flags.contains("-") ? 0 : max(width, shown.count))
+            } else if width > 0 || flags.contains("0") {
+                shown =
+                    bare.allSatisfy(\.isNumber)
+                    ? bare.zeroPadded(max(width, shown.count)) : shown.rightAligned(width)
             }
-            var shown = field(time, Character(letter), hasColon: hasColon)
-            if isUnpadded { shown = String(shown.drop { $0 == "0" || $0 == " " }) }
-            result += shown
+            result += flags.contains("^") ? shown.uppercased() : shown
         }
         return result
+    }
+
+    /// From 0.
+    private static func dayOfYear(_ time: CivilTime) -> Int {
+        Int(
+            time.secondsSinceEpoch
+                - CivilTime(year: time.year, month: 1, day: 1, secondsFromUTC: time.secondsFromUTC)
+                .secondsSinceEpoch) / 86_400
     }
 
     private static func field(_ time: CivilTime, _ letter: Character, hasColon: Bool) -> String {
@@ -157,12 +149,21 @@ package enum TimeFormat {
         case "S": return padded(time.second, 2)
         case "N": return padded(time.nanosecond, 9)
         case "p": return time.hour < 12 ? "AM" : "PM"
-        case "s": return String(time.instant.secondsSinceEpoch)
-        case "j":
-            let newYear = CivilTime(
-                year: time.year, month: 1, day: 1, secondsFromUTC: time.secondsFromUTC)
-            let seconds = time.instant.secondsSinceEpoch - newYear.instant.secondsSinceEpoch
-            return padded(Int(seconds / 86_400) + 1, 3)
+        case "P": return time.hour < 12 ? "am" : "pm"
+        case "l": return String((time.hour + 11) % 12 + 1).rightAligned(2)
+        case "q": return String((time.month + 2) / 3)
+        case "s": return String(time.secondsSinceEpoch)
+        case "j": return padded(dayOfYear(time) + 1, 3)
+        case "U", "W":
+            return padded(
+                (dayOfYear(time) + 7 - (letter == "U" ? time.weekday : (time.weekday + 6) % 7)) / 7,
+                2)
+        case "V", "G":
+            // An ISO week belongs to the year of its Thursday.
+            let thursday = CivilTime(
+                secondsSinceEpoch: time.secondsSinceEpoch + Int64(3 - (time.weekday + 6) % 7)
+                    * 86_400, secondsFromUTC: time.secondsFromUTC)
+            return letter == "G" ? String(thursday.year) : padded(dayOfYear(thursday) / 7 + 1, 2)
         case "u": return String(time.weekday == 0 ? 7 : time.weekday)
         case "w": return String(time.weekday)
         case "a": return String(days[time.weekday].prefix(3))
@@ -202,12 +203,16 @@ package enum TimeFormat {
 }
 
 extension Process {
-    /// **Unit**: seconds east of UTC: the machine's, or TZ's if that says UTC.
-    var secondsFromUTC: Int {
+    /// **Unit**: seconds east of UTC.
+    package var secondsFromUTC: Int { zoneOfTZ ?? machine.secondsFromUTC }
+
+    /// The machine's zone without TZ; nil if TZ names one that is not known here.
+    var zoneOfTZ: Int? {
         switch environment["TZ"] {
-        case "UTC", "UTC0", "GMT": 0
-        case "Asia/Shanghai", "CST-8": 28_800
-        default: machine.secondsFromUTC
+        case nil: machine.secondsFromUTC
+        case "", "UTC", "UTC0", "GMT", "Etc/UTC": 0
+        case "Asia/Shanghai", "Asia/Chongqing", "Asia/Taipei", "PRC", "CST-8": 28_800
+        default: nil
         }
     }
 }

@@ -7,8 +7,7 @@ struct WatchProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(
-            call.arguments, "n:td", long: ["interval": "n", "no-title": "t", "differences": "d"],
-            stopsAtOperand: true)
+            call, "n,interval= t,no-title x,exec c,color d,differences=?", stopsAtOperand: true)
         guard !options.operands.isEmpty else { throw AppletFailure("", showsUsage: true) }
         let interval = options["n"] ?? "2"
         guard let seconds = SleepProgram.seconds(interval), seconds < 1e9 else {
@@ -18,10 +17,15 @@ struct WatchProgram: Applet {
         let isOnScreen = call.process.streams.isOutputTerminal
         while true {
             if isOnScreen { try await call.write("\u{1B}[H\u{1B}[J".bytes) }
+            if options.has("d") {
+                try await call.print("watch: -d is not simulated; changes are not marked")
+            }
             if !options.has("t") {
                 try await call.print(header(call, command, seconds) + "\n")
             }
-            _ = try await call.runProgram(["sh", "-c", command]) { error in
+            _ = try await call.runProgram(
+                options.has("x") ? options.operands : ["sh", "-c", command]
+            ) { error in
                 AppletFailure("can't execute 'sh': \(error.text)", status: error.exitCode)
             }
             // Less than a tenth of a second is raised to it. Source: procps watch(1).

@@ -1,40 +1,55 @@
 import Encoding
 import Simulation
 
-/// `md5sum`, `sha1sum`, `sha256sum`.
+/// `md5sum`, `sha1sum`, `sha256sum`, `sha512sum`.
 struct DigestProgram: Applet {
     static let usage = "[-c[sw]] [FILE]..."
     let digest: Digest
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "csw", long: ["check": "c"])
+        let options = try Options(
+            call,
+            "c,check b,binary t,text quiet ignore-missing "
+                + call.says(gnu: "status", busyBox: "s,status"))
         if options.has("c") { return try await check(call, options) }
+        if let option = options.last(of: "status", "quiet", "ignore-missing") {
+            throw AppletFailure(
+                "the --\(option) option is meaningful only when verifying checksums",
+                showsUsage: true)
+        }
         return try await call.forEachFile(options.operands) { name, content in
-            try await call.print("\(digest.hex(content))  \(name)")
+            try await call.print(
+                "\(digest.hex(content)) \(options.last(of: "b", "t") == "b" ? "*" : " ")\(name)")
         }
     }
 
     private func check(_ call: Call, _ options: Options) async throws -> Int32 {
-        var failed = 0
-        var total = 0
-        let status = try await call.forEachFile(options.operands) { _, content in
+        var (failed, total) = (0, 0)
+        let status = try await call.forEachFile(options.operands) { list, content in
             for line in content.lines {
-                let words = text(line).split(separator: " ", maxSplits: 1).map(String.init)
-                guard words.count == 2 else { continue }
-                let name = String(words[1].drop { $0 == " " || $0 == "*" })
-                total += 1
+                guard let (sum, rest) = text(line).halves(at: " "),
+                    sum.count == digest.hex([]).count
+                else { continue }
+                let name = String(rest.drop { $0 == " " || $0 == "*" })
                 let content = try? await call.content(name)
-                let isSame = content.map { digest.hex($0) == words[0] } ?? false
-                if !isSame { failed += 1 }
-                if !options.has("s") {
-                    try await call.print("\(name): \(isSame ? "OK" : "FAILED")")
+                if content == nil, options.has("ignore-missing") { continue }
+                let isSame = content.map(digest.hex) == sum.lowercased()
+                (failed, total) = (failed + (isSame ? 0 : 1), total + 1)
+                if !options.has("status"), !isSame || !options.has("quiet") {
+                    try await call.print(
+                        "\(name): \(isSame ? "OK" : content == nil && call.isGNU ? "FAILED open or read" : "FAILED")"
+                    )
                 }
             }
+            if total == 0 {
+                throw AppletFailure("\(list): no properly formatted checksum lines found")
+            }
         }
-        if failed > 0 {
-            try await call.warn("WARNING: \(failed) of \(total) computed checksums did NOT match")
-            return 1
-        }
-        return status
+        guard failed > 0 else { return status }
+        let counted = call.says(
+            gnu: "\(failed) computed checksum\(failed == 1 ? "" : "s")",
+            busyBox: "\(failed) of \(total) computed checksums")
+        if !options.has("status") { try await call.warn("WARNING: \(counted) did NOT match") }
+        return 1
     }
 }

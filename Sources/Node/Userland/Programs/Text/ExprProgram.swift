@@ -1,3 +1,4 @@
+import Patterns
 import Simulation
 
 /// `expr`: one expression, each word an argument.
@@ -132,7 +133,7 @@ struct ExprExpression {
             let expression = try RegularExpression(
                 pattern.hasPrefix("^") ? pattern : "^" + pattern, syntax: .basic)
             let found = try expression.firstMatch(in: value.bytes)
-            if expression.groupCount > 0 {
+            if !expression.groupNames.isEmpty {
                 let group = found.flatMap { $0.groups.count > 1 ? $0.groups[1] : nil }
                 return group.map { text(value.bytes[$0]) } ?? ""
             }
@@ -152,7 +153,7 @@ struct ExprExpression {
         case ")": throw Self.syntaxError
         case "length" where !words.isEmpty:
             return String(try operand().unicodeScalars.count)
-        case "quote" where !words.isEmpty: return try operand()
+        case "quote" where !words.isEmpty, "+" where !words.isEmpty: return try operand()
         case "match" where words.count >= 2:
             return try Self.match(try operand(), try operand())
         case "index" where words.count >= 2:

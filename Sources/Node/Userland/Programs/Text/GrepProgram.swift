@@ -1,67 +1,78 @@
 import Machine
+import Patterns
 import Simulation
 
 /// `grep`: the lines that match.
 struct GrepProgram: Applet {
     static let usage =
-        "[-HhnlLoqvsrRiwFExc] [-m N] [-A|B|C N] { PATTERN | -e PATTERN... } [FILE]..."
+        "[-HhnlLoqvsrRiwFEPxc] [-m N] [-A|B|C N] { PATTERN | -e PATTERN... } [FILE]..."
+    private static let table = """
+        E,extended-regexp F,fixed-strings G,basic-regexp P,perl-regexp e,regexp= f,file= i,y,ignore-case no-ignore-case w,word-regexp x,line-regexp
+        z,null-data s,no-messages v,invert-match m,max-count= b,byte-offset n,line-number line-buffered H,with-filename h,no-filename label=
+        o,only-matching q,quiet,silent a,text I r,recursive R,dereference-recursive include= exclude= exclude-dir= L,files-without-match
+        l,files-with-matches c,count Z,null B,before-context= A,after-context= C,context= group-separator= no-group-separator color,colour=?
+        """
 
     func main(_ call: Call) async throws -> Int32 {
-        var options = try Options(
-            call.arguments, "aHhnlLoqvsrRiwFExcm:A:B:C:e:f:",
-            long: [
-                "color": "s", "ignore-case": "i", "invert-match": "v", "count": "c",
-                "line-number": "n", "quiet": "q", "recursive": "r", "extended-regexp": "E",
-            ])
+        var options = try Options(call, Self.table, digits: "C")
         var patterns = options.all("e")
-        if let file = options["f"] {
-            patterns += try await call.content(file).lines.map { text($0) }
-        }
-        if patterns.isEmpty, !options.has("f") {
+        if !options.has("e"), !options.has("f") {
             guard let first = options.takeOperand() else {
                 throw AppletFailure("", status: 2, showsUsage: true)
             }
-            patterns = first.split(separator: "\n", omittingEmptySubsequences: false).map(
-                String.init)
+            patterns = [first]
         }
-        var search = try Search(call, options, patterns)
-        var names = options.operands
-        if search.isRecursive { names = walk(call, names.isEmpty ? ["."] : names) }
-        search.showsNames =
-            options.has("H") || (!options.has("h") && (names.count > 1 || search.isRecursive))
-        return try await run(call, &search, names)
-    }
-
-    private func run(_ call: Call, _ search: inout Search, _ names: [String]) async throws -> Int32
-    {
+        patterns = patterns.flatMap { ($0.bytes + [.newline]).lines.map { text($0) } }
+        for file in options.all("f") {
+            do { patterns += try await call.content(file).lines.map { text($0) } } catch let failure
+                as AppletFailure
+            { throw AppletFailure(failure.message, status: 2) }
+        }
+        let isRecursive = options.last(of: "r", "R") != nil
+        var names = options.operands.isEmpty && !isRecursive ? ["-"] : options.operands
+        let hasMany =
+            names.count != 1
+            || isRecursive && call.files.isDirectory(call.process.resolve(names[0]))
+        var search = try Search(
+            call, options, patterns,
+            showsNames: options.last(of: "H", "h").map { $0 == "H" } ?? hasMany)
+        if isRecursive {
+            names = walk(call, names.isEmpty ? [call.says(gnu: "", busyBox: ".")] : names, options)
+        }
         var failed = false
-        for name in names.isEmpty ? ["-"] : names {
-            do {
-                try await search.search(call, name)
-            } catch let failure as AppletFailure {
-                if !search.isSilent { try await call.warn(failure.message) }
+        for name in names where name == "-" || isWanted(Path.name(name), options) {
+            do { try await search.search(name) } catch let failure as AppletFailure {
+                if !options.has("s") { try await call.warn(failure.message) }
                 failed = true
             }
-            if search.isQuiet, search.found { return 0 }
+            if options.has("q"), search.found { return 0 }
         }
         return failed ? 2 : search.found ? 0 : 1
     }
 
-    private func walk(_ call: Call, _ names: [String]) -> [String] {
+    private func isWanted(_ name: String, _ options: Options) -> Bool {
+        let rules = options.given.filter { $0.name == "include" || $0.name == "exclude" }
+        return rules.last { Glob($0.value).matches(name) }.map { $0.name == "include" }
+            ?? (rules.first?.name != "include")
+    }
+
+    private func walk(_ call: Call, _ names: [String], _ options: Options) -> [String] {
         var found: [String] = []
         func visit(_ path: String, _ depth: Int) {
-            let absolute = call.process.resolve(path)
             guard depth < 40, found.count < 20_000 else { return }
-            guard (try? call.files.stat(absolute))?.kind == .directory else {
-                found.append(path)
+            guard call.files.isDirectory(call.process.resolve(path)) else {
+                return found.append(path)
+            }
+            if options.all("exclude-dir").contains(where: { Glob($0).matches(Path.name(path)) }) {
                 return
             }
-            for name in (try? call.files.list(absolute)) ?? [] {
-                let child = Path.join(path, name)
-                if (try? call.files.linkStat(call.process.resolve(child)))?.kind == .link {
-                    continue
+            for name in (try? call.files.list(call.process.resolve(path))) ?? [] {
+                let child = path.isEmpty ? name : Path.join(path, name)
+                if options.has("R")
+                    || (try? call.files.linkStat(call.process.resolve(child)))?.kind != .link
+                {
+                    visit(child, depth + 1)
                 }
-                visit(child, depth + 1)
             }
         }
         for name in names { visit(name, 0) }
@@ -70,186 +81,157 @@ struct GrepProgram: Applet {
 
     /// What to look for and how to show it.
     private struct Search {
-        let expressions: [RegularExpression]
-        let inverts, countsOnly, showsNumbers, showsOnlyMatch, isQuiet, isSilent: Bool
-        let listsMatching, listsOthers, isRecursive, wholeWords, wholeLines: Bool
-        let before, after: Int
-        let limit: Int
-        var showsNames = false
-        var found = false
-
-        init(_ call: Call, _ options: Options, _ patterns: [String]) throws {
-            let ignoresCase = options.has("i")
-            let isExtended = options.has("E") || call.name == "egrep"
-            let isFixed = options.has("F") || call.name == "fgrep"
-            expressions = try patterns.map { pattern in
-                if isFixed { return RegularExpression(literal: pattern, ignoresCase: ignoresCase) }
-                do throws(RegularExpression.Failure) {
-                    return try RegularExpression(
-                        pattern, syntax: isExtended ? .extended : .basic, ignoresCase: ignoresCase)
-                } catch {
-                    throw AppletFailure("bad regex '\(pattern)': \(error.text)", status: 2)
-                }
-            }
-            inverts = options.has("v")
-            countsOnly = options.has("c")
-            showsNumbers = options.has("n")
-            showsOnlyMatch = options.has("o")
-            isQuiet = options.has("q")
-            isSilent = options.has("s")
-            listsMatching = options.has("l")
-            listsOthers = options.has("L")
-            isRecursive = options.has("r") || options.has("R")
-            wholeWords = options.has("w")
-            wholeLines = options.has("x")
-            let context = try options.number("C") ?? 0
-            before = try options.number("B") ?? context
-            after = try options.number("A") ?? context
-            limit = try options.number("m") ?? .max
+        private struct Line {
+            let number, offset: Int
+            let bytes: [UInt8]
         }
 
-        /// The matches in one line.
-        func matches(_ line: [UInt8]) throws -> [Range<Int>] {
+        private let call: Call
+        private let options: Options
+        private let expressions: [RegularExpression]
+        private let showsNames, inverts, isColored, wholeWords, wholeLines, showsOnlyMatch: Bool
+        private let before, after, limit: Int
+        private var hasShown = false
+        var found = false
+
+        init(_ call: Call, _ options: Options, _ patterns: [String], showsNames: Bool) throws {
+            (self.call, self.options, self.showsNames) = (call, options, showsNames)
+            let notation =
+                options.last(of: "E", "F", "G", "P") ?? ["egrep": "E", "fgrep": "F"][call.name]
+                ?? "G"
+            expressions = try patterns.map { pattern in
+                do throws(RegularExpression.Failure) {
+                    return try RegularExpression(
+                        notation == "F"
+                            ? RegularExpression.escaped(pattern)
+                            : notation == "E" && call.isGNU
+                                ? String(pattern.drop(while: "*+?".contains)) : pattern,
+                        syntax: notation == "G" ? .basic : notation == "P" ? .perl : .extended,
+                        flags: .init(ignoresCase: options.last(of: "i", "no-ignore-case") == "i"))
+                } catch {
+                    throw AppletFailure(
+                        call.says(gnu: "", busyBox: "bad regex '\(pattern)': ") + error.text,
+                        status: 2)
+                }
+            }
+            (inverts, wholeWords, wholeLines, showsOnlyMatch) = (
+                options.has("v"), options.has("w"), options.has("x"), options.has("o")
+            )
+            // `auto` stays plain, so that a screen's text does not depend on an alias.
+            isColored =
+                try options.choice(
+                    "color", ["": false, "auto": false, "never": false, "always": true]) ?? false
+            let context = try options.number("C") ?? 0
+            (before, after, limit) = try (
+                options.number("B") ?? context, options.number("A") ?? context,
+                options.number("m") ?? .max
+            )
+        }
+
+        /// The matches in one line, from the left and without overlaps.
+        private func matches(_ line: [UInt8]) throws -> [Range<Int>] {
             var ranges: [Range<Int>] = []
             do throws(RegularExpression.Failure) {
                 for expression in expressions {
                     var position = 0
-                    while let range = try expression.firstMatch(in: line, from: position)?.range {
-                        if accepts(range, line) { ranges.append(range) }
-                        position = max(range.upperBound, range.lowerBound + 1)
-                        if position > line.count || (!showsOnlyMatch && !ranges.isEmpty) { break }
+                    while showsOnlyMatch || isColored || ranges.isEmpty,
+                        let range = try expression.firstMatch(in: line, from: position)?.range
+                    {
+                        let counts = accepts(range, line)
+                        if counts { ranges.append(range) }
+                        position = max(counts ? range.upperBound : 0, range.lowerBound + 1)
                     }
                 }
-            } catch {
-                throw AppletFailure(error.text, status: 2)
-            }
+            } catch { throw AppletFailure(error.text, status: 2) }
+            var end = 0
             return ranges.sorted { ($0.lowerBound, $1.upperBound) < ($1.lowerBound, $0.upperBound) }
+                .filter { range in
+                    defer { end = max(end, range.upperBound) }
+                    return range.lowerBound >= end
+                }
         }
 
         private func accepts(_ range: Range<Int>, _ line: [UInt8]) -> Bool {
             if wholeLines { return range.count == line.count }
-            guard wholeWords else { return true }
-            let startsWord = range.lowerBound == 0 || !line[range.lowerBound - 1].isNamePart
-            let endsWord = range.upperBound == line.count || !line[range.upperBound].isNamePart
-            return startsWord && endsWord && !range.isEmpty
+            return !wholeWords
+                || line[..<range.lowerBound].last?.isNamePart != true
+                    && line[range.upperBound...].first?.isNamePart != true
         }
 
-        mutating func search(_ call: Call, _ name: String) async throws {
-            let source = try call.open(name)
-            let shown = name == "-" ? "(standard input)" : name
-            let prefix = showsNames ? shown : nil
-            var reader = LineReader(source)
-            var (number, count, lastShown, pendingAfter) = (0, 0, 0, 0)
-            var earlier: [(Int, [UInt8])] = []
-            while let line = try await reader.next() {
-                number += 1
-                let ranges = try matches(line)
-                guard ranges.isEmpty == inverts else {
+        mutating func search(_ path: String) async throws {
+            var reader = LineReader(try call.open(path), end: options.lineEnd)
+            let name = path == "-" ? options["label"] ?? "(standard input)" : path
+            let (listing, countsOnly) = (options.last(of: "l", "L", "q"), options.has("c"))
+            let watchesBinary = call.isGNU && !options.has("a") && !options.has("z")
+            var (number, offset, count, lastShown, pendingAfter, isBinary) = (0, 0, 0, -1, 0, false)
+            var earlier: [Line] = []
+            while count < limit || pendingAfter > 0, let bytes = try await call.nextLine(&reader) {
+                let line = Line(number: number + 1, offset: offset, bytes: bytes)
+                (number, offset, isBinary) = (
+                    number + 1, offset + bytes.count + 1,
+                    isBinary || watchesBinary && bytes.contains(0)
+                )
+                if isBinary, options.has("I") { break }
+                let ranges = try matches(bytes)
+                guard ranges.isEmpty == inverts, count < limit else {
                     if pendingAfter > 0 {
-                        pendingAfter -= 1
-                        lastShown = number
-                        try await show(call, prefix, number, "-", line)
+                        (pendingAfter, lastShown) = (pendingAfter - 1, number)
+                        try await show(line, name, "-", [])
                     } else if before > 0 {
-                        earlier.append((number, line))
-                        if earlier.count > before { earlier.removeFirst() }
+                        earlier = earlier.suffix(before - 1) + [line]
                     }
                     continue
                 }
-                found = true
-                count += 1
-                if isQuiet || listsMatching || listsOthers { break }
-                if !countsOnly {
-                    let first = earlier.first?.0 ?? number
-                    if lastShown > 0, first > lastShown + 1, before + after > 0 {
-                        try await call.print("--")
-                    }
-                    for (number, line) in earlier {
-                        try await show(call, prefix, number, "-", line)
-                    }
-                    earlier = []
-                    try await showMatch(call, prefix, number, line, ranges)
-                    lastShown = number
-                    pendingAfter = after
+                (found, count) = (true, count + 1)
+                if listing != nil { break }
+                if countsOnly { continue }
+                if isBinary { return try await call.warn("\(name): binary file matches") }
+                if exchange(&hasShown, with: true), earlier.first?.number ?? number > lastShown + 1,
+                    options.last(of: "A", "B", "C") != nil, !options.has("no-group-separator")
+                {
+                    try await call.print(painted(options["group-separator"] ?? "--", "36"))
                 }
-                if count >= limit { break }
-                // Matching lines of a live stream are shown as they come.
-                if name == "-", !reader.hasBuffered { try await call.flush() }
+                for line in exchange(&earlier, with: []) { try await show(line, name, "-", []) }
+                try await show(line, name, ":", inverts ? [] : ranges.filter { !$0.isEmpty })
+                (lastShown, pendingAfter) = (number, after)
             }
-            if countsOnly, !isQuiet {
-                try await call.print((prefix.map { $0 + ":" } ?? "") + String(count))
+            if countsOnly, listing == nil {
+                try await call.print((showsNames ? name + ":" : "") + String(count))
             }
-            if listsMatching, count > 0 { try await call.print(shown) }
-            if listsOthers, count == 0 { try await call.print(shown) }
-        }
-
-        private func showMatch(
-            _ call: Call, _ prefix: String?, _ number: Int, _ line: [UInt8], _ ranges: [Range<Int>]
-        ) async throws {
-            guard showsOnlyMatch else { return try await show(call, prefix, number, ":", line) }
-            var end = 0
-            for range in ranges where !range.isEmpty && range.lowerBound >= end {
-                end = range.upperBound
-                try await show(call, prefix, number, ":", Array(line[range]))
+            if !options.has("q"), listing == (count > 0 ? "l" : "L") {
+                try await call.write((name + (options.has("Z") ? "\0" : "\n")).utf8)
             }
         }
 
-        private func show(
-            _ call: Call, _ prefix: String?, _ number: Int, _ mark: String, _ line: [UInt8]
-        ) async throws {
-            var head = prefix.map { $0 + mark } ?? ""
-            if showsNumbers { head += "\(number)\(mark)" }
-            try await call.write(head.bytes + line + [.newline])
+        private func painted(_ text: String, _ color: String) -> String {
+            isColored ? "\u{1b}[\(color)m\u{1b}[K\(text)\u{1b}[m\u{1b}[K" : text
         }
-    }
-}
 
-/// Reads a source line by line.
-struct LineReader {
-    private let source: any ByteSource
-    private var buffer: [UInt8] = []
-    private var position = 0
-    /// Where the search for the next newline goes on.
-    private var searched = 0
-    private var isAtEnd = false
-    /// Whether the last line given ended in a newline.
-    private(set) var lastHadNewline = true
-
-    init(_ source: any ByteSource) { self.source = source }
-
-    /// Whether more of the source has been read than was given out.
-    var hasBuffered: Bool { position < buffer.count }
-
-    /// The next line without its newline; nil at the end.
-    ///
-    /// **Throws** if a line is longer than the memory allows.
-    mutating func next() async throws -> [UInt8]? {
-        while true {
-            if let end = buffer[max(position, searched)...].firstIndex(of: .newline) {
-                defer { position = end + 1 }
-                lastHadNewline = true
-                return Array(buffer[position..<end])
+        private func show(_ line: Line, _ name: String, _ mark: String, _ ranges: [Range<Int>])
+            async throws
+        {
+            let mark = painted(mark, "36")
+            func head(at offset: Int) -> [UInt8] {
+                var head = showsNames ? painted(name, "35") + (options.has("Z") ? "\0" : mark) : ""
+                if options.has("n") { head += painted(String(line.number), "32") + mark }
+                if options.has("b") { head += painted(String(line.offset + offset), "32") + mark }
+                return head.bytes
             }
-            if isAtEnd {
-                guard position < buffer.count else { return nil }
-                defer { position = buffer.count }
-                lastHadNewline = false
-                return Array(buffer[position...])
+            func match(_ range: Range<Int>) -> [UInt8] {
+                isColored
+                    ? painted(text(line.bytes[range]), "01;31").bytes : Array(line.bytes[range])
             }
-            buffer.removeFirst(position)
-            (position, searched) = (0, buffer.count)
-            guard buffer.count <= ShellLimits.inputBytes else {
-                throw AppletFailure("out of memory", status: 2)
+            guard !showsOnlyMatch else {
+                return try await call.write(
+                    ranges.flatMap { head(at: $0.lowerBound) + match($0) + [options.lineEnd] })
             }
-            if let more = try await source.read(upTo: 65_536) {
-                buffer += more
-            } else {
-                isAtEnd = true
+            var (shown, end) = (head(at: 0), 0)
+            for range in ranges {
+                shown +=
+                    line.bytes[exchange(&end, with: range.upperBound)..<range.lowerBound]
+                    + match(range)
             }
+            try await call.write(shown + line.bytes[end...] + [options.lineEnd])
         }
     }
-}
-
-extension Options {
-    /// Takes the first operand away.
-    mutating func takeOperand() -> String? { operands.isEmpty ? nil : removeFirstOperand() }
 }

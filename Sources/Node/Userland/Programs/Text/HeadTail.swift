@@ -3,86 +3,71 @@ import Simulation
 /// `head`: the first lines or bytes.
 struct HeadProgram: Applet {
     static let usage = "[-n N] [-c N] [FILE]..."
+    static let table = "n,lines= c,bytes= q,quiet,silent v,verbose z,zero-terminated"
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(HeadProgram.modern(call.arguments), "n:c:qv")
-        let count = try HeadProgram.count(options["c"] ?? options["n"] ?? "10")
-        let showsNames = (options.operands.count > 1 || options.has("v")) && !options.has("q")
-        var isFirst = true
-        var status: Int32 = 0
-        for name in options.operands.isEmpty ? ["-"] : options.operands {
-            do {
-                let source = try call.open(name)
-                if showsNames {
-                    try await call.print((isFirst ? "" : "\n") + "==> \(name) <==")
+        let options = try Options(call, Self.table, digits: "n")
+        let unit = options.last(of: "n", "c") ?? "n"
+        let count = try Self.count(options[unit] ?? "10")
+        var titles = Titles(options)
+        return try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) { name in
+            let source = try call.open(name)
+            try await call.write(titles.title(name))
+            guard count >= 0 else {
+                let all = try await call.all(of: source)
+                return try await call.write(
+                    all.dropLast(
+                        TailProgram.last(-count, of: all, end: unit == "c" ? nil : options.lineEnd)
+                            .count))
+            }
+            var left = count
+            // What follows in a file is left for the next program: `(head -1; cat) < FILE`.
+            while left > 0,
+                let bytes = try await source.read(
+                    upTo: unit == "c" || name == "-" && source is FixedSource ? left : 4096)
+            {
+                var end = 0
+                while end < bytes.count, left > 0 {
+                    if unit == "c" || bytes[end] == options.lineEnd { left -= 1 }
+                    end += 1
                 }
-                isFirst = false
-                try await copy(call, source, count: count, isBytes: options.has("c"))
-            } catch let failure as AppletFailure {
-                try await call.warn(failure.message)
-                status = 1
+                try await call.write(bytes[..<end])
+                if !(source is FixedSource) { try await call.flush() }
             }
         }
-        return status
     }
 
-    /// `-5` as `-n 5`.
-    static func modern(_ arguments: [String]) -> [String] {
-        var result: [String] = []
-        for word in arguments {
-            let isCount =
-                word.utf8.count > 1 && word.hasPrefix("-")
-                && word.utf8.dropFirst().allSatisfy(\.isDigit)
-            // After -n it is that option's value: all but the last lines.
-            let isValue = result.last == "-n" || result.last == "-c"
-            if isCount, !isValue {
-                result += ["-n", String(word.dropFirst())]
-            } else {
-                result.append(word)
-            }
-        }
-        return result
-    }
-
+    /// A number with a unit such as `K`, `MiB` or `MB`.
     static func count(_ word: String) throws -> Int {
-        var digits = word
-        var scale = 1
-        if let suffix = ["k": 1024, "K": 1024, "m": 1 << 20, "M": 1 << 20, "G": 1 << 30, "b": 512][
-            word.suffix(1)]
-        {
-            scale = suffix
-            digits.removeLast()
-        }
-        guard let number = Int(digits), number.magnitude < 1 << 40,
-            number.magnitude < Int.max / scale
-        else {
+        let digits = word.prefix { $0.isNumber || "+-".contains($0) }
+        let unit = word.dropFirst(digits.count)
+        let power = unit.first.flatMap { Array("KMGT").firstIndex(of: Character($0.uppercased())) }
+        let base = ["": 1024, "iB": 1024, "B": 1000][unit.dropFirst()]
+        let scale =
+            ["": 1, "b": 512, "c": 1][unit]
+            ?? power.flatMap { power in
+                base.map { repeatElement($0, count: power + 1).reduce(1, *) }
+            }
+        guard let number = Int(digits), let scale, number.magnitude < (1 << 62) / scale else {
             throw AppletFailure("invalid number '\(word)'")
         }
         return number * scale
     }
 
-    private func copy(
-        _ call: Call, _ source: any ByteSource, count: Int, isBytes: Bool
-    ) async throws {
-        if count < 0 {
-            let all = try await call.all(of: source)
-            if isBytes { return try await call.write(all.dropLast(-count)) }
-            for line in all.lines.dropLast(-count) { try await call.write(line + [.newline]) }
-            return
+    /// `==> NAME <==` before each of several files.
+    struct Titles {
+        private let isWanted: Bool
+        private var last: String?
+
+        init(_ options: Options) {
+            isWanted = options.last(of: "q", "v").map { $0 == "v" } ?? (options.operands.count > 1)
         }
-        var left = count
-        while left > 0, let bytes = try await source.read(upTo: isBytes ? left : 4096) {
-            if isBytes {
-                left -= bytes.count
-                try await call.write(bytes)
-                continue
-            }
-            var end = 0
-            while end < bytes.count, left > 0 {
-                if bytes[end] == .newline { left -= 1 }
-                end += 1
-            }
-            try await call.write(bytes[..<end])
+
+        mutating func title(_ name: String) -> [UInt8] {
+            defer { last = name }
+            return isWanted && last != name
+                ? "\(last == nil ? "" : "\n")==> \(name == "-" ? "standard input" : name) <==\n"
+                    .bytes : []
         }
     }
 }
@@ -92,76 +77,72 @@ struct TailProgram: Applet {
     static let usage = "[-n N] [-c N] [-f] [FILE]..."
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(HeadProgram.modern(call.arguments), "n:c:fFqvs:")
-        let word = options["c"] ?? options["n"] ?? "10"
-        let fromStart = word.hasPrefix("+")
-        let count = try HeadProgram.count(fromStart ? String(word.dropFirst()) : word).magnitude
-        let showsNames = (options.operands.count > 1 || options.has("v")) && !options.has("q")
-        var sizes: [String: Int] = [:]
-        var isFirst = true
-        let status = try await call.forEachFile(options.operands) { name, content in
-            if showsNames {
-                try await call.print((isFirst ? "" : "\n") + "==> \(name) <==")
-            }
-            isFirst = false
-            sizes[name] = content.count
-            try await call.write(
-                Self.part(content, Int(count), fromStart: fromStart, isBytes: options.has("c")))
+        var options = try Options(
+            call, HeadProgram.table + " f follow=? F retry s,sleep-interval=", digits: "n")
+        if options.has("F"), options.operands.isEmpty {
+            throw AppletFailure("cannot follow '-' by name")
         }
-        let follows = options.has("f") || options.has("F")
-        if sizes.isEmpty, !options.has("F") { throw AppletFailure("no files") }
-        if follows {
-            // Only -F looks for a file that is not there yet.
-            let names = options.operands.filter {
-                $0 != "-" && (sizes[$0] != nil || options.has("F"))
+        if options.has("retry"), options.last(of: "f", "F", "follow") == nil {
+            try await call.warn("warning: --retry ignored; --retry is useful only when following")
+        }
+        let unit = options.last(of: "n", "c") ?? "n"
+        let word =
+            options[unit]
+            ?? (options.operands.first?.hasPrefix("+") == true ? options.takeOperand() : nil)
+            ?? "10"
+        let (count, end) = (abs(try HeadProgram.count(word)), unit == "c" ? nil : options.lineEnd)
+        var (sizes, titles) = ([String: Int](), HeadProgram.Titles(options))
+        let status = try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) {
+            name in
+            guard word.hasPrefix("+") else {
+                let content = try await call.content(name)
+                sizes[name] = content.count
+                return try await call.write(
+                    titles.title(name) + Self.last(count, of: content, end: end))
             }
-            try await follow(call, names, sizes)
+            var (source, skipped) = (try call.open(name), 1)
+            try await call.write(titles.title(name))
+            sizes[name] = 0
+            while let bytes = try await source.read(upTo: 65_536) {
+                sizes[name, default: 0] += bytes.count
+                try await call.write(
+                    bytes.drop { byte in
+                        defer { if skipped < count, end ?? byte == byte { skipped += 1 } }
+                        return skipped < count
+                    })
+                try await call.flush()
+            }
+        }
+        let waits = options.last(of: "F", "retry") != nil
+        if sizes.isEmpty, !waits, !call.isGNU { throw AppletFailure("no files") }
+        guard options.last(of: "f", "F", "follow") != nil else { return status }
+        guard let pause = SleepProgram.seconds(options["s"] ?? "1"), pause < 1e9 else {
+            throw AppletFailure("invalid number '\(options["s"] ?? "")'")
+        }
+        // Only -F looks for a file that is not there yet.
+        let names = options.operands.filter { $0 != "-" && (sizes[$0] != nil || waits) }
+        while !names.isEmpty {
+            try await call.sleep(.seconds(max(pause, 0.1)))
+            for name in names {
+                guard let content = try? call.process.readFile(name) else { continue }
+                let before = sizes.updateValue(content.count, forKey: name) ?? 0
+                if content.count != before {
+                    try await call.write(
+                        titles.title(name) + content.dropFirst(content.count < before ? 0 : before))
+                }
+            }
         }
         return status
     }
 
-    private static func part(
-        _ content: [UInt8], _ count: Int, fromStart: Bool, isBytes: Bool
-    ) -> ArraySlice<UInt8> {
-        if isBytes {
-            return fromStart ? content.dropFirst(max(0, count - 1)) : content.suffix(count)
-        }
-        if fromStart {
-            var left = max(0, count - 1)
-            var index = 0
-            while index < content.count, left > 0 {
-                if content[index] == .newline { left -= 1 }
-                index += 1
-            }
-            return content[index...]
-        }
-        if count == 0 { return [] }
+    /// The last `count` lines; bytes if they have no `end`.
+    static func last(_ count: Int, of content: [UInt8], end: UInt8?) -> ArraySlice<UInt8> {
+        guard let end, count > 0 else { return content.suffix(count) }
         var left = count
-        var index = content.count
-        if content.last == .newline { index -= 1 }
-        while index > 0 {
-            if content[index - 1] == .newline {
-                left -= 1
-                if left == 0 { break }
-            }
-            index -= 1
+        let cut = content.dropLast().lastIndex {
+            if $0 == end { left -= 1 }
+            return left == 0
         }
-        return content[index...]
-    }
-
-    /// Looks every second, as BusyBox does.
-    private func follow(_ call: Call, _ names: [String], _ sizes: [String: Int]) async throws {
-        var sizes = sizes
-        while !names.isEmpty {
-            try await call.sleep(.seconds(1))
-            for name in names {
-                guard let content = try? call.process.readFile(name) else { continue }
-                let before = sizes[name] ?? 0
-                sizes[name] = content.count
-                if content.count < before { sizes[name] = 0 }
-                if content.count > before { try await call.write(content[before...]) }
-            }
-            try await call.flush()
-        }
+        return content.dropFirst(cut.map { $0 + 1 } ?? 0)
     }
 }

@@ -2,38 +2,44 @@ import API
 import Encoding
 import Machine
 
-/// `diff`, `column` and `envsubst`, which courses use on manifests and on kubectl's tables.
-///
-/// Differs: `diff` always prints the unified format, as BusyBox's does.
+/// `column` and `envsubst`, which courses use on kubectl's tables and on manifests.
 enum LayoutPrograms {
-    static let diff = SmallProgram("[-uq] FILE1 FILE2") { call in
-        let options = try Options(call.arguments, "uq")
-        let names = options.operands
-        guard names.count == 2 else { throw AppletFailure("", status: 2, showsUsage: true) }
-        let (old, new) = try await (call.content(names[0]), call.content(names[1]))
-        if old == new { return 0 }
-        try await call.write(
-            (options.has("q")
-                ? "Files \(names[0]) and \(names[1]) differ\n"
-                : "--- \(names[0])\n+++ \(names[1])\n"
-                    + UnifiedDiff(from: text(old), to: text(new)).text).utf8)
-        return 1
-    }
-
-    static let column = SmallProgram("-t [-s SEPARATORS] [FILE]") { call in
-        let options = try Options(call.arguments, "ts:")
+    static let column = SmallProgram("-t [-s SEPARATORS] [-o TEXT] [-N NAMES] [FILE]...") { call in
+        let options = try Options(call, "t,table s,separator= o,output-separator= N,table-columns=")
         guard options.has("t") else { throw AppletFailure.unsupported("column without -t") }
-        let lines = SavedText.lines(try await call.text(of: options.operands.first ?? "-"))
-        try await call.printTable(
-            lines.map {
-                $0.split(whereSeparator: (options["s"] ?? " \t").contains).joined(separator: "\t")
-            }, padding: 2)
-        return 0
+        var rows = options["N"].map { [$0.parts(between: ",")] } ?? []
+        let status = try await call.forEachFile(options.operands) { _, content in
+            rows += SavedText.lines(text(content)).filter { !$0.trimmed.isEmpty }.map {
+                $0.split(
+                    omittingEmptySubsequences: !options.has("s"),
+                    whereSeparator: (options["s"] ?? " \t").contains
+                ).map(String.init)
+            }
+        }
+        func width(_ cell: String) -> Int { cell.reduce(0) { $0 + $1.columns } }
+        var widths: [Int] = []
+        for row in rows {
+            for (index, cell) in row.enumerated() {
+                if index < widths.count {
+                    widths[index] = max(widths[index], width(cell))
+                } else {
+                    widths.append(width(cell))
+                }
+            }
+        }
+        for row in rows {
+            let cells = widths.indices.map { $0 < row.count ? row[$0] : "" }
+            let padded = zip(cells, widths.dropLast()).map {
+                $0 + String(repeating: " ", count: $1 - width($0))
+            }
+            try await call.print((padded + cells.suffix(1)).joined(separator: options["o"] ?? "  "))
+        }
+        return status
     }
 
     static let envsubst = SmallProgram("['$NAME...']") { call in
         let pattern = try LinearPattern(#"\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})"#)
-        let chosen = call.arguments.first.map {
+        let chosen = try Options(call, "").operands.first.map {
             pattern.allMatches(in: $0).map { $0.expand("$1$2") }
         }
         let result = pattern.replacing(in: try await call.text(of: "-")) { match in

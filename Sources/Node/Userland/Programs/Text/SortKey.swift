@@ -1,159 +1,129 @@
 /// One `-k` of `sort`, or the flags that hold for the whole line: what is compared, and how.
 struct SortKey {
-    var isNumeric = false
-    var isHuman = false
-    var isVersion = false
-    var isReversed = false
-    var ignoresCase = false
-    var ignoresBlanks = false
-    var startField = 1
-    var startCharacter = 1
-    var endField: Int?
-    var endCharacter: Int?
-
-    mutating func set(_ letter: Character) {
-        switch letter {
-        case "n", "g": isNumeric = true
-        case "h": isHuman = true
-        case "V": isVersion = true
-        case "r": isReversed = true
-        case "f": ignoresCase = true
-        case "b": ignoresBlanks = true
-        default: break
-        }
+    /// What a key makes of a line; each line's is computed once.
+    struct Value {
+        var numbers: (Double, Double) = (0, 0)
+        var bytes: [UInt8] = []
     }
 
-    var hasFlags: Bool {
-        isNumeric || isHuman || isVersion || isReversed || ignoresCase || ignoresBlanks
-    }
+    static let letters = "bdfghMnrV"
+
+    private var flags: Set<Character>
+    private var start = (field: 1, character: 1)
+    private var end: (field: Int, character: Int)?
+
+    var isReversed: Bool { flags.contains("r") }
 
     /// The whole line.
-    init() {}
+    init(flags: Set<Character>) { self.flags = flags }
 
     /// Reads `2`, `2,3n`, `1.3,1.5r`; without flags of its own it takes those of `global`.
     init(_ word: String, global: SortKey) throws(AppletFailure) {
-        let parts = word.split(separator: ",", maxSplits: 1).map(String.init)
-        if parts.isEmpty { throw AppletFailure("bad field specification '\(word)'") }
-        for (index, part) in parts.enumerated() {
-            let digits = part.prefix { $0.isNumber || $0 == "." }
-            for letter in part.dropFirst(digits.count) { set(letter) }
-            let numbers = digits.split(separator: ".").map { Int($0) ?? 0 }
-            guard let field = numbers.first, field > 0 else {
-                throw AppletFailure("bad field specification '\(word)'")
-            }
-            if index == 0 {
-                startField = field
-                startCharacter = numbers.count > 1 ? max(1, numbers[1]) : 1
-            } else {
-                endField = field
-                endCharacter = numbers.count > 1 && numbers[1] > 0 ? numbers[1] : nil
-            }
+        flags = Set(word.filter(\.isLetter))
+        let places = word.filter { !$0.isLetter }.split(separator: ",").map {
+            $0.split(separator: ".").map { Int(Int32($0) ?? -1) } + [0]
         }
-        if !hasFlags {
-            (isNumeric, isHuman, isVersion) = (global.isNumeric, global.isHuman, global.isVersion)
-            (isReversed, ignoresCase) = (global.isReversed, global.ignoresCase)
-            ignoresBlanks = global.ignoresBlanks
+        guard (1...2).contains(places.count), places.allSatisfy({ $0[0] > 0 && $0[1] >= 0 }) else {
+            throw AppletFailure("bad field specification '\(word)'", status: 2)
         }
+        if let other = flags.subtracting(Self.letters).min() {
+            throw .unsupported("the flag \(other) of a key")
+        }
+        (start, end) = (
+            (places[0][0], max(1, places[0][1])), places.dropFirst().first.map { ($0[0], $0[1]) }
+        )
+        if flags.isEmpty { flags = global.flags }
+    }
+
+    func value(of line: ArraySlice<UInt8>, separator: UInt8?) -> Value {
+        let part = part(line, separator)
+        let word = part.drop(while: \.isBlank)
+        if flags.contains("M") {
+            let months = "JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC".split(separator: " ")
+            return Value(
+                numbers: (
+                    Double(months.firstIndex(of: text(word.prefix(3).map(\.uppered))[...]) ?? -1), 0
+                ))
+        }
+        if flags.contains("g") {
+            return Value(
+                numbers: (
+                    text(word).prefixMatch(of: /[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?/).flatMap {
+                        Double($0.0)
+                    } ?? -.infinity, 0
+                ))
+        }
+        guard flags.contains("n") || flags.contains("h") else {
+            let kept =
+                flags.contains("d") ? part.filter { $0.isAlphanumeric || $0.isBlank } : Array(part)
+            return Value(bytes: flags.contains("f") ? kept.map(\.uppered) : kept)
+        }
+        var points = 0
+        let sign = word.prefix(word.first == UInt8(ascii: "-") ? 1 : 0)
+        let digits = word.dropFirst(sign.count).prefix {
+            if $0 == UInt8(ascii: ".") { points += 1 }
+            return $0.isDigit || $0 == UInt8(ascii: ".") && points < 2
+        }
+        let number = Double(text(sign + digits)) ?? 0
+        // -h looks at the unit first: 1G comes after 2000M.
+        let unit =
+            flags.contains("h") && number != 0
+            ? word[digits.endIndex...].first.flatMap {
+                "KMGTPE".bytes.firstIndex(of: $0 == 107 ? 75 : $0)
+            } : nil
+        return Value(numbers: (unit.map { Double($0 + 1) * (number < 0 ? -1 : 1) } ?? 0, number))
     }
 
     /// Below 0 if `left` comes first, above 0 if `right` does.
-    func order(_ left: [UInt8], _ right: [UInt8], _ separator: UInt8?) -> Int {
-        let result = compare(part(left, separator), part(right, separator))
+    func order(_ left: Value, _ right: Value) -> Int {
+        var result = left.numbers < right.numbers ? -1 : left.numbers > right.numbers ? 1 : 0
+        if result == 0, left.bytes != right.bytes {
+            result =
+                flags.contains("V")
+                ? Self.versionOrder(left.bytes[...], right.bytes[...])
+                : left.bytes.lexicographicallyPrecedes(right.bytes) ? -1 : 1
+        }
         return isReversed ? -result : result
     }
 
-    /// The part of a line that this key looks at.
-    private func part(_ line: [UInt8], _ separator: UInt8?) -> ArraySlice<UInt8> {
-        var start = 0
-        var end = line.count
-        if startField > 1 || endField != nil || startCharacter > 1 {
-            let bounds = fields(line, separator)
-            guard startField <= bounds.count else { return [] }
-            start = min(bounds[startField - 1].lowerBound + startCharacter - 1, line.count)
-            if let field = endField, field <= bounds.count {
-                let range = bounds[field - 1]
-                end =
-                    endCharacter.map { min(range.lowerBound + $0, line.count) }
-                    ?? range.upperBound
+    /// The part of a line that this key looks at. Without a separator a field begins with the blanks before it.
+    private func part(_ line: ArraySlice<UInt8>, _ separator: UInt8?) -> ArraySlice<UInt8> {
+        func skipField(_ rest: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+            separator == nil
+                ? rest.drop(while: \.isBlank).drop { !$0.isBlank } : rest.drop { $0 != separator }
+        }
+        func from(field: Int) -> ArraySlice<UInt8> {
+            var rest = line
+            for _ in 0..<min(field - 1, line.count) {
+                rest = skipField(rest).dropFirst(separator == nil ? 0 : 1)
             }
+            return flags.contains("b") ? rest.drop(while: \.isBlank) : rest
         }
-        guard start < end else { return [] }
-        var slice = line[start..<end]
-        if ignoresBlanks { slice = slice.drop { $0.isBlank } }
-        return slice
+        let first = from(field: start.field).dropFirst(start.character - 1).startIndex
+        let last =
+            end.map {
+                $0.character == 0
+                    ? skipField(from(field: $0.field)).startIndex
+                    : from(field: $0.field).dropFirst($0.character).startIndex
+            } ?? line.endIndex
+        return line[first..<max(first, last)]
     }
 
-    private func fields(_ line: [UInt8], _ separator: UInt8?) -> [Range<Int>] {
-        var ranges: [Range<Int>] = []
-        var start = 0
-        if let separator {
-            for (index, byte) in line.enumerated() where byte == separator {
-                ranges.append(start..<index)
-                start = index + 1
-            }
-            return ranges + [start..<line.count]
+    /// `1.9` before `1.10`: runs of digits are compared as numbers; letters come before other signs, and `~` first.
+    static func versionOrder(_ left: ArraySlice<UInt8>, _ right: ArraySlice<UInt8>) -> Int {
+        func ranks(_ bytes: ArraySlice<UInt8>) -> [Int] {
+            var (rest, ranks) = (bytes, [Int]())
+            repeat {
+                let signs = rest.prefix { !$0.isDigit }
+                let digits = rest[signs.endIndex...].prefix(while: \.isDigit)
+                ranks +=
+                    signs.map { $0 == UInt8(ascii: "~") ? -1 : Int($0) + ($0.isLetter ? 0 : 256) }
+                    + [0, digits.isEmpty ? 0 : Int(text(digits)) ?? .max]
+                rest = rest[digits.endIndex...]
+            } while !rest.isEmpty
+            return ranks + [0]
         }
-        // Without a separator a field begins with the blanks before it.
-        var index = 0
-        while index < line.count {
-            start = index
-            while index < line.count, line[index].isBlank { index += 1 }
-            while index < line.count, !line[index].isBlank { index += 1 }
-            ranges.append(start..<index)
-        }
-        return ranges.isEmpty ? [0..<0] : ranges
-    }
-
-    private func compare(_ left: ArraySlice<UInt8>, _ right: ArraySlice<UInt8>) -> Int {
-        if isNumeric || isHuman {
-            let (a, b) = (number(left), number(right))
-            return a < b ? -1 : a > b ? 1 : 0
-        }
-        if isVersion { return Self.versionOrder(left, right) }
-        let (a, b) =
-            ignoresCase ? (left.map(\.uppered)[...], right.map(\.uppered)[...]) : (left, right)
-        if a.lexicographicallyPrecedes(b) { return -1 }
-        return b.lexicographicallyPrecedes(a) ? 1 : 0
-    }
-
-    private func number(_ slice: ArraySlice<UInt8>) -> Double {
-        let trimmed = slice.drop { $0.isBlank }
-        let digits = trimmed.prefix {
-            $0.isDigit || $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: ".")
-        }
-        var value = Double(text(digits)) ?? 0
-        if isHuman, let unit = trimmed.dropFirst(digits.count).first {
-            let units = "KMGTP".utf8
-            if let power = Array(units).firstIndex(of: unit.uppered) {
-                for _ in 0...power { value *= 1024 }
-            }
-        }
-        return value
-    }
-
-    /// `1.9` before `1.10`: runs of digits are compared as numbers.
-    private static func versionOrder(
-        _ left: ArraySlice<UInt8>, _ right: ArraySlice<UInt8>
-    ) -> Int {
-        var (a, b) = (left, right)
-        while let first = a.first, let second = b.first {
-            if first.isDigit, second.isDigit {
-                let (x, y) = (digits(&a), digits(&b))
-                if x.count != y.count { return x.count < y.count ? -1 : 1 }
-                if x != y { return x.lexicographicallyPrecedes(y) ? -1 : 1 }
-                continue
-            }
-            if first != second { return first < second ? -1 : 1 }
-            a.removeFirst()
-            b.removeFirst()
-        }
-        return a.isEmpty ? (b.isEmpty ? 0 : -1) : 1
-    }
-
-    /// Takes a run of digits away; without zeros in front.
-    private static func digits(_ slice: inout ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-        let run = slice.prefix { $0.isDigit }
-        slice = slice.dropFirst(run.count)
-        return run.drop { $0 == UInt8(ascii: "0") }
+        let (first, second) = (ranks(left), ranks(right))
+        return first == second ? 0 : first.lexicographicallyPrecedes(second) ? -1 : 1
     }
 }

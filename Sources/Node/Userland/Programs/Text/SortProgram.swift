@@ -1,90 +1,69 @@
 import Machine
 import Simulation
 
-/// `sort`: lines in order, stable unless told otherwise.
+/// `sort`: lines in order.
+///
+/// Differs: `sort`, `ls` and the shell's patterns order names by their bytes, as with `LC_ALL=C`.
 struct SortProgram: Applet {
-    static let usage = "[-nrughfbsz] [-t CHAR] [-k START[,END]] [-o FILE] [FILE]..."
+    static let usage = "[-bcdfghMnrsuVz] [-t CHAR] [-k START[,END]] [-o FILE] [FILE]..."
+    private static let table = """
+        b,ignore-leading-blanks d,dictionary-order f,ignore-case g,general-numeric-sort h,human-numeric-sort M,month-sort n,numeric-sort r,reverse
+        V,version-sort c,check C k,key= o,output= s,stable t,field-separator= u,unique z,zero-terminated
+        """
+
+    private typealias Row = (line: ArraySlice<UInt8>, values: [SortKey.Value])
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(
-            call.arguments, "nrughfbszcMdVk:t:o:",
-            long: [
-                "numeric-sort": "n", "reverse": "r", "unique": "u", "key": "k",
-                "field-separator": "t",
-            ])
-        var lines: [[UInt8]] = []
+        let options = try Options(call, Self.table)
+        let global = SortKey(flags: Set(SortKey.letters.filter { options.has(String($0)) }))
+        let keys =
+            options.has("k")
+            ? try options.all("k").map { try SortKey($0, global: global) } : [global]
+        guard options["t"]?.utf8.count ?? 1 == 1 else {
+            throw AppletFailure("multi-character tab '\(options["t"] ?? "")'", status: 2)
+        }
+        let (separator, isUnique, isStable) = (
+            options["t"]?.utf8.first, options.has("u"), options.has("u") || options.has("s")
+        )
+        var rows: [Row] = []
         let status = try await call.forEachFile(options.operands) { _, content in
-            lines += content.lines.map { Array($0) }
-        }
-        let order = try Order(options)
-        if options.has("c") { return try await check(call, lines, order) }
-        var sorted = order.sorted(lines)
-        if options.has("u") {
-            var unique: [[UInt8]] = []
-            for line in sorted where unique.last.map({ order.compare($0, line) != 0 }) ?? true {
-                unique.append(line)
+            rows += content.lines(endingIn: options.lineEnd).map { line in
+                (line, keys.map { $0.value(of: line, separator: separator) })
             }
-            sorted = unique
         }
-        let output = sorted.flatMap { $0 + [.newline] }
+        guard status == 0 else { return 2 }
+        func order(_ left: Row, _ right: Row) -> Int {
+            for index in keys.indices {
+                if case let result = keys[index].order(left.values[index], right.values[index]),
+                    result != 0
+                {
+                    return result
+                }
+            }
+            return isStable || left.line == right.line
+                ? 0 : left.line.lexicographicallyPrecedes(right.line) != global.isReversed ? -1 : 1
+        }
+        if let check = options.last(of: "c", "C") {
+            guard
+                let index = rows.indices.dropFirst().first(where: {
+                    order(rows[$0 - 1], rows[$0]) > (isUnique ? -1 : 0)
+                })
+            else { return 0 }
+            let complaint = call.says(
+                gnu:
+                    "sort: \(options.operands.first ?? "-"):\(index + 1): disorder: \(text(rows[index].line))",
+                busyBox: "Check line \(index)")
+            return check == "c" ? try await call.fail(complaint) : 1
+        }
+        rows.sort { order($0, $1) < 0 }
+        let output = rows.indices.filter {
+            !isUnique || $0 == 0 || order(rows[$0 - 1], rows[$0]) != 0
+        }.flatMap { rows[$0].line + [options.lineEnd] }
         if let name = options["o"] {
-            try call.attempt(name) { () throws(FileError) in
-                try call.process.checkWrite(name)
-                try call.files.write(call.process.resolve(name), output)
-            }
+            try call.replace(name, with: output)
         } else {
             try await call.write(output)
         }
-        return status
-    }
-
-    /// Says at which line the order breaks, counted from 0 as BusyBox does.
-    private func check(_ call: Call, _ lines: [[UInt8]], _ order: Order) async throws -> Int32 {
-        for index in lines.indices.dropFirst() {
-            let result = order.compare(lines[index - 1], lines[index])
-            if result > 0 || order.isUnique && result == 0 {
-                try await call.process.error.write("Check line \(index)\n")
-                return 1
-            }
-        }
         return 0
-    }
-
-    /// The order that the options ask for.
-    private struct Order {
-        let keys: [SortKey]
-        let separator: UInt8?
-        let isUnique: Bool
-        private let isStable: Bool
-        private let isReversed: Bool
-
-        init(_ options: Options) throws {
-            var global = SortKey()
-            for letter in options.order { global.set(letter) }
-            let given = try options.all("k").map { try SortKey($0, global: global) }
-            keys = given.isEmpty ? [global] : given
-            separator = options["t"]?.utf8.first
-            isUnique = options.has("u")
-            isStable = options.has("s") || isUnique
-            isReversed = global.isReversed
-        }
-
-        func compare(_ left: [UInt8], _ right: [UInt8]) -> Int {
-            for key in keys {
-                let result = key.order(left, right, separator)
-                if result != 0 { return result }
-            }
-            return 0
-        }
-
-        func sorted(_ lines: [[UInt8]]) -> [[UInt8]] {
-            lines.enumerated().sorted { left, right in
-                let result = compare(left.element, right.element)
-                if result != 0 { return result < 0 }
-                if isStable || left.element == right.element { return left.offset < right.offset }
-                let isLess = left.element.lexicographicallyPrecedes(right.element)
-                return isReversed ? !isLess : isLess
-            }.map(\.element)
-        }
     }
 }

@@ -1,60 +1,156 @@
+import Editors
 import Encoding
 package import Machine
+package import Simulation
 
-/// `vi` without a screen: takes its key strokes from standard input, and commands from `-c` and `+`.
+/// A file that an editor is to open on the learner's screen.
+package struct EditRequest: Sendable {
+    /// As typed: `vi`, `vim`, `nano` or `edit`.
+    package let program: String
+    /// The file as typed, and its full path.
+    package let name: String
+    package let path: String
+    /// Nil for a new file.
+    package let contents: [UInt8]?
+    /// What `+5` and `-c` ask for.
+    package let commands: [String]
+    /// The lines of the machine's `~/.vimrc`; only for Kubarium's own vi.
+    package let startup: [String]
+    package let isReadOnly: Bool
+    /// The editor's process, through which it reads other files.
+    package let process: Process
+    /// Set by the terminal.
+    package var isOnMaster = false
+    /// The editor calls it for each file that it saves, its own or another. Set by the terminal.
+    package var save: @Sendable (_ path: String, _ contents: [UInt8]) -> Void = { _, _ in }
+
+    /// The contents of a file on the editor's machine.
+    package func read(_ name: String) -> [UInt8]? { try? process.readFile(name) }
+
+    /// Whether the editor's user can write a file at `path`.
+    package func canWrite(_ path: String) -> Bool {
+        let (files, folder) = (process.files, Path.parent(path))
+        return files.isDirectory(folder) && !files.isDirectory(path)
+            && (try? process.checkWrite(path)) != nil
+            && (try? files.isReadOnly(files.exists(path) ? path : folder)) == false
+    }
+}
+
+/// What an editor has saved.
+package struct EditResult: Sendable {
+    package var contents: [UInt8]
+    /// From `:w OTHER`.
+    package var otherFiles: [(path: String, contents: [UInt8])]
+
+    package init(contents: [UInt8], otherFiles: [(path: String, contents: [UInt8])]) {
+        (self.contents, self.otherFiles) = (contents, otherFiles)
+    }
+}
+
+/// A terminal behind which somebody can edit a file.
+package protocol EditingTerminal: Terminal {
+    /// What was saved; nil if there is no screen. `isShown` says that the terminal will show it.
+    func edit(_ request: EditRequest, isShown: Bool) -> EditResult?
+}
+
+/// `vi` and `nano`: hand a file to the terminal's editor. Without a terminal, `vi` takes its keys from standard input.
+///
+/// When somebody has typed the name at a login shell, the saved text is printed, as the labs show it.
+/// Differs: in a transcript the lines after `vi FILE` are the file; at the prompt the learner's own `$EDITOR` comes first.
 package struct ViProgram: Applet {
-    package static let usage = "[-es] [-c COMMAND]... FILE < KEYS"
+    package static let usage = "[-R] [-es] [+LINE] [-c COMMAND]... FILE"
 
     /// The program.
     package init() {}
 
-    /// Whether `process` has keys or commands to work with.
-    package static func isScripted(_ process: Process) -> Bool {
-        process.streams.terminal == nil || process.arguments.contains("-c")
-    }
-
     package func main(_ call: Call) async throws -> Int32 {
-        guard Self.isScripted(call.process) else {
+        let words = call.arguments.flatMap {
+            $0.hasPrefix("+") ? ["-c", $0 == "+" ? "$" : String($0.dropFirst())] : [$0]
+        }
+        // vi keeps no swap file (-n), and nano wraps no lines (-w).
+        let options = try Options(words, table: call.name.hasPrefix("vi") ? "e E s n R c=" : "w c=")
+        guard options.operands.count == 1 else {
             throw AppletFailure(
-                "vi needs a full-screen terminal; write files with cat > FILE or echo")
+                "name one file; \(options.operands.isEmpty ? "a text without a name" : "a second file") is not supported by Kubarium"
+            )
         }
-        let options = try Options(
-            call.arguments.flatMap { $0.hasPrefix("+") ? ["-c", String($0.dropFirst())] : [$0] },
-            "eEsnc:")
-        guard options.operands.count == 1 else { throw AppletFailure("name one file") }
-        let path = options.operands[0]
-        var keys = call.process.streams.terminal == nil ? try await call.text(of: "-") : ""
-        if options.has("e") || options.has("E") {
-            keys = SavedText.lines(keys).map { ":\($0)\n" }.joined()
+        let (name, process) = (options.operands[0], call.process)
+        let path = process.resolve(name)
+        let contents =
+            call.files.exists(path)
+            ? try call.attempt(name) { () throws(FileError) in try process.readFile(path) } : nil
+        let startup =
+            TypedWork.apart {
+                call.files.text(
+                    (process.environment["HOME"] ?? process.machine.user.home) + "/.vimrc")
+            }.map { SavedText.lines($0).map(String.init) } ?? []
+        let isScripted =
+            call.name.hasPrefix("vi")
+            && (process.streams.terminal == nil
+                || options.all("c").contains { $0.contains(/(^|\|) *(w?q|x)a?!? *$/) })
+        guard !isScripted else { return try await script(name, contents, startup, call, options) }
+
+        let request = EditRequest(
+            program: call.name, name: name, path: path, contents: contents,
+            commands: options.all("c"), startup: startup, isReadOnly: options.has("R"),
+            process: process)
+        // A login shell's name begins with a dash.
+        let wasTyped =
+            process.machine.processes[process.parent]?.process.arguments.first?.hasPrefix("-")
+            ?? false
+        guard
+            let result = (process.streams.terminal as? any EditingTerminal)?.edit(
+                request, isShown: wasTyped)
+        else {
+            let advice =
+                wasTyped || process.machine.isContainer
+                ? "write the file with: cat > \(name) <<'EOF'"
+                : "name an editor that needs none, as in EDITOR='sed -i s/old/new/'"
+            throw AppletFailure("there is no screen to edit on; \(advice)")
         }
-        var editor = ViEditor(
-            call.files.exists(call.process.resolve(path)) ? try await call.text(of: path) : "",
-            keys: options.all("c").map { ":\($0)\n" }.joined() + keys)
-        while let command = try editor.runToCommand() {
-            if ["w", "wq", "x"].contains(command.filter { $0 != "!" }) {
-                try call.save(editor.text.bytes, as: path)
-            }
-            if ["q", "wq", "x"].contains(command.filter { $0 != "!" }) { return 0 }
-            if let line = command == "$" ? .max : Int(command) {
-                editor.go(toLine: line)
-            } else if !["", "w", "w!"].contains(command), !command.hasPrefix("set ") {
-                let result = try await call.process.capture(
-                    ["sed", "-e", Self.script(command, line: editor.row + 1)],
-                    input: editor.text.bytes)
-                guard result.code == 0 else {
-                    throw AppletFailure("E492: Not an editor command: \(command)")
-                }
-                editor.text = text(result.output)
-            }
+        let new = result.contents
+        for (path, contents) in result.otherFiles { try call.replace(path, with: contents) }
+        // Up to release 2, leaving the editor made the file even if nothing was saved.
+        if new != contents ?? [] || !process.machine.programs.hasGNUTools && request.canWrite(path)
+        {
+            try call.replace(name, with: new)
         }
-        throw AppletFailure(
-            #"the keys ended before :wq; try: printf ':%%s/old/new/\n:wq\n' | vi FILE"#)
+        if wasTyped { try await call.write(new) }
+        return 0
     }
 
-    /// An ex command as sed's, which has the same `s` and `d` but works on all lines by default.
-    private static func script(_ command: String, line: Int) -> String {
-        if command.hasPrefix("%") || command.hasPrefix("g/") { return String(command.dropFirst()) }
-        return command.first?.isLetter == true || command.hasPrefix(".")
-            ? "\(line)" + command.trimmingPrefix(".") : command
+    /// Unlike on a screen, the first error ends the run: nobody would see it.
+    private func script(
+        _ name: String, _ contents: [UInt8]?, _ startup: [String], _ call: Call, _ options: Options
+    ) async throws -> Int32 {
+        let files = Vi.Files(read: { try? call.process.readFile($0) }) { name, bytes in
+            do { try call.replace(name, with: bytes) } catch {
+                return
+                    "E212: Can't open file for writing: \((error as? AppletFailure)?.message ?? name)"
+            }
+            return nil
+        }
+        let vi = Vi(name, contents: contents, files: files)
+        let (isEx, input) = (
+            options.last(of: "e", "E") != nil,
+            call.process.streams.terminal == nil ? try await call.text(of: "-") : ""
+        )
+        for command in isEx ? ["$"] : startup { vi.run(command: command) }
+        for command in (options.has("R") ? ["set ro"] : []) + options.all("c")
+            + (isEx ? SavedText.lines(input).map(String.init) : []) where vi.exitCode == nil
+        {
+            vi.run(command: command)
+            if vi.hasFailed { throw AppletFailure(vi.message) }
+        }
+        for key in Key.all(in: isEx ? "" : input) where vi.exitCode == nil {
+            vi.press(key)
+            if vi.hasFailed { throw AppletFailure(vi.message) }
+            try await call.process.work.count(steps: 1)
+        }
+        guard let code = vi.exitCode else {
+            throw AppletFailure(
+                #"the keys ended before :wq; try: printf ':%%s/old/new/\n:wq\n' | vi FILE"#)
+        }
+        return code
     }
 }

@@ -3,74 +3,86 @@ import Simulation
 
 /// `xargs`: words of the input as arguments of a program.
 struct XargsProgram: Applet {
-    static let usage = "[-0rt] [-n N] [-I STR] [PROG ARGS]"
+    static let usage = "[-0rt] [-a FILE] [-d CHAR] [-n N] [-L N] [-P N] [-I STR] [PROG ARGS]"
 
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(
-            call.arguments, "0rtn:I:P:L:s:",
-            long: ["no-run-if-empty": "r", "null": "0", "max-args": "n"], stopsAtOperand: true)
-        let content = try await call.content("-")
+            call,
+            "0,null d,delimiter= a,arg-file= r,no-run-if-empty t,verbose n,max-args= L= l,max-lines=? I= i,replace=? P,max-procs=",
+            stopsAtOperand: true)
+        let content = try await call.content(options["a"] ?? "-")
         let command = options.operands.isEmpty ? ["echo"] : options.operands
-        var status: Int32 = 0
-        if let marker = options["I"], !marker.isEmpty {
-            for line in content.lines {
-                let item = String(text(line).drop { $0 == " " || $0 == "\t" })
-                if item.isEmpty { continue }
-                let words = command.map { word in
-                    word.split(separator: marker, omittingEmptySubsequences: false).joined(
-                        separator: item)
-                }
-                status = max(status, try await run(call, words, options.has("t")))
-            }
-            return status == 0 ? 0 : status > 125 ? status : 123
-        }
-        let items =
+        let grouping = options.last(of: "I", "i", "L", "l") ?? "n"
+        let delimiter =
             options.has("0")
-            ? content.split(separator: 0).map { text($0) } : try Self.words(content)
-        if items.isEmpty, options.has("r") { return 0 }
-        let size = max(1, try options.number("n") ?? 5000)
-        var start = 0
-        repeat {
-            let part = items[start..<min(start + size, items.count)]
-            status = max(status, try await run(call, command + part, options.has("t")))
-            start += size
-        } while start < items.count
-        return status == 0 ? 0 : status > 125 ? status : 123
-    }
-
-    private func run(_ call: Call, _ words: [String], _ traces: Bool) async throws -> Int32 {
-        if traces { try await call.process.error.write(words.joined(separator: " ") + "\n") }
-        return try await call.runProgram(words, input: FixedSource(call.simulation)) { error in
-            AppletFailure("\(words.first ?? ""): \(error.text)", status: error.exitCode)
+            ? 0 : options["d"].flatMap { Escapes.decode($0.bytes, style: .ansi).bytes.first }
+        let lines =
+            try delimiter.map { content.lines(endingIn: $0).map { [text($0)] } }
+            ?? content.lines.map { try Self.words($0, splits: grouping.lowercased() != "i") }.filter
+        { !$0.isEmpty }
+        var commands: [[String]]
+        if grouping.lowercased() == "i" {
+            let marker = options[grouping].flatMap { $0.isEmpty ? nil : $0 } ?? "{}"
+            commands = lines.map { line in command.map { $0.replacing(marker, with: line[0]) } }
+        } else {
+            let size = options[grouping] == "" ? 1 : try options.number(grouping) ?? 5000
+            guard size > 0 else {
+                throw AppletFailure("value 0 for -\(grouping) option should be >= 1")
+            }
+            commands = (grouping == "n" ? lines.joined().map { [$0] } : lines).pieces(of: size).map
+            { command + $0.joined() }
+            if commands.isEmpty, !options.has("r") { commands = [command] }
         }
+        return try await run(
+            commands, atOnce: min(try options.number("P").map { $0 == 0 ? 100 : $0 } ?? 1, 100),
+            call, options)
     }
 
-    /// Words separated by blanks, with quotes and backslashes.
-    static func words(_ bytes: [UInt8]) throws -> [String] {
-        var words: [String] = []
-        var current: [UInt8]?
-        var quote: UInt8?
-        var index = 0
-        while index < bytes.count {
-            let byte = bytes[index]
-            index += 1
-            if let open = quote {
-                if byte == open { quote = nil } else { current?.append(byte) }
-            } else if byte == .singleQuote || byte == .doubleQuote {
-                quote = byte
-                current = current ?? []
-            } else if byte == .backslash, index < bytes.count {
-                current = (current ?? []) + [bytes[index]]
-                index += 1
-            } else if byte.isSpace {
-                if let word = current { words.append(text(word)) }
-                current = nil
-            } else {
-                current = (current ?? []) + [byte]
+    private func run(_ commands: [[String]], atOnce: Int, _ call: Call, _ options: Options)
+        async throws -> Int32
+    {
+        var (running, worst) = ([RunningProcess](), Int32(0))
+        defer { for child in running { child.signal(.hangUp) } }
+        for (index, words) in commands.enumerated() {
+            if options.has("t") {
+                try await call.process.error.write(words.joined(separator: " ") + "\n")
+            }
+            running.append(
+                try await call.start(
+                    words, input: options.has("a") ? nil : FixedSource(call.simulation)
+                ) { AppletFailure("\(words[0]): \($0.text)", status: $0.exitCode) })
+            while running.count >= (index == commands.count - 1 ? 1 : atOnce) {
+                let status = try await running[0].wait()
+                running.removeFirst()
+                if status == 255 {
+                    throw AppletFailure(
+                        "\(words[0]): exited with status 255; aborting", status: 124)
+                }
+                worst = max(worst, status == 0 ? 0 : 123)
             }
         }
-        guard quote == nil else { throw AppletFailure("unmatched quote") }
-        if let word = current { words.append(text(word)) }
+        return worst
+    }
+
+    /// The words of a line, with quotes and backslashes. Unless it `splits`, only blanks in front are dropped.
+    static func words(_ line: some Sequence<UInt8>, splits: Bool = true) throws -> [String] {
+        var (rest, words) = (Array(line).drop(while: \.isBlank), [String]())
+        while !rest.isEmpty {
+            var word: [UInt8] = []
+            while let byte = rest.popFirst(), !splits || !byte.isBlank {
+                guard byte == .singleQuote || byte == .doubleQuote else {
+                    word.append(byte == .backslash ? rest.popFirst() ?? byte : byte)
+                    continue
+                }
+                guard let end = rest.firstIndex(of: byte) else {
+                    throw AppletFailure(
+                        "unmatched \(byte == .singleQuote ? "single" : "double") quote")
+                }
+                (word, rest) = (word + rest[..<end], rest[(end + 1)...])
+            }
+            words.append(text(word))
+            rest = rest.drop(while: \.isBlank)
+        }
         return words
     }
 }

@@ -1,34 +1,24 @@
 import Machine
+import Patterns
 import Simulation
 
 /// An expression of `find`: tests and actions, joined by `-a`, `-o`, `!` and parentheses.
 indirect enum FindExpression {
-    case test(Test)
+    case test((_ path: String, FileStatus) -> Bool)
+    case action(Action)
     case not(FindExpression)
     case both(FindExpression, FindExpression)
     case either(FindExpression, FindExpression)
-    /// What an empty expression says.
-    case always
 
-    /// A leaf: a test, or an action, which holds if it succeeds.
-    enum Test {
-        case name(Glob, ignoresCase: Bool)
-        case path(Glob)
-        case type(FileStatus.Kind)
-        case empty
-        case newer(SimulatedInstant)
-        case size(sign: Character?, Int, unit: Int)
-        case print, printZero, delete
-        case exec([String])
-
-        /// Whether it does something, so that `find` does not print by itself.
-        var isAction: Bool {
-            switch self {
-            case .print, .printZero, .delete, .exec: true
-            default: false
-            }
-        }
+    enum Action {
+        /// A format of `-printf`, with its escapes decoded.
+        case print(String)
+        case delete, prune, quit
+        /// With a `batch`, the command runs once at the end, for all files: `-exec ... +`.
+        case exec([String], batch: Int?)
     }
+
+    static var always: FindExpression { .test { _, _ in true } }
 }
 
 /// Parses the arguments of `find` that follow the paths, by recursive descent.
@@ -39,17 +29,23 @@ struct FindParser {
     private(set) var minDepth = 0
     private(set) var maxDepth = FindParser.deepest
     private(set) var visitsChildrenFirst = false
-    private(set) var hasAction = false
+    private(set) var staysOnDisk = false
+    private var hasAction = false
+
     /// How deep a tree is walked, and an expression nested.
     private static let deepest = 60
+    /// GNU's find has these.
+    private static let missing = """
+        -amin -anewer -atime -cmin -cnewer -ctime -daystart -execdir -fls -follow -fprint -fprint0 -fprintf -fstype -ilname -inum -links -lname -ls -nogroup -noleaf
+        -nouser -ok -okdir -regextype -samefile -used -xtype -L -H -P -D ,
+        """.split(whereSeparator: \.isWhitespace)
 
     init(_ call: Call, _ words: ArraySlice<String>) { (self.call, self.words) = (call, words) }
 
     mutating func parse() throws -> FindExpression {
-        if words.isEmpty { return .always }
         let expression = try either()
         if let word = words.first { throw AppletFailure("unexpected argument '\(word)'") }
-        return expression
+        return hasAction ? expression : .both(expression, .action(.print("%p\n")))
     }
 
     private mutating func either() throws -> FindExpression {
@@ -79,106 +75,160 @@ struct FindParser {
             words.removeFirst()
             isNegated.toggle()
         }
-        let inner: FindExpression
-        if words.first == "(" {
-            words.removeFirst()
-            inner = try either()
-            guard words.popFirst() == ")" else { throw AppletFailure("unpaired '('") }
-        } else if let word = words.popFirst() {
-            inner = try primary(word)
-        } else {
-            inner = .always
-        }
+        let inner = try words.popFirst().map { try primary($0) } ?? .always
         return isNegated ? .not(inner) : inner
     }
 
     private mutating func primary(_ word: String) throws -> FindExpression {
-        if try takeOption(word) { return .always }
-        let test = try test(word)
-        if test.isAction { hasAction = true }
-        return .test(test)
-    }
-
-    /// What holds for the whole walk.
-    private mutating func takeOption(_ word: String) throws -> Bool {
         switch word {
-        case "-maxdepth": maxDepth = min(try number(word), Self.deepest)
-        case "-mindepth": minDepth = try number(word)
+        case "(":
+            let inner = try either()
+            guard words.popFirst() == ")" else { throw AppletFailure("unpaired '('") }
+            return inner
+        case "-maxdepth": maxDepth = min(try number(value(word)), Self.deepest)
+        case "-mindepth": minDepth = try number(value(word))
         case "-depth": visitsChildrenFirst = true
-        case "-follow", "-xdev": break
-        default: return false
+        case "-xdev", "-mount": staysOnDisk = true
+        case "-prune": return .action(.prune)
+        case "-quit": return .action(.quit)
+        case "-print", "-print0", "-printf", "-delete", "-exec":
+            (hasAction, visitsChildrenFirst) = (true, visitsChildrenFirst || word == "-delete")
+            if word == "-printf" {
+                return .action(
+                    .print(text(Escapes.decode(try value(word).bytes, style: .ansi).bytes)))
+            }
+            return .action(
+                word == "-exec"
+                    ? try command()
+                    : word == "-delete" ? .delete : .print(word == "-print" ? "%p\n" : "%p\0"))
+        default: return .test(try test(word))
         }
-        return true
+        return .always
     }
 
-    private mutating func test(_ word: String) throws -> FindExpression.Test {
+    private mutating func test(_ word: String) throws -> (String, FileStatus) -> Bool {
+        let call = call
         switch word {
-        case "-name": return .name(Glob(try value(word)), ignoresCase: false)
-        case "-iname": return .name(Glob(try value(word).lowercased()), ignoresCase: true)
-        case "-path", "-wholename": return .path(Glob(try value(word)))
-        case "-type": return .type(try kind(try value(word)))
-        case "-empty": return .empty
-        case "-newer":
-            let path = try value(word)
-            let status = try call.attempt(path) { () throws(FileError) in
-                try call.files.stat(call.process.resolve(path))
+        case "-true", "-false": return { _, _ in word == "-true" }
+        case "-name", "-iname", "-path", "-ipath", "-wholename":
+            let glob = Glob(try value(word), ignoresCase: word.hasPrefix("-i"))
+            return { path, _ in
+                glob.matches(word == "-name" || word == "-iname" ? Path.name(path) : path)
             }
-            return .newer(status.modified)
-        case "-size": return try size(try value(word))
-        case "-print": return .print
-        case "-print0": return .printZero
-        case "-delete":
-            visitsChildrenFirst = true
-            return .delete
-        case "-exec": return .exec(try command())
-        default: throw AppletFailure("unrecognized: \(word)", showsUsage: true)
+        case "-regex", "-iregex":
+            // Emacs' notation, which is the basic one but for + and ?.
+            let pattern = try value(word).replacing(/\\?[+?]/) {
+                $0.0.count == 1 ? "\\" + $0.0 : $0.0.dropFirst()
+            }
+            guard
+                let expression = try? RegularExpression(
+                    "^\\(\(pattern)\\)$", syntax: .basic,
+                    flags: .init(ignoresCase: word == "-iregex"))
+            else { throw AppletFailure("bad regex '\(pattern)'") }
+            return { path, _ in (try? expression.firstMatch(in: path.bytes)) != nil }
+        case "-type":
+            let letters = try value(word)
+            guard letters.allSatisfy("fdlcbps,".contains) else {
+                throw AppletFailure("invalid argument '\(letters)' to '-type'")
+            }
+            return { letters.contains($1.typeLetter) }
+        case "-empty":
+            return {
+                $1.kind == .directory
+                    ? (try? call.files.list(call.process.resolve($0)))?.isEmpty ?? false
+                    : $1.kind == .file && $1.size == 0
+            }
+        case "-readable", "-writable", "-executable":
+            return {
+                call.process.allows($1, word == "-readable" ? 4 : word == "-writable" ? 2 : 1)
+            }
+        case "-user", "-uid", "-group", "-gid":
+            let (name, isUser) = (try value(word), word.hasPrefix("-u"))
+            guard let id = isUser ? call.process.userID(name) : call.process.groupID(name) else {
+                throw AppletFailure(
+                    "'\(name)' is not the name of a known \(isUser ? "user" : "group")")
+            }
+            return { (isUser ? $1.user : $1.group) == id }
+        case "-perm":
+            let given = try value(word)
+            guard
+                let mode = FileMode.apply(
+                    String(given.drop(while: "-/".contains)), to: 0, isDirectory: false)
+            else { throw AppletFailure("invalid mode '\(given)'") }
+            return {
+                given.hasPrefix("-")
+                    ? $1.mode & mode == mode
+                    : given.hasPrefix("/") ? $1.mode & mode != 0 : $1.mode == mode
+            }
+        case "-newer", "-newermt":
+            let given = try value(word)
+            let time =
+                try word == "-newermt"
+                ? DateText.instant(given, from: call.simulation.now, call)
+                : call.attempt(given) { () throws(FileError) in
+                    try call.files.stat(call.process.resolve(given)).modified
+                }
+            return { $1.modified > time }
+        case "-mmin", "-mtime":
+            let (holds, now) = (try comparison(value(word)), call.simulation.now)
+            return {
+                holds(
+                    Int($1.modified.duration(to: now).components.seconds)
+                        / (word == "-mmin" ? 60 : 86_400))
+            }
+        case "-size":
+            let given = try value(word)
+            let unit = ["c": 1, "b": 512, "k": 1 << 10, "M": 1 << 20, "G": 1 << 30][given.suffix(1)]
+            let holds = try comparison(String(given.dropLast(unit == nil ? 0 : 1)))
+            return { holds(($1.size + (unit ?? 512) - 1) / (unit ?? 512)) }
+        case "--help": throw AppletFailure.option(word)
+        case _
+        where Self.missing.contains(word[...]) || word.hasPrefix("-newer") || word.hasPrefix("--"):
+            throw AppletFailure.unsupported(word)
+        default:
+            let gnu =
+                word.hasPrefix("-")
+                ? "unknown predicate `\(word)'" : "paths must precede expression: `\(word)'"
+            throw AppletFailure(
+                call.says(gnu: gnu, busyBox: "unrecognized: \(word)"), showsUsage: !call.isGNU)
         }
     }
 
     private mutating func value(_ word: String) throws -> String {
         guard let value = words.popFirst() else {
-            throw AppletFailure("\(word) requires an argument")
+            throw AppletFailure(
+                call.says(
+                    gnu: "missing argument to `\(word)'", busyBox: "\(word) requires an argument"))
         }
         return value
     }
 
-    private mutating func number(_ word: String) throws -> Int {
-        let digits = try value(word)
+    private func number(_ digits: String) throws -> Int {
         guard let number = Int(digits), number >= 0 else {
             throw AppletFailure("invalid number '\(digits)'")
         }
         return number
     }
 
-    private mutating func command() throws -> [String] {
+    /// `+5` is more than 5, `-5` less.
+    private func comparison(_ word: String) throws -> (Int) -> Bool {
+        let bound = try number(String(word.drop(while: "+-".contains)))
+        return { word.hasPrefix("+") ? $0 > bound : word.hasPrefix("-") ? $0 < bound : $0 == bound }
+    }
+
+    private mutating func command() throws -> FindExpression.Action {
         var command: [String] = []
-        while let part = words.popFirst() {
-            if part == ";" || part == "+" { return command }
+        while true {
+            let part = try value("-exec")
+            if part == ";", !command.isEmpty { return .exec(command, batch: nil) }
+            if part == "+", command.count > 1, command.last == "{}" {
+                return .exec(command.dropLast(), batch: words.startIndex)
+            }
             command.append(part)
         }
-        throw AppletFailure("-exec requires an argument")
     }
+}
 
-    private func kind(_ word: String) throws -> FileStatus.Kind {
-        switch word {
-        case "f": return .file
-        case "d": return .directory
-        case "l": return .link
-        case "c": return .device
-        default: throw AppletFailure("invalid argument '\(word)' to '-type'")
-        }
-    }
-
-    private func size(_ word: String) throws -> FindExpression.Test {
-        var digits = word
-        let sign = word.first.flatMap { "+-".contains($0) ? $0 : nil }
-        if sign != nil { digits.removeFirst() }
-        let units = ["c": 1, "k": 1024, "b": 512, "M": 1 << 20]
-        let unit = units[String(digits.suffix(1))]
-        if unit != nil { digits.removeLast() }
-        guard let number = Int(digits), number >= 0 else {
-            throw AppletFailure("invalid number '\(word)'")
-        }
-        return .size(sign: sign, number, unit: unit ?? 512)
-    }
+extension FileStatus {
+    var typeLetter: Character { kind == .file ? "f" : FileMode.shown(self).first ?? "f" }
 }

@@ -3,113 +3,95 @@ import Simulation
 
 /// `find`: walks a tree and tests what it meets.
 struct FindProgram: Applet {
-    static let usage = "[-HL] [PATH]... [OPTIONS] [ACTIONS]"
-
-    /// The expression, and how the tree is walked.
-    private struct Query {
-        let expression: FindExpression
-        let minDepth: Int
-        let maxDepth: Int
-        let visitsChildrenFirst: Bool
-        let hasAction: Bool
-
-        init(_ expression: FindExpression, _ parser: FindParser) {
-            self.expression = expression
-            (minDepth, maxDepth) = (parser.minDepth, parser.maxDepth)
-            (visitsChildrenFirst, hasAction) = (parser.visitsChildrenFirst, parser.hasAction)
-        }
-    }
+    static let usage = "[PATH]... [OPTIONS] [ACTIONS]"
 
     func main(_ call: Call) async throws -> Int32 {
-        var words = call.arguments[...]
-        var roots: [String] = []
-        while let word = words.first, !word.hasPrefix("-"), word != "!", word != "(" {
-            roots.append(word)
-            words.removeFirst()
-        }
-        var parser = FindParser(call, words)
-        let query = Query(try parser.parse(), parser)
-        var status: Int32 = 0
-        for root in roots.isEmpty ? ["."] : roots {
-            guard (try? call.files.linkStat(call.process.resolve(root))) != nil else {
-                try await call.warn("\(root): No such file or directory")
-                status = 1
-                continue
+        let roots = call.arguments.prefix { !$0.hasPrefix("-") && $0 != "!" && $0 != "(" }
+        var parser = FindParser(call, call.arguments.dropFirst(roots.count))
+        var walk = Walk(call: call, expression: try parser.parse(), rules: parser)
+        var status = try await call.forEach(roots.isEmpty ? ["."] : roots) { root in
+            _ = try call.attempt(call.says(gnu: "'\(root)'", busyBox: root)) {
+                () throws(FileError) in try call.files.linkStat(call.process.resolve(root))
             }
-            try await visit(call, root, query, depth: 0)
+            walk.root = root
+            try await walk.visit(root, depth: 0)
         }
+        for (_, words) in walk.batches.sorted(by: { $0.key < $1.key })
+        where try await !walk.run(words) { status = 1 }
         return status
     }
 
-    private func visit(_ call: Call, _ path: String, _ query: Query, depth: Int) async throws {
-        guard let status = try? call.files.linkStat(call.process.resolve(path)) else { return }
-        let counts = depth >= query.minDepth
-        if counts, !query.visitsChildrenFirst { try await judge(call, path, status, query) }
-        if status.kind == .directory, depth < query.maxDepth {
-            for name in (try? call.files.list(call.process.resolve(path))) ?? [] {
-                try await visit(call, Path.join(path, name), query, depth: depth + 1)
+    private struct Walk {
+        let call: Call
+        let expression: FindExpression
+        let rules: FindParser
+        var root = ""
+        var batches: [Int: [String]] = [:]
+        var isPruned = false
+        var hasQuit = false
+
+        mutating func visit(_ path: String, depth: Int) async throws {
+            let absolute = call.process.resolve(path)
+            guard !hasQuit, let status = try? call.files.linkStat(absolute) else { return }
+            let counts = depth >= rules.minDepth
+            isPruned =
+                depth > 0 && rules.staysOnDisk && call.files.mounts.contains { $0.path == absolute }
+            if counts, !rules.visitsChildrenFirst { _ = try await holds(expression, path, status) }
+            if status.kind == .directory, depth < rules.maxDepth, !isPruned {
+                for name in (try? call.files.list(absolute)) ?? [] {
+                    try await visit(Path.join(path, name), depth: depth + 1)
+                }
+            }
+            if counts, rules.visitsChildrenFirst { _ = try await holds(expression, path, status) }
+        }
+
+        func run(_ words: [String]) async throws -> Bool {
+            try await call.runProgram(words) { AppletFailure("\(words[0]): \($0.text)") } == 0
+        }
+
+        private mutating func holds(
+            _ expression: FindExpression, _ path: String, _ status: FileStatus
+        ) async throws -> Bool {
+            switch expression {
+            case _ where hasQuit: return false
+            case .test(let test): return test(path, status)
+            case .not(let inner): return try await !holds(inner, path, status)
+            case .both(let left, let right):
+                return try await holds(left, path, status) ? holds(right, path, status) : false
+            case .either(let left, let right):
+                return try await holds(left, path, status) ? true : holds(right, path, status)
+            case .action(.prune): isPruned = true
+            case .action(.quit): hasQuit = true
+            case .action(.print(let format)): try await call.write(text(format, path, status).utf8)
+            case .action(.exec(let command, let batch?)):
+                batches[batch, default: command].append(path)
+            case .action(.exec(let command, nil)):
+                return try await run(command.map { $0.replacing("{}", with: path) })
+            case .action(.delete):
+                try call.attempt(path) { () throws(FileError) in
+                    try call.process.checkWriteDirectory(of: path)
+                    if path != "." { try call.files.remove(call.process.resolve(path)) }
+                }
+            }
+            return true
+        }
+
+        private func text(_ format: String, _ path: String, _ status: FileStatus) throws -> String {
+            if format == "%p\n" { return path + "\n" }
+            let fields: [Substring: String] = [
+                "p": path, "f": Path.name(path), "h": Path.parent(path),
+                "P": String(path.dropFirst(root.count).trimmingPrefix("/")),
+                "s": String(status.size),
+                "m": String(status.mode, radix: 8), "M": FileMode.shown(status),
+                "y": String(status.typeLetter), "u": call.process.userName(status.user),
+                "g": call.process.groupName(status.group), "%": "%",
+            ]
+            return try format.replacing(/%(.)/) { found in
+                guard let field = fields[found.1] else {
+                    throw AppletFailure.unsupported("%\(found.1) in -printf")
+                }
+                return field
             }
         }
-        if counts, query.visitsChildrenFirst { try await judge(call, path, status, query) }
-    }
-
-    private func judge(
-        _ call: Call, _ path: String, _ status: FileStatus, _ query: Query
-    ) async throws {
-        let holds = try await evaluate(call, query.expression, path, status)
-        if holds, !query.hasAction { try await call.print(path) }
-    }
-
-    private func evaluate(
-        _ call: Call, _ expression: FindExpression, _ path: String, _ status: FileStatus
-    ) async throws -> Bool {
-        switch expression {
-        case .always: return true
-        case .test(let test): return try await evaluate(call, test, path, status)
-        case .not(let inner): return try await !evaluate(call, inner, path, status)
-        case .both(let left, let right):
-            guard try await evaluate(call, left, path, status) else { return false }
-            return try await evaluate(call, right, path, status)
-        case .either(let left, let right):
-            if try await evaluate(call, left, path, status) { return true }
-            return try await evaluate(call, right, path, status)
-        }
-    }
-
-    private func evaluate(
-        _ call: Call, _ test: FindExpression.Test, _ path: String, _ status: FileStatus
-    ) async throws -> Bool {
-        switch test {
-        case .name(let glob, let ignoresCase):
-            let name = Path.name(path)
-            return glob.matches(ignoresCase ? name.lowercased() : name)
-        case .path(let glob): return glob.matches(path)
-        case .type(let kind): return status.kind == kind
-        case .newer(let instant): return status.modified > instant
-        case .empty:
-            if status.kind == .directory {
-                return (try? call.files.list(call.process.resolve(path)))?.isEmpty ?? false
-            }
-            return status.kind == .file && status.size == 0
-        case .size(let sign, let number, let unit):
-            let units = (status.size + unit - 1) / unit
-            return sign == "+" ? units > number : sign == "-" ? units < number : units == number
-        case .print: try await call.print(path)
-        case .printZero: try await call.write(path.bytes + [0])
-        case .delete:
-            try call.attempt(path) { () throws(FileError) in
-                try call.process.checkWriteDirectory(of: path)
-                try call.files.remove(call.process.resolve(path))
-            }
-        case .exec(let command):
-            let words = command.map { word in
-                word.split(separator: "{}", omittingEmptySubsequences: false).joined(
-                    separator: path)
-            }
-            return try await call.runProgram(words) { error in
-                AppletFailure("\(words.first ?? ""): \(error.text)")
-            } == 0
-        }
-        return true
     }
 }

@@ -36,6 +36,9 @@ package struct CurlOptions: Sendable {
     var connectTimeout: Double?
     var maxTime: Double?
     var retries = 0
+    var retryDelay: Double?
+    var retriesRefused = false
+    var retriesAll = false
     var wantsVersion = false
     var wantsHelp = false
     var contentType: String?
@@ -59,7 +62,7 @@ package struct CurlOptions: Sendable {
             switch self {
             case .unknown(let option): "option \(option): is unknown"
             case .needsParameter(let option): "option \(option): requires parameter"
-            case .unsupported(let option): "option \(option): not supported by this curl"
+            case .unsupported(let option): "option \(option) is not supported by Kubarium"
             case .badNumber(let option):
                 "option \(option): expected a proper numerical parameter"
             }
@@ -72,6 +75,7 @@ package struct CurlOptions: Sendable {
         "location": \.followsRedirects, "fail": \.failsOnErrors, "fail-with-body": \.failsWithBody,
         "get": \.sendsDataInURL, "http1.1": \.usesHTTP1, "no-progress-meter": \.showsNoProgress,
         "remote-name": \.usesRemoteName, "create-dirs": \.createsDirectories,
+        "retry-connrefused": \.retriesRefused, "retry-all-errors": \.retriesAll,
         "version": \.wantsVersion, "help": \.wantsHelp,
     ]
     /// Accepted because they change nothing here.
@@ -93,13 +97,11 @@ package struct CurlOptions: Sendable {
         "request", "header", "data", "data-ascii", "data-raw", "data-binary", "data-urlencode",
         "json", "output", "write-out", "user", "user-agent", "cacert", "cert", "key", "resolve",
         "connect-to", "connect-timeout", "max-time", "retry", "retry-delay", "url", "dump-header",
-        "oauth2-bearer", "referer", "output-dir", "interface",
+        "oauth2-bearer", "referer",
     ]
-    private static let refused: Set<String> = [
-        "form", "upload-file", "proxy", "cookie", "cookie-jar", "config", "ipv6", "http1.0",
-        "parallel", "range", "continue-at", "unix-socket", "capath", "junk-session-cookies",
-        "output-dir",
-    ]
+    private static func refusal(of option: String) -> Failure {
+        RealOptions.gnu["curl"]?.has(option) == true ? .unsupported(option) : .unknown(option)
+    }
 
     /// The method of the first request.
     package var requestMethod: String {
@@ -115,7 +117,9 @@ package struct CurlOptions: Sendable {
             } else if word.hasPrefix("-"), word.utf8.count > 1 {
                 var letters = word.dropFirst()
                 while let letter = letters.popFirst() {
-                    guard let name = Self.short[letter] else { throw .unknown(word) }
+                    guard let name = Self.short[letter] else {
+                        throw Self.refusal(of: "-\(letter)")
+                    }
                     let takesValue = Self.valued.contains(name)
                     let attached = takesValue && !letters.isEmpty ? String(letters) : nil
                     try set(name, shown: "-\(letter)", attached: attached, &rest)
@@ -135,8 +139,7 @@ package struct CurlOptions: Sendable {
             return
         }
         if name == "no-insecure" || Self.ignored.contains(name) { return }
-        if Self.refused.contains(name) { throw .unsupported(shown) }
-        guard Self.valued.contains(name) else { throw .unknown(shown) }
+        guard Self.valued.contains(name) else { throw Self.refusal(of: shown) }
         guard let value = attached ?? rest.popFirst() else { throw .needsParameter(shown) }
         switch name {
         case "request": method = value
@@ -166,13 +169,18 @@ package struct CurlOptions: Sendable {
                 throw .badNumber(shown)
             }
             retries = number
-        // A machine here has one address to come from.
-        case "retry-delay", "interface": break
+
         default:
             guard let seconds = Double(value), seconds >= 0, seconds < 1e9 else {
                 throw .badNumber(shown)
             }
-            if name == "max-time" { maxTime = seconds } else { connectTimeout = seconds }
+            if name == "retry-delay" {
+                retryDelay = seconds
+            } else if name == "max-time" {
+                maxTime = seconds
+            } else {
+                connectTimeout = seconds
+            }
         }
     }
 }

@@ -19,6 +19,7 @@ struct CurlProgram: Applet {
         var seconds = 0.0
         var url = ""
         var redirects = 0
+        var isTransient: Bool { [408, 429, 500, 502, 503, 504].contains(response?.status) }
     }
 
     func main(_ call: Call) async throws -> Int32 {
@@ -73,6 +74,38 @@ struct CurlProgram: Applet {
             try await writeOut(call, options, result)
             return failure.code
         }
+    }
+
+    /// Tries again after a failure that may pass, as often as `--retry` says; each pause is twice the last.
+    private func runWithRetries(
+        _ call: Call, _ options: CurlOptions, _ text: String, _ result: inout Result,
+        _ meter: inout CurlMeter
+    ) async throws {
+        for attempt in 0..<options.retries {
+            var problem = "HTTP error"
+            do { try await runWithRetries(call, options, text, &result, &meter) } catch let failure
+                as CurlFailure
+            {
+                let mayPass =
+                    [6, 28].contains(failure.code) || failure.code == 7 && options.retriesRefused
+                    || options.retriesAll
+                guard mayPass || failure.code == 22 && result.isTransient else { throw failure }
+                if !options.isSilent || options.showsErrors {
+                    try await call.process.error.write("curl: (\(failure.code)) \(failure.text)\n")
+                }
+                if mayPass { problem = failure.code == 7 ? "connection refused" : "timeout" }
+            }
+            if problem == "HTTP error", !result.isTransient { return }
+            let pause = options.retryDelay ?? Double(min(1 << min(attempt, 10), 600))
+            if !options.isSilent {
+                try await call.process.error.write(
+                    "Warning: Problem : \(problem). Will retry in \(Int(pause)) seconds. \(options.retries - attempt) retries left.\n"
+                )
+            }
+            try await call.sleep(.seconds(pause))
+            result.response = nil
+        }
+        try await run(call, options, text, &result, &meter)
     }
 
     private func run(
@@ -236,11 +269,13 @@ struct CurlProgram: Applet {
                 throw CurlFailure(23, "Failure writing output to destination")
             }
         }
-        if let path = options.headerFile, path != "-" {
+        if options.headerFile == "-" {
+            try await call.write(transfer.headLines(response).map { $0 + "\r\n" }.joined().utf8)
+        } else if let path = options.headerFile {
             let lines = transfer.headLines(response).map { $0 + "\r\n" }.joined()
             try? await call.process.openForWriting(path, appends: false).write(lines)
         }
-        if options.includesHeaders || options.isHead || options.headerFile == "-" {
+        if options.includesHeaders || options.isHead {
             let lines = transfer.headLines(response).map { $0 + "\r\n" }.joined()
             if let sink { try await sink.write(lines) } else { try await call.write(lines.bytes) }
         }

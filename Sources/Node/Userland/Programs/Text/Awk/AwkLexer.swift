@@ -17,7 +17,8 @@ struct AwkLexer {
 
     static let keywords: Set<String> = [
         "BEGIN", "END", "if", "else", "while", "for", "do", "in", "print", "printf", "next",
-        "exit", "break", "continue", "delete", "getline", "function", "func", "return",
+        "exit", "break", "continue", "delete", "getline", "function", "func", "return", "nextfile",
+        "switch", "BEGINFILE", "ENDFILE",
     ]
     private static let symbols = [
         "**=", "&&", "||", "==", "!=", "<=", ">=", ">>", "++", "--", "+=", "-=", "*=", "/=", "%=",
@@ -72,14 +73,19 @@ struct AwkLexer {
 
     private mutating func number() {
         let start = index
+        if let hex = text(bytes[index...].prefix(18)).prefixMatch(of: /0[xX][0-9a-fA-F]+/) {
+            index += hex.0.count
+        }
         while index < bytes.count, bytes[index].isDigit || bytes[index] == UInt8(ascii: ".") {
             index += 1
         }
-        if index < bytes.count, bytes[index].lowered == UInt8(ascii: "e"), isDigit(index + 1) {
-            index += 1
-            while isDigit(index) { index += 1 }
-        }
-        tokens.append(.number(Double(text(bytes[start..<index])) ?? 0))
+        index += text(bytes[index...].prefix(6)).prefixMatch(of: /[eE][-+]?[0-9]+/)?.0.count ?? 0
+        let digits = text(bytes[start..<index])
+        // In a program, gawk reads a leading zero as octal.
+        tokens.append(
+            .number(
+                (digits.hasPrefix("0") ? Int(digits, radix: 8).map(Double.init) : nil) ?? Double(
+                    digits) ?? 0))
     }
 
     private mutating func word() {
@@ -101,7 +107,8 @@ struct AwkLexer {
             tokens.append(.symbol(symbol))
             return
         }
-        throw AppletFailure("cmd. line:1: Unexpected token")
+        throw bytes[index] == UInt8(ascii: "@")
+            ? .unsupported("@ in a program") : AppletFailure("cmd. line:1: Unexpected token")
     }
 
     /// A text in quotation marks or a pattern between slashes, without these.
@@ -109,32 +116,30 @@ struct AwkLexer {
         until end: UInt8, isString: Bool
     ) throws(AppletFailure) -> String {
         index += 1
-        var result: [UInt8] = []
+        let start = index
         while index < bytes.count, bytes[index] != end, bytes[index] != .newline {
-            if bytes[index] == .backslash, index + 1 < bytes.count {
-                index += 1
-                let escaped = Self.escapes[bytes[index]]
-                if bytes[index] == end {
-                    result.append(end)
-                } else if let escaped, isString || escaped != .backslash {
-                    result.append(escaped)
-                } else {
-                    result += [.backslash, bytes[index]]
-                }
-            } else {
-                result.append(bytes[index])
-            }
-            index += 1
+            let members =
+                isString || bytes[index] != UInt8(ascii: "[")
+                ? nil
+                : text(bytes[index...].prefix(500)).prefixMatch(
+                    of: /\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\n])*\]/)
+            index += members?.0.utf8.count ?? (bytes[index] == .backslash ? 2 : 1)
         }
         guard index < bytes.count, bytes[index] == end else {
             throw AppletFailure("cmd. line:1: Unexpected end of string")
         }
         index += 1
-        return text(result)
+        return isString
+            ? Self.unescaped(text(bytes[start..<index - 1])) : text(bytes[start..<index - 1])
     }
 
-    private static let escapes: [UInt8: UInt8] = [
-        UInt8(ascii: "n"): .newline, UInt8(ascii: "t"): .tab, UInt8(ascii: "r"): .carriageReturn,
-        .backslash: .backslash, UInt8(ascii: "/"): UInt8(ascii: "/"), .doubleQuote: .doubleQuote,
-    ]
+    /// A string after its escapes. The backslash before another character is dropped, as gawk does.
+    static func unescaped(_ source: String) -> String {
+        guard source.utf8.contains(.backslash) else { return source }
+        return text(
+            Escapes.decode(
+                source.replacing(/\\(.)/) { "\\\"abfnrtvx01234567".contains($0.1) ? $0.0 : $0.1 }
+                    .bytes, style: .ansi
+            ).bytes)
+    }
 }

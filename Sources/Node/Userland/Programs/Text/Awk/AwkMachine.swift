@@ -1,222 +1,257 @@
+import Encoding
 import Machine
+import Patterns
+import Simulation
 
-/// Runs an awk program on one line after another.
-struct AwkMachine {
-    private let script: AwkScript
-    var variables: [String: AwkValue] = [
-        "FS": .string(" "), "OFS": .string(" "), "ORS": .string("\n"), "RS": .string("\n"),
-        "SUBSEP": .string("\u{1c}"), "NR": .number(0), "FNR": .number(0), "FILENAME": .string(""),
-    ]
-    /// Each with its keys in the order in which they came.
-    var arrays: [String: AwkArray] = [:]
+/// Runs an awk program on one record after another.
+final class AwkMachine {
+    /// A variable. Whether it is an array shows when it is first used as one.
+    final class Cell {
+        var value = AwkValue.missing
+        var array = AwkArray()
+
+        init(_ value: AwkValue = .missing) { self.value = value }
+    }
+
+    enum Leaving: Error { case jump(AwkScript.Jump), exit, result(AwkValue) }
+
+    /// gawk's own variables, which would change what a program does.
+    private static let missingVariables: Set = ["FIELDWIDTHS", "FPAT", "PROCINFO", "ARGIND"]
+
+    let script: AwkScript
+    let call: Call
+    private var globals: [String: Cell] = [:]
+    /// The parameters of the functions under way.
+    var frames: [[String: Cell]] = []
     /// `$1` and on; `$0` is kept beside them.
-    private(set) var fields: [String] = []
+    private var fields: [AwkValue] = []
     private(set) var line = ""
-    /// Bytes for standard output, and for files by their paths.
-    private(set) var output: [UInt8] = []
-    private(set) var files: [(path: String, appends: Bool, bytes: [UInt8])] = []
-    private(set) var exitCode: Int32?
+    var streams = AwkStreams()
+    var patterns: [String: RegularExpression] = [:]
+    var random = (seed: 0.0, generator: SeededGenerator(seed: 0))
+    private var exitCode: Int32?
     private var openRanges: Set<Int> = []
     private var stepsLeft = ShellLimits.awkSteps
     /// What was left of them when time last passed.
     private var stepsCounted = ShellLimits.awkSteps
-    private let work: Work
 
-    enum Leaving: Error { case jump(AwkScript.Jump), exit }
-
-    init(_ script: AwkScript, _ work: Work) { (self.script, self.work) = (script, work) }
-
-    /// Whether lines are read at all.
-    var readsInput: Bool {
-        script.rules.contains {
-            if case .begin = $0.pattern { false } else { true }
+    init(_ script: AwkScript, _ call: Call, arguments: [String]) {
+        (self.script, self.call) = (script, call)
+        for (name, text) in [
+            "FS": " ", "OFS": " ", "ORS": "\n", "RS": "\n", "SUBSEP": "\u{1c}", "OFMT": "%.6g",
+            "CONVFMT": "%.6g",
+        ] { self[name] = .string(text) }
+        for (name, number) in ["NR": 0, "FNR": 0, "ARGC": arguments.count + 1, "RLENGTH": -1] {
+            self[name] = .number(Double(number))
+        }
+        for (index, word) in (["awk"] + arguments).enumerated() {
+            cell("ARGV").array[String(index)] = .input(word)
+        }
+        for (name, value) in call.process.environment {
+            cell("ENVIRON").array[name] = .input(value)
         }
     }
 
-    mutating func takeOutput() -> [UInt8] {
-        defer { output = [] }
-        return output
+    func cell(_ name: String) -> Cell {
+        if let known = frames.last?[name] ?? globals[name] { return known }
+        let new = Cell()
+        globals[name] = new
+        return new
+    }
+
+    subscript(name: String) -> AwkValue {
+        get { name == "NF" ? .number(Double(fields.count)) : cell(name).value }
+        set { cell(name).value = newValue }
+    }
+
+    /// Applies `name=value`; false if the word is not an assignment.
+    func assign(_ word: String) throws -> Bool {
+        guard let (name, value) = word.halves(at: "="), name.isShellName else { return false }
+        try setVariable(name, .input(AwkLexer.unescaped(value)))
+        return true
     }
 
     // MARK: - Rules
 
-    mutating func begin() async throws {
-        try await run { if case .begin = $0 { true } else { false } }
-    }
-
-    mutating func end() async throws {
-        try await run { if case .end = $0 { true } else { false } }
-    }
-
-    private mutating func run(_ isWanted: (AwkScript.Pattern) -> Bool) async throws {
-        for rule in script.rules where isWanted(rule.pattern) {
-            guard try await perform(rule.action) else { return }
+    func run() async throws -> Int32 {
+        for rule in script.rules where exitCode == nil {
+            if case .begin = rule.pattern { _ = try await perform(rule.action) }
         }
-    }
-
-    mutating func process(_ record: String) async throws {
-        try await countWork()
-        setLine(record)
-        for name in ["NR", "FNR"] { variables[name] = .number(value(name).number + 1) }
-        for (index, rule) in script.rules.enumerated() where try holds(rule.pattern, index) {
-            guard try await perform(rule.action) else { return }
+        let readsInput = script.rules.contains {
+            if case .begin = $0.pattern { false } else { true }
         }
+        while readsInput, exitCode == nil, let record = try await nextRecord() {
+            try await countWork()
+            try setLine(record)
+            for (index, rule) in script.rules.enumerated()
+            where try await holds(rule.pattern, index) {
+                guard try await perform(rule.action) else { break }
+            }
+        }
+        for rule in script.rules {
+            if case .end = rule.pattern, try await !perform(rule.action) { break }
+        }
+        try await closeAll()
+        return exitCode ?? 0
     }
 
-    private mutating func holds(_ pattern: AwkScript.Pattern, _ index: Int) throws -> Bool {
+    private func holds(_ pattern: AwkScript.Pattern, _ index: Int) async throws -> Bool {
         switch pattern {
         case .begin, .end: return false
         case .always: return true
-        case .condition(let condition): return try evaluate(condition).isTrue
+        case .condition(let condition): return try await evaluate(condition).isTrue
         case .range(let first, let last):
-            if !openRanges.contains(index) {
-                guard try evaluate(first).isTrue else { return false }
+            if !openRanges.contains(index), try await !evaluate(first).isTrue { return false }
+            if try await evaluate(last).isTrue {
+                openRanges.remove(index)
+            } else {
                 openRanges.insert(index)
             }
-            if try evaluate(last).isTrue { openRanges.remove(index) }
             return true
         }
     }
 
-    /// False if the other rules are not to see this line.
-    private mutating func perform(_ statements: [AwkScript.Statement]) async throws -> Bool {
+    /// False if the other rules are not to see this record.
+    private func perform(_ statements: [AwkScript.Statement]) async throws -> Bool {
         do {
-            for statement in statements { try await run(statement) }
+            try await run(.block(statements))
             return true
-        } catch Leaving.jump {
-            return false
-        } catch Leaving.exit {
-            exitCode = exitCode ?? 0
+        } catch let leaving as Leaving {
+            if case .jump(.nextFile) = leaving { streams.main = nil }
+            if case .exit = leaving { exitCode = exitCode ?? 0 }
             return false
         }
     }
 
     // MARK: - Fields
 
-    func value(_ name: String) -> AwkValue {
-        name == "NF" ? .number(Double(fields.count)) : variables[name] ?? .missing
-    }
-
-    mutating func setLine(_ text: String) {
+    func setLine(_ text: String) throws {
         line = text
-        fields = split(text, by: value("FS").text)
+        let parts = self["RS"].text.isEmpty ? text.parts(between: "\n") : [text]
+        fields = try parts.flatMap { try split($0, by: self["FS"].text) }.map(AwkValue.input)
     }
 
     /// A single space stands for any white space; one letter for itself; more are a pattern.
-    func split(_ text: String, by separator: String) -> [String] {
+    func split(_ text: String, by separator: String, isPattern: Bool = false) throws -> [String] {
         let bytes = text.bytes
-        if bytes.isEmpty { return [] }
-        if separator == " " {
-            return bytes.split(whereSeparator: \.isSpace).map { Userland.text($0) }
+        if bytes.isEmpty || separator.isEmpty { return text.unicodeScalars.map(String.init) }
+        if !isPattern, separator == " " {
+            return bytes.split { $0.isBlank || $0 == .newline }.map { Userland.text($0) }
         }
-        if separator.utf8.count == 1, separator != "|", let byte = separator.utf8.first {
-            return bytes.split(separator: byte, omittingEmptySubsequences: false).map {
-                Userland.text($0)
-            }
+        if !isPattern, separator.utf8.count == 1 {
+            return bytes.split(separator: separator.bytes[0], omittingEmptySubsequences: false).map
+            { Userland.text($0) }
         }
-        guard let pattern = try? RegularExpression(separator, syntax: .extended),
-            let matches = try? pattern.matches(in: bytes)
-        else { return [text] }
-        var (parts, start) = ([String](), 0)
-        for match in matches where !match.range.isEmpty {
-            parts.append(Userland.text(bytes[start..<match.range.lowerBound]))
-            start = match.range.upperBound
-        }
-        return parts + [Userland.text(bytes[start...])]
+        var start = 0
+        return try matches(separator, in: bytes).filter { !$0.range.isEmpty }.map {
+            Userland.text(bytes[exchange(&start, with: $0.range.upperBound)..<$0.range.lowerBound])
+        } + [Userland.text(bytes[start...])]
     }
 
-    func field(_ number: Int) -> AwkValue {
-        if number == 0 { return .input(line) }
-        return number > 0 && number <= fields.count ? .input(fields[number - 1]) : .missing
+    func field(_ number: Int) throws -> AwkValue {
+        guard number >= 0 else { throw Self.failure("attempt to access field \(number)") }
+        return number == 0 ? .input(line) : number <= fields.count ? fields[number - 1] : .input("")
     }
 
-    mutating func setField(_ number: Int, _ text: String) throws {
-        if number == 0 { return setLine(text) }
-        guard (1...10_000).contains(number) else { throw Self.failure("access to negative field") }
-        while fields.count < number { fields.append("") }
-        fields[number - 1] = text
+    func setField(_ number: Int, _ value: AwkValue) throws {
+        if number == 0 { return try setLine(text(value)) }
+        guard (1...100_000).contains(number) else {
+            throw Self.failure("attempt to access field \(number)")
+        }
+        fields += repeatElement(.missing, count: max(0, number - fields.count))
+        fields[number - 1] = value
         try joinFields()
     }
 
-    mutating func setVariable(_ name: String, _ value: AwkValue) throws {
-        guard name == "NF" else { return variables[name] = value }
-        let count = min(max(value.whole, 0), 10_000)
-        fields = (0..<count).map { $0 < fields.count ? fields[$0] : "" }
+    func setVariable(_ name: String, _ value: AwkValue) throws {
+        try check(name)
+        guard name == "NF" else { return self[name] = value }
+        fields = (0..<min(max(value.whole, 0), 100_000)).map {
+            $0 < fields.count ? fields[$0] : .missing
+        }
         try joinFields()
     }
 
-    private mutating func joinFields() throws {
-        let separator = value("OFS").text
-        try spend(bytes: fields.reduce(0) { $0 + $1.utf8.count + separator.utf8.count })
-        line = fields.joined(separator: separator)
+    func check(_ name: String) throws {
+        if Self.missingVariables.contains(name) {
+            throw AppletFailure.unsupported("the variable \(name)")
+        }
     }
+
+    private func joinFields() throws {
+        let (texts, separator) = (fields.map(text), self["OFS"].text)
+        try spend(bytes: texts.reduce(0) { $0 + $1.utf8.count + separator.utf8.count })
+        line = texts.joined(separator: separator)
+    }
+
+    func text(_ value: AwkValue) -> String { value.text(format: self["CONVFMT"].text) }
 
     // MARK: - Statements
 
-    static func failure(_ message: String) -> AppletFailure { AppletFailure(message) }
+    static func failure(_ message: String) -> AppletFailure { AppletFailure(message, status: 2) }
 
-    private mutating func spend(steps: Int) throws {
+    func spend(steps: Int) throws {
         stepsLeft -= steps
         guard stepsLeft > 0 else { throw Self.failure("the program does not end") }
     }
 
     /// Texts cost steps by their length: `while (1) s = s s` is to end before the memory does.
-    mutating func spend(bytes: Int) throws {
+    func spend(bytes: Int) throws {
         guard bytes <= ShellLimits.expansionBytes else { throw Self.failure("text too long") }
         try spend(steps: bytes / ShellLimits.awkStepBytes)
     }
 
-    private mutating func run(_ statement: AwkScript.Statement) async throws {
+    func run(_ statement: AwkScript.Statement) async throws {
         try spend(steps: 1)
         switch statement {
-        case .expression(let expression): _ = try evaluate(expression)
+        case .expression(let expression): _ = try await evaluate(expression)
         case .print(let items, let target):
-            let texts = try items.map { try evaluate($0).text }
-            let shown = texts.isEmpty ? line : texts.joined(separator: value("OFS").text)
-            try write((shown + value("ORS").text).bytes, to: target)
-        case .printf(let items, let target):
-            try write(try format(try items.map { try evaluate($0) }), to: target)
+            let texts = try await evaluate(items).map { $0.text(format: self["OFMT"].text) }
+            try await write(
+                ((texts.isEmpty ? line : texts.joined(separator: self["OFS"].text))
+                    + self["ORS"].text).bytes, to: target)
+        case .printf(let items, let target): try await write(format(evaluate(items)), to: target)
         case .block(let statements): for statement in statements { try await run(statement) }
         case .choice(let condition, let then, let otherwise):
-            if try evaluate(condition).isTrue {
-                try await run(then)
-            } else if let otherwise {
-                try await run(otherwise)
+            if let chosen = try await evaluate(condition).isTrue ? then : otherwise {
+                try await run(chosen)
             }
         case .loop(let start, let condition, let step, let body):
             if let start { try await run(start) }
-            while try condition.map({ try evaluate($0).isTrue }) ?? true {
-                guard try await runBody(body) else { break }
+            while try await evaluate(condition ?? .number(1)).isTrue, try await runBody(body) {
                 if let step { try await run(step) }
             }
         case .repeating(let body, let condition):
-            repeat {
-                guard try await runBody(body) else { break }
-            } while try evaluate(condition).isTrue
+            while try await runBody(body), try await evaluate(condition).isTrue {}
         case .each(let name, let array, let body):
-            for key in arrays[array]?.keys ?? [] {
+            for key in cell(array).array.keys {
                 try setVariable(name, .input(key))
                 guard try await runBody(body) else { break }
             }
-        case .delete(let array, let key):
-            let name = try key.map { try self.key($0) }
-            arrays[array]?.remove(name)
+        case .delete(let array, let parts):
+            if let parts {
+                let key = try await key(parts); cell(array).array[key] = nil
+            } else {
+                cell(array).array = AwkArray()
+            }
         case .leave(let jump): throw Leaving.jump(jump)
+        case .result(let value):
+            throw Leaving.result(try await evaluate(value.map { [$0] } ?? []).first ?? .missing)
         case .exit(let code):
-            if let code { exitCode = Int32(truncatingIfNeeded: try evaluate(code).whole) }
+            if let code { exitCode = Int32(try await evaluate(code).whole & 255) }
             throw Leaving.exit
         }
     }
 
     /// Lets time pass for the steps since it last did.
-    private mutating func countWork() async throws {
+    func countWork() async throws {
         guard stepsCounted - stepsLeft >= 1000 else { return }
-        try await work.count(steps: stepsCounted - stepsLeft)
-        stepsCounted = stepsLeft
+        try await call.process.work.count(
+            steps: exchange(&stepsCounted, with: stepsLeft) - stepsLeft)
     }
 
     /// False if the loop is left.
-    private mutating func runBody(_ body: AwkScript.Statement) async throws -> Bool {
+    private func runBody(_ body: AwkScript.Statement) async throws -> Bool {
         try spend(steps: 1)
         try await countWork()
         do { try await run(body) } catch Leaving.jump(.break) { return false } catch Leaving.jump(
@@ -224,36 +259,30 @@ struct AwkMachine {
         {}
         return true
     }
-
-    private mutating func write(_ bytes: [UInt8], to target: AwkScript.Target?) throws {
-        try spend(bytes: bytes.count)
-        guard let target else { return output += bytes }
-        let path = try evaluate(target.path).text
-        if let index = files.firstIndex(where: { $0.path == path }) {
-            files[index].bytes += bytes
-        } else {
-            files.append((path, target.appends, bytes))
-        }
-    }
 }
 
-/// An array of awk: values by text, in the order in which they came.
+/// An array of awk: values by text.
 struct AwkArray: Sendable {
-    private(set) var keys: [String] = []
-    private var values: [String: AwkValue] = [:]
+    private var values: [String: (value: AwkValue, arrival: Int)] = [:]
+    private var arrivals = 0
 
     subscript(key: String) -> AwkValue? {
-        get { values[key] }
+        get { values[key]?.value }
         set {
-            if values.updateValue(newValue ?? .missing, forKey: key) == nil { keys.append(key) }
+            arrivals += 1
+            let arrival = values[key]?.arrival ?? arrivals
+            values[key] = newValue.map { ($0, arrival) }
         }
     }
 
-    var count: Int { keys.count }
+    var count: Int { values.count }
 
-    /// All of them if `key` is nil.
-    mutating func remove(_ key: String?) {
-        guard let key else { return self = AwkArray() }
-        if values.removeValue(forKey: key) != nil { keys.removeAll { $0 == key } }
+    var keys: [String] {
+        values.map { (Int($0.key) ?? .max, $0.value.arrival, $0.key) }.sorted(by: <).map(\.2)
+    }
+
+    /// With the keys from `first` on.
+    init(_ items: [AwkValue] = [], from first: Int = 1) {
+        for (key, item) in zip(first..., items) { self[String(key)] = item }
     }
 }

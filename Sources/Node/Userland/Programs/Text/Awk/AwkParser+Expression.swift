@@ -27,6 +27,7 @@ extension AwkParser {
         guard take("?") else { return condition }
         let first = try expression()
         try expect(":")
+        skipNewlines()
         return .choice(condition, first, try expression())
     }
 
@@ -82,12 +83,25 @@ extension AwkParser {
     ]
 
     private mutating func comparison() throws(AppletFailure) -> Expression {
-        let left = try concatenation()
+        var left = try concatenation()
+        while !isInPrint, take("|") {
+            guard current == .keyword("getline") else { throw unexpected() }
+            advance()
+            left = .read(into: try place(), from: AwkScript.Target(kind: .command, name: left))
+        }
         guard case .symbol(let symbol) = current, let operation = Self.comparisons[symbol],
             !(symbol == ">" && isInPrint)
         else { return left }
         advance()
         return .binary(operation, left, try concatenation())
+    }
+
+    /// The variable or field behind `getline`, if there is one.
+    private mutating func place() throws(AppletFailure) -> Expression? {
+        switch current {
+        case .name, .symbol("$"): try primary()
+        default: nil
+        }
     }
 
     /// `a b` is both texts in one.
@@ -159,27 +173,40 @@ extension AwkParser {
 
     private mutating func primary() throws(AppletFailure) -> Expression {
         let token = current
-        if case .keyword = token { throw unexpected() }
+        if case .keyword(let word) = token, word != "getline" { throw unexpected() }
         advance()
         switch token {
+        case .keyword:
+            return .read(
+                into: try place(),
+                from: take("<")
+                    ? AwkScript.Target(
+                        kind: .read,
+                        name: try nested { parser throws(AppletFailure) in try parser.primary() })
+                    : nil)
         case .number(let value): return .number(value)
         case .string(let text): return .string(text)
-        case .pattern(let text):
-            do { return .pattern(try RegularExpression(text, syntax: .extended)) } catch {
-                throw AppletFailure("bad regex '\(text)': \(error.text)")
-            }
-        case .name(let name):
-            if take("[") { return .element(name, try list(until: "]")) }
+        case .pattern(let text): return .pattern(text)
+        case .name(let name) where AwkMachine.functions[name] == nil:
+            return take("[") ? .element(name, try list(until: "]")) : .variable(name)
+        case .name(let name), .function(let name):
+            called.append(name)
             // `length` may stand without brackets.
-            return name == "length" ? .call(name, []) : .variable(name)
-        case .function(let name):
-            try expect("(")
-            guard AwkMachine.functions.contains(name) else {
-                throw AppletFailure("\(name): call to undefined function")
+            let arguments = take("(") ? try list(until: ")") : []
+            guard AwkMachine.functions[name]?.contains(arguments.count) != false else {
+                throw AppletFailure(
+                    "cmd. line:1: \(arguments.count) is invalid as number of arguments for \(name)")
             }
-            return .call(name, try list(until: ")"))
+            return .call(name, arguments)
         case .symbol("$"):
-            return .field(try nested { parser throws(AppletFailure) in try parser.step() })
+            return .field(
+                try nested { parser throws(AppletFailure) in
+                    // `$i++` counts the field up, `$++i` the variable.
+                    if case .symbol(let sign) = parser.current, ["++", "--", "-"].contains(sign) {
+                        return try parser.sign()
+                    }
+                    return try parser.primary()
+                })
         case .symbol("("):
             let items = try list(until: ")")
             // Several in brackets are the key of an array, or all that `print` prints.

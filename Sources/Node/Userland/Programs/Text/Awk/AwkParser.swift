@@ -9,6 +9,8 @@ struct AwkParser {
     /// `print a > b` writes to a file: there `>` does not compare.
     var isInPrint = false
     private var depth = 0
+    /// The names of the functions that the program calls.
+    var called: [String] = []
 
     /// **Throws** what awk says about a program that it does not understand.
     static func parse(_ program: String) throws(AppletFailure) -> AwkScript {
@@ -18,13 +20,38 @@ struct AwkParser {
             throw AppletFailure("program too long")
         }
         var parser = AwkParser(tokens: tokens)
-        var rules: [AwkScript.Rule] = []
+        var script = AwkScript()
         parser.skipNewlines(andSemicolons: true)
         while parser.current != .end {
-            rules.append(try parser.rule())
+            if parser.take(keyword: "function") || parser.take(keyword: "func") {
+                try parser.function(&script)
+            } else {
+                script.rules.append(try parser.rule())
+            }
             parser.skipNewlines(andSemicolons: true)
         }
-        return AwkScript(rules: rules)
+        for name in parser.called
+        where script.functions[name] == nil && AwkMachine.functions[name] == nil {
+            throw AwkMachine.missingFunctions.contains(name)
+                ? .unsupported("the function \(name)")
+                : AppletFailure("\(name): call to undefined function", status: 2)
+        }
+        return script
+    }
+
+    private mutating func function(_ script: inout AwkScript) throws(AppletFailure) {
+        let name: String
+        switch current {
+        case .name(let word), .function(let word): name = word
+        default: throw unexpected()
+        }
+        advance()
+        try expect("(")
+        let parameters = try list(until: ")").compactMap {
+            if case .variable(let name) = $0 { name } else { nil }
+        }
+        skipNewlines()
+        script.functions[name] = (parameters, try block())
     }
 
     private init(tokens: [AwkLexer.Token]) { self.tokens = tokens }
@@ -52,9 +79,10 @@ struct AwkParser {
     }
 
     func unexpected() -> AppletFailure {
-        if case .keyword(let name) = current, ["getline", "function", "func"].contains(name) {
-            return AppletFailure("\(name): not supported")
+        if case .keyword(let name) = current, ["switch", "BEGINFILE", "ENDFILE"].contains(name) {
+            return .unsupported(name)
         }
+        if current == .symbol("[") { return .unsupported("an array of arrays") }
         return AppletFailure("cmd. line:1: Unexpected token")
     }
 
@@ -175,6 +203,11 @@ struct AwkParser {
         switch word {
         case "print", "printf": return try output(word)
         case "next": return leave(.next)
+        case "nextfile": return leave(.nextFile)
+        case "getline": return .expression(try expression())
+        case "return":
+            advance()
+            return .result(isAtEnd ? nil : try expression())
         case "break": return leave(.break)
         case "continue": return leave(.continue)
         case "exit":
@@ -195,7 +228,8 @@ struct AwkParser {
     }
 
     private var isAtEnd: Bool {
-        [.newline, .end, .symbol(";"), .symbol("}"), .symbol(">"), .symbol(">>")].contains(current)
+        [.newline, .end, .symbol(";"), .symbol("}"), .symbol(">"), .symbol(">>"), .symbol("|")]
+            .contains(current)
     }
 
     private mutating func output(_ word: String) throws(AppletFailure) -> Statement {
@@ -211,11 +245,9 @@ struct AwkParser {
             if items.count == 1, case .call("", let grouped) = items[0] { items = grouped }
         }
         var target: AwkScript.Target?
-        if current == .symbol("|") { throw AppletFailure("print |: not supported") }
-        if current == .symbol(">") || current == .symbol(">>") {
-            let appends = current == .symbol(">>")
+        if case .symbol(let sign) = current, let kind = AwkScript.Target.Kind(rawValue: sign) {
             advance()
-            target = AwkScript.Target(path: try concatenation(), appends: appends)
+            target = AwkScript.Target(kind: kind, name: try concatenation())
         }
         if word == "print" { return .print(items, target) }
         guard !items.isEmpty else { throw AppletFailure("cmd. line:1: Too few arguments") }

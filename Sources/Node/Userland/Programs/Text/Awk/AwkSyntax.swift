@@ -25,20 +25,23 @@ struct AwkScript: Sendable {
         case delete(String, [Expression]?)
         case leave(Jump)
         case exit(Expression?)
+        case result(Expression?)
     }
 
-    /// Where `print > "file"` goes.
+    /// Where `print` writes, or `getline` reads.
     struct Target: Sendable {
-        var path: Expression
-        var appends: Bool
+        enum Kind: String, Sendable { case write = ">", append = ">>", read = "<", command = "|" }
+
+        var kind: Kind
+        var name: Expression
     }
 
-    enum Jump: Sendable { case next, `break`, `continue` }
+    enum Jump: Sendable { case next, nextFile, `break`, `continue` }
 
     indirect enum Expression: Sendable {
         case number(Double)
         case string(String)
-        case pattern(RegularExpression)
+        case pattern(String)
         case variable(String)
         case field(Expression)
         case element(String, [Expression])
@@ -51,6 +54,8 @@ struct AwkScript: Sendable {
         case choice(Expression, Expression, Expression)
         case contains(String, [Expression])
         case call(String, [Expression])
+        /// `getline [place] [< file]` and `command | getline [place]`.
+        case read(into: Expression?, from: Target?)
     }
 
     enum Binary: Sendable {
@@ -59,7 +64,8 @@ struct AwkScript: Sendable {
         case matches, matchesNot, and, or
     }
 
-    var rules: [Rule]
+    var rules: [Rule] = []
+    var functions: [String: (parameters: [String], body: [Statement])] = [:]
 }
 
 /// A value of awk. Values read from input can be both a string and a number.
@@ -85,9 +91,16 @@ enum AwkValue: Sendable {
         return value.isNaN ? 0 : Int(min(max(value, -9e18), 9e18))
     }
 
-    var text: String {
+    var text: String { text(format: "%.6g") }
+
+    /// A whole number as such, another in `format`.
+    func text(format: @autoclosure () -> String) -> String {
         switch self {
-        case .number(let value): Self.render(value)
+        case .number(let value):
+            Int(exactly: value).map(String.init)
+                ?? Userland.text(
+                    PrintfFormat(value == value.rounded() ? "%.0f" : format(), [String(value)])
+                        .output)
         case .string(let text), .input(let text): text
         case .missing: ""
         }
@@ -109,13 +122,6 @@ enum AwkValue: Sendable {
         case .input(let text): isNumeric ? number != 0 : !text.isEmpty
         case .missing: false
         }
-    }
-
-    /// Whole numbers as such, others with six digits: `OFMT`.
-    private static func render(_ value: Double) -> String {
-        if value == value.rounded(), abs(value) < 1e16 { return String(Int64(value)) }
-        let shown = FloatText.render(abs(value), kind: UInt8(ascii: "g"), precision: 6)
-        return value < 0 ? "-" + shown : shown
     }
 
     private static func prefix(_ text: String) -> (value: Double, isWhole: Bool) {

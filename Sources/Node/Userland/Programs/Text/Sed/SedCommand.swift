@@ -1,33 +1,46 @@
+import Patterns
+
 /// One command of a script.
 struct SedCommand: Sendable {
     enum Address: Sendable {
         case line(Int)
         case last
-        case pattern(RegularExpression)
+        /// Nil for `//`, the expression that was used last.
+        case pattern(RegularExpression?)
         /// `first~step`
         case step(Int, Int)
-        /// `+N`, only as the second address.
+        /// `+N` and `~N`, only as the second address.
         case offset(Int)
+        case multiple(Int)
     }
+
+    struct Substitution: Sendable {
+        var expression: RegularExpression?
+        var replacement: [Piece]
+        var isGlobal = false
+        var number = 1
+        var prints = false
+        var file: String?
+    }
+
     enum Action: Sendable {
-        case substitute(
-            RegularExpression, replacement: [Piece], all: Bool, number: Int, prints: Bool)
-        case translate([UInt8], [UInt8])
-        case text(UInt8, [UInt8])
+        case substitute(Substitution)
+        case translate([Character: Character])
+        /// `a`, `i`, `c` with their text; `r`, `w` with their file; `b`, `t`, `T`, `:` with their label.
+        case text(Character, String)
         case quit(Int32, prints: Bool)
-        case simple(UInt8)
-        case jump(UInt8, String)
-        case label(String)
+        case simple(Character)
         /// `{`: goes on behind the matching `}` if the address does not match.
         case group(end: Int)
-        case groupEnd
     }
+
     /// A piece of a replacement.
     enum Piece: Sendable {
         case text([UInt8])
         case group(Int)
-        case changeCase(UInt8)
+        case changeCase(Character)
     }
+
     var first: Address?
     var second: Address?
     var isNegated = false

@@ -1,245 +1,300 @@
 import Machine
+import Patterns
+import Simulation
 
-/// Runs a sed script on lines.
-struct SedMachine {
+/// Runs a sed script on lines as they come.
+final class SedMachine {
+    private enum Ending { case printing, silent, restart }
+
+    private let call: Call
     private let commands: [SedCommand]
-    private let input: [[UInt8]]
+    private let options: Options
     private let isQuiet: Bool
-    private(set) var output: [UInt8] = []
+    private let end: UInt8
+    private var labels: [String: Int] = [:]
+    private var sinks: [String: any ByteSink] = [:]
     private(set) var exitCode: Int32?
-    /// The output ends with a line of the input, whose newline may be missing.
-    private(set) var endsWithPattern = false
-    private var pattern: [UInt8] = []
-    private var hold: [UInt8] = []
-    private var pending: [UInt8] = []
-    private var next = 0
-    /// For each range under way: the line where it ends, or 0 while its pattern is awaited.
+    private(set) var hasMissedFile = false
+
+    private var names: ArraySlice<String> = []
+    private var (name, reader) = ("-", LineReader?.none)
+    /// Read ahead only if the script asks for `$`.
+    private var ahead: (bytes: [UInt8], hasEnd: Bool, name: String)??
+    private var (number, lineHasEnd, lineName) = (0, true, "-")
+    private var (pattern, hold, appended, output) = ([UInt8](), [UInt8](), [UInt8](), [UInt8]())
+    /// Whether the last line of the output still lacks its newline, as that of the input did.
+    private var owesEnd = false
+    /// For each range under way: the line where it ends, or 0 while its second address is awaited.
     private var ranges: [Int: Int] = [:]
+    private var lastExpression: RegularExpression?
     private var hasSubstituted = false
     private var stepsLeft = ShellLimits.sedSteps
-    private let work: Work
 
-    init(_ commands: [SedCommand], _ input: [[UInt8]], isQuiet: Bool, _ work: Work) {
-        (self.commands, self.input, self.isQuiet, self.work) = (commands, input, isQuiet, work)
-    }
-
-    private var isLast: Bool { next >= input.count }
-
-    mutating func run() async throws {
-        while next < input.count, exitCode == nil {
-            pattern = input[next]
-            next += 1
-            hasSubstituted = false
-            try await cycle()
+    init(_ commands: [SedCommand], isQuiet: Bool, _ call: Call, _ options: Options) throws {
+        (self.commands, self.isQuiet, self.call, self.options, end) = (
+            commands, isQuiet, call, options, options.lineEnd
+        )
+        for (index, command) in commands.enumerated() {
+            if case .text(":", let label) = command.action { labels[label] = index }
+            let file: String? =
+                switch command.action {
+                case .text("w", let file): file
+                case .substitute(let substitution): substitution.file
+                default: nil
+                }
+            if let file {
+                sinks[file] = try call.attempt("couldn't open file \(file)") {
+                    () throws(FileError) in try call.process.openForWriting(file, appends: false)
+                }
+            }
+        }
+        for command in commands {
+            guard case .text(let letter, let label) = command.action, "btT".contains(letter),
+                !label.isEmpty, labels[label] == nil
+            else { continue }
+            throw AppletFailure("can't find label for jump to '\(label)'")
         }
     }
 
-    private mutating func emit(_ bytes: [UInt8]) {
-        output += bytes + [.newline]
-        endsWithPattern = true
+    /// Edits the files as one text. With `-i` it returns the result, and else prints it.
+    func run(_ files: [String]) async throws -> [UInt8] {
+        (names, reader, ahead, number, ranges) = (files[...], nil, nil, 0, [:])
+        for (index, command) in commands.enumerated() {
+            if case .line(0) = command.first { ranges[index] = 0 }
+        }
+        if options.has("i") { owesEnd = false }
+        while exitCode == nil, let line = try await nextLine() {
+            (pattern, hasSubstituted) = (line, false)
+            var ending: Ending
+            repeat {
+                ending = try await cycle()
+                try await endCycle(prints: ending == .printing)
+            } while ending == .restart
+        }
+        return exchange(&output, with: [])
     }
 
-    private mutating func insert(_ bytes: [UInt8]) {
-        output += bytes
-        if !bytes.isEmpty { endsWithPattern = false }
-    }
+    // MARK: - Input and output
 
-    private mutating func endCycle(prints: Bool) {
-        if prints, !isQuiet { emit(pattern) }
-        insert(pending)
-        pending = []
-    }
-
-    private mutating func cycle() async throws {
-        var index = 0
-        while index < commands.count {
-            stepsLeft -= 1
-            guard stepsLeft > 0 else { throw AppletFailure("script runs too long") }
-            if stepsLeft % 1000 == 0 { try await work.count(steps: 1000) }
-            let command = commands[index]
-            let applies = try matches(command, index) != command.isNegated
-            if case .group(let end) = command.action {
-                index = applies ? index + 1 : end + 1
-                continue
+    private func peek() async throws -> Bool {
+        while ahead == nil {
+            if var current = reader.take(), let line = try await call.nextLine(&current) {
+                (ahead, reader) = ((line, current.lastHadNewline, name), current)
+            } else if let next = names.popFirst() {
+                name = next
+                do {
+                    reader = LineReader(
+                        try call.open(next), end: end, chunk: options.has("u") ? 1 : 65_536)
+                } catch let failure as AppletFailure {
+                    hasMissedFile = true
+                    try await call.warn(failure.message)
+                }
+            } else {
+                ahead = .some(nil)
             }
-            guard applies else {
-                index += 1
+        }
+        return (ahead ?? nil) != nil
+    }
+
+    private func nextLine() async throws -> [UInt8]? {
+        guard try await peek(), let line = ahead.take() ?? nil else { return nil }
+        (number, lineHasEnd, lineName) = (number + 1, line.hasEnd, line.name)
+        return line.bytes
+    }
+
+    private func write(_ bytes: [UInt8]) throws {
+        guard !bytes.isEmpty else { return }
+        output += (exchange(&owesEnd, with: false) ? [end] : []) + bytes
+        guard output.count <= ShellLimits.inputBytes else { throw AppletFailure("out of memory") }
+    }
+
+    private func emit(_ line: [UInt8]) throws {
+        try write(line + [end])
+        if !lineHasEnd { owesEnd = output.popLast() != nil }
+    }
+
+    private func endCycle(prints: Bool) async throws {
+        if prints, !isQuiet { try emit(pattern) }
+        try write(exchange(&appended, with: []))
+        if !options.has("i") { try await call.write(exchange(&output, with: [])) }
+    }
+
+    private func write(to file: String) async throws {
+        if file == "/dev/stdout" && !options.has("i") {
+            try emit(pattern)
+        } else {
+            try await sinks[file]?.write(pattern + [.newline])
+        }
+    }
+
+    // MARK: - Commands
+
+    private func cycle() async throws -> Ending {
+        var index = -1
+        while index + 1 < commands.count {
+            (index, stepsLeft) = (index + 1, stepsLeft - 1)
+            guard stepsLeft > 0,
+                max(pattern.count, hold.count, appended.count) <= ShellLimits.inputBytes
+            else { throw AppletFailure("script runs too long") }
+            if stepsLeft % 1000 == 0 { try await call.process.work.count(steps: 1000) }
+            let command = commands[index]
+            guard try await selects(command, index) != command.isNegated else {
+                if case .group(let end) = command.action { index = end }
                 continue
             }
             switch command.action {
-            case .substitute(let expression, let replacement, let all, let number, let prints):
-                if try substitute(expression, replacement, all: all, number: number), prints {
-                    emit(pattern)
-                }
-            case .translate(let from, let to):
-                pattern = pattern.map { byte in from.firstIndex(of: byte).map { to[$0] } ?? byte }
-            case .text(let letter, let lines):
-                if letter == UInt8(ascii: "a") { pending += lines }
-                if letter == UInt8(ascii: "i") { insert(lines) }
-                if letter == UInt8(ascii: "c") {
-                    if command.second == nil || ranges[index] == nil { insert(lines) }
-                    return endCycle(prints: false)
-                }
+            case .substitute(let substitution): try await substitute(substitution)
+            case .translate(let table):
+                pattern = String(text(pattern).map { table[$0] ?? $0 }).bytes
+            case .text("a", let lines): appended += lines.bytes
+            case .text("i", let lines): try write(lines.bytes)
+            case .text("r", let file): appended += (try? await call.content(file)) ?? []
+            case .text("w", let file): try await write(to: file)
+            case .text("c", let lines):
+                if ranges[index] == nil || command.isNegated { try write(lines.bytes) }
+                return .silent
+            case .text(let letter, let label):
+                guard
+                    letter == "b"
+                        || letter != ":"
+                            && exchange(&hasSubstituted, with: false) == (letter == "t")
+                else { continue }
+                index = labels[label] ?? commands.count
             case .quit(let code, let prints):
                 exitCode = code
-                return endCycle(prints: prints)
-            case .jump(let kind, let name):
-                let jumps =
-                    kind == UInt8(ascii: "b") || (kind == UInt8(ascii: "t")) == hasSubstituted
-                if kind != UInt8(ascii: "b") { hasSubstituted = false }
-                if jumps {
-                    guard !name.isEmpty else { return endCycle(prints: true) }
-                    guard let place = label(name) else {
-                        throw AppletFailure("can't find label for jump to '\(name)'")
-                    }
-                    index = place
-                }
-            case .simple(let letter): if try await simple(letter) { return }
-            case .label, .groupEnd, .group: break
+                return prints ? .printing : .silent
+            case .simple(let letter): if let ending = try await simple(letter) { return ending }
+            case .group: break
             }
-            index += 1
         }
-        endCycle(prints: true)
+        return .printing
     }
 
-    private func label(_ name: String) -> Int? {
-        commands.firstIndex {
-            if case .label(let other) = $0.action { return other == name }
-            return false
-        }
-    }
-
-    /// Runs a one-letter command; true if the cycle is over.
-    private mutating func simple(_ letter: UInt8) async throws -> Bool {
+    /// Runs a one-letter command; says how the cycle ends if it does.
+    private func simple(_ letter: Character) async throws -> Ending? {
         switch letter {
-        case UInt8(ascii: "p"): emit(pattern)
-        case UInt8(ascii: "P"): emit(Array(pattern.prefix { $0 != .newline }))
-        case UInt8(ascii: "="): output += "\(next)\n".bytes
-        case UInt8(ascii: "g"): pattern = hold
-        case UInt8(ascii: "G"): pattern += [.newline] + hold
-        case UInt8(ascii: "h"): hold = pattern
-        case UInt8(ascii: "H"): hold += [.newline] + pattern
-        case UInt8(ascii: "x"): swap(&pattern, &hold)
-        case UInt8(ascii: "l"): emit(pattern + [.dollar])
-        case UInt8(ascii: "n"):
-            endCycle(prints: true)
-            guard next < input.count else { return true }
-            pattern = input[next]
-            next += 1
-        case UInt8(ascii: "N"):
-            guard next < input.count else {
-                endCycle(prints: true)
-                return true
+        case "p": try emit(pattern)
+        case "P": try write(pattern.prefix { $0 != .newline } + [.newline])
+        case "=", "F": try write(((letter == "F" ? lineName : String(number)) + "\n").bytes)
+        case "g": pattern = hold
+        case "G": pattern += [end] + hold
+        case "h": hold = pattern
+        case "H": hold += [end] + pattern
+        case "x": swap(&pattern, &hold)
+        case "z": pattern = []
+        case "l":
+            let names: [UInt8: String] = [
+                7: "\\a", 8: "\\b", 9: "\\t", 10: "\\n", 11: "\\v", 12: "\\f", 13: "\\r",
+                92: "\\\\",
+            ]
+            var rows = [""]
+            for piece in pattern.map({
+                names[$0]
+                    ?? ($0.isPrintable ? text([$0]) : "\\" + String($0, radix: 8).zeroPadded(3))
+            }) {
+                if rows[rows.count - 1].count + piece.count < 70 {
+                    rows[rows.count - 1] += piece
+                } else {
+                    rows.append(piece)
+                }
             }
-            pattern += [.newline] + input[next]
-            next += 1
-        case UInt8(ascii: "D"):
-            guard let end = pattern.firstIndex(of: .newline) else {
-                endCycle(prints: false)
-                return true
-            }
-            pattern.removeFirst(end + 1)
-            output += pending
-            pending = []
-            try await cycle()
-            return true
-        default:
-            endCycle(prints: false)
-            return true
+            try write((rows.joined(separator: "\\\n") + "$\n").bytes)
+        case "n", "N":
+            guard try await peek() else { return .printing }
+            try await endCycle(prints: letter == "n")
+            pattern = try await (letter == "N" ? pattern + [end] : []) + (nextLine() ?? [])
+        case "D":
+            guard let first = pattern.firstIndex(of: end) else { return .silent }
+            pattern.removeFirst(first + 1)
+            return .restart
+        case "d": return .silent
+        default: break
         }
-        return false
+        return nil
     }
 
-    private mutating func matches(_ command: SedCommand, _ index: Int) throws -> Bool {
+    private func selects(_ command: SedCommand, _ index: Int) async throws -> Bool {
         guard let first = command.first else { return true }
-        guard let second = command.second else { return try matches(first) }
-        if let end = ranges[index] {
-            if end > 0 {
-                if next >= end { ranges[index] = nil }
-                return next <= end || next == end
+        guard let second = command.second else { return try await matches(first) }
+        if let last = ranges[index] {
+            if last > 0 ? number >= last : try await matches(second) { ranges[index] = nil }
+            if last == 0 || number <= last { return true }
+        }
+        guard try await matches(first) else { return false }
+        let last: Int =
+            switch second {
+            case .line(let line): max(line, 1)
+            case .offset(let count): number + count
+            case .multiple(let step): step == 0 ? number : (number + step - 1) / step * step
+            case .pattern: 0
+            case .last, .step: try await matches(second) ? number : 0
             }
-            if try matches(second) { ranges[index] = nil }
-            return true
-        }
-        guard try matches(first) else { return false }
-        switch second {
-        case .line(let line): if line > next { ranges[index] = line }
-        case .offset(let count): if count > 0 { ranges[index] = next + count }
-        case .last: if !isLast { ranges[index] = input.count }
-        case .step(_, let step):
-            if step > 0, next % step != 0 { ranges[index] = (next / step + 1) * step }
-        case .pattern: ranges[index] = 0
-        }
+        if last == 0 || last > number { ranges[index] = last }
         return true
     }
 
-    private func matches(_ address: SedCommand.Address) throws -> Bool {
+    private func matches(_ address: SedCommand.Address) async throws -> Bool {
         switch address {
-        case .line(let line): return next == line
-        case .last: return isLast
-        case .offset: return false
+        case .line(let line): number == line
+        case .last: try await !peek()
         case .step(let first, let step):
-            return step > 0 ? next >= first && (next - first) % step == 0 : next == first
-        case .pattern(let expression):
-            do throws(RegularExpression.Failure) {
-                return try expression.firstMatch(in: pattern) != nil
-            } catch {
-                throw AppletFailure(error.text)
-            }
+            step > 0 ? number >= first && (number - first) % step == 0 : number == first
+        case .pattern(let expression): try !search(expression, isGlobal: false).isEmpty
+        case .offset, .multiple: false
         }
     }
 
-    private mutating func substitute(
-        _ expression: RegularExpression, _ replacement: [SedCommand.Piece], all: Bool, number: Int
-    ) throws -> Bool {
-        let found: [RegularExpression.Match]
-        do throws(RegularExpression.Failure) { found = try expression.matches(in: pattern) } catch {
-            throw AppletFailure(error.text)
+    private func search(_ expression: RegularExpression?, isGlobal: Bool) throws
+        -> [RegularExpression.Match]
+    {
+        guard let expression = expression ?? lastExpression else {
+            throw AppletFailure(
+                call.says(gnu: "no previous regular expression", busyBox: "no previous regexp"))
         }
-        var result: [UInt8] = []
-        var end = 0
-        var changed = false
-        for (index, match) in found.enumerated()
-        where index + 1 == number || (all && index + 1 >= number) {
-            result += pattern[end..<match.range.lowerBound]
-            result += expand(replacement, match)
-            end = match.range.upperBound
-            changed = true
+        lastExpression = expression
+        do throws(RegularExpression.Failure) {
+            if isGlobal { return try expression.matches(in: pattern) }
+            return try expression.firstMatch(in: pattern).map { [$0] } ?? []
+        } catch { throw AppletFailure(error.text) }
+    }
+
+    private func substitute(_ substitution: SedCommand.Substitution) async throws {
+        let found = try search(
+            substitution.expression, isGlobal: substitution.isGlobal || substitution.number > 1
+        ).dropFirst(max(0, substitution.number - 1))
+        guard !found.isEmpty else { return }
+        var (result, end) = ([UInt8](), 0)
+        for match in found.prefix(substitution.isGlobal ? .max : 1) {
+            result +=
+                pattern[exchange(&end, with: match.range.upperBound)..<match.range.lowerBound]
+                + expand(substitution.replacement, match)
             if result.count > ShellLimits.expansionBytes { throw AppletFailure("line too long") }
         }
-        guard changed else { return false }
-        pattern = result + pattern[end...]
-        hasSubstituted = true
-        return true
+        (pattern, hasSubstituted) = (result + pattern[end...], true)
+        if substitution.prints { try emit(pattern) }
+        if let file = substitution.file { try await write(to: file) }
     }
 
-    private func expand(
-        _ replacement: [SedCommand.Piece], _ match: RegularExpression.Match
-    ) -> [UInt8] {
+    private func expand(_ replacement: [SedCommand.Piece], _ match: RegularExpression.Match)
+        -> [UInt8]
+    {
         var result: [UInt8] = []
-        var mode: UInt8 = 0
-        var once: UInt8 = 0
+        var (lasting, once): (Character?, Character?)
         for piece in replacement {
-            var bytes: [UInt8]
+            var bytes: [UInt8] = []
             switch piece {
             case .text(let literal): bytes = literal
             case .group(let number):
                 bytes =
-                    number < match.groups.count
-                    ? match.groups[number].map { Array(pattern[$0]) } ?? [] : []
+                    (match.groups.dropFirst(number).first ?? nil).map { Array(pattern[$0]) } ?? []
             case .changeCase(let letter):
-                if letter == UInt8(ascii: "u") || letter == UInt8(ascii: "l") {
-                    once = letter
-                } else {
-                    mode = letter == UInt8(ascii: "E") ? 0 : letter
-                }
-                continue
+                if letter.isLowercase { once = letter } else { lasting = letter }
             }
-            if mode == UInt8(ascii: "U") { bytes = bytes.map(\.uppered) }
-            if mode == UInt8(ascii: "L") { bytes = bytes.map(\.lowered) }
-            if once != 0, let first = bytes.first {
-                bytes[0] = once == UInt8(ascii: "u") ? first.uppered : first.lowered
-                once = 0
+            if lasting == "U" || lasting == "L" {
+                bytes = (lasting == "U" ? text(bytes).uppercased() : text(bytes).lowercased()).bytes
+            }
+            if !bytes.isEmpty, let change = once.take() {
+                bytes[0] = change == "u" ? bytes[0].uppered : bytes[0].lowered
             }
             result += bytes
         }

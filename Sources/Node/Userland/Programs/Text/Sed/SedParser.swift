@@ -1,263 +1,239 @@
+import Encoding
+import Patterns
+
 /// Reads a sed script.
 struct SedParser {
-    private let bytes: [UInt8]
+    private let source: [Unicode.Scalar]
+    private var rest: ArraySlice<Unicode.Scalar>
     private let isExtended: Bool
-    private var position = 0
-    private var lastPattern: RegularExpression?
+    private let call: Call
 
-    init(_ source: String, isExtended: Bool) {
-        (bytes, self.isExtended) = (source.bytes, isExtended)
+    init(_ source: String, isExtended: Bool, _ call: Call) {
+        (self.source, self.isExtended, self.call) = (Array(source.unicodeScalars), isExtended, call)
+        rest = self.source[...]
     }
 
-    private func peek() -> UInt8? { position < bytes.count ? bytes[position] : nil }
-
-    private mutating func skip(_ isSkipped: (UInt8) -> Bool) {
-        while let byte = peek(), isSkipped(byte) { position += 1 }
+    private func failure(_ gnu: String, busyBox: String? = nil) -> AppletFailure {
+        AppletFailure(
+            call.says(
+                gnu: "-e expression #1, char \(rest.startIndex): \(gnu)", busyBox: busyBox ?? gnu))
     }
+
+    @discardableResult
+    private mutating func take(while isPart: (Unicode.Scalar) -> Bool) -> String {
+        let part = rest.prefix(while: isPart)
+        rest.removeFirst(part.count)
+        return String(String.UnicodeScalarView(part))
+    }
+
+    private mutating func take(_ sign: Unicode.Scalar) -> Bool {
+        rest.first == sign && rest.popFirst() != nil
+    }
+
+    private mutating func skipBlanks() { take { $0 == " " || $0 == "\t" } }
+
+    private mutating func number() -> Int? { Int(take { $0 >= "0" && $0 <= "9" }.prefix(12)) }
 
     mutating func parse() throws -> [SedCommand] {
-        var commands: [SedCommand] = []
-        var open: [Int] = []
+        var (commands, open) = ([SedCommand](), [Int]())
         while true {
-            skip { $0.isSpace || $0 == UInt8(ascii: ";") }
-            guard let byte = peek() else { break }
-            if byte == UInt8(ascii: "#") {
-                skip { $0 != .newline }
+            take { $0.properties.isWhitespace || $0 == ";" }
+            if rest.isEmpty { break }
+            if rest.first == "#" {
+                take { $0 != "\n" }
                 continue
             }
-            var command = SedCommand(action: .groupEnd)
-            command.first = try address()
-            if command.first != nil, peek() == UInt8(ascii: ",") {
-                position += 1
-                skip { $0.isBlank }
-                guard let second = try address(isSecond: true) else {
-                    throw AppletFailure("unexpected ','")
+            var command = SedCommand(first: try address(), action: .simple("}"))
+            skipBlanks()
+            if command.first != nil, take(",") {
+                skipBlanks()
+                command.second =
+                    try take("+")
+                    ? .offset(number() ?? 0) : take("~") ? .multiple(number() ?? 0) : address()
+                guard command.second != nil else { throw failure("unexpected `,'") }
+            }
+            if case .line(0) = command.first {
+                guard case .pattern = command.second else {
+                    throw failure("invalid usage of line address 0")
                 }
-                command.second = second
             }
-            skip { $0.isBlank }
-            while peek() == UInt8(ascii: "!") {
-                command.isNegated = true
-                position += 1
-                skip { $0.isBlank }
+            command.isNegated = take(while: " \t!".unicodeScalars.contains).contains("!")
+            guard let letter = rest.popFirst().map(Character.init) else {
+                throw failure("missing command")
             }
-            guard let letter = peek() else { throw AppletFailure("missing command") }
-            position += 1
-            switch letter {
-            case UInt8(ascii: "{"):
-                open.append(commands.count)
-                command.action = .group(end: 0)
-            case UInt8(ascii: "}"):
-                guard let start = open.popLast() else { throw AppletFailure("unexpected '}'") }
+            if letter == "{" { open.append(commands.count) }
+            if letter == "}" {
+                guard let start = open.popLast() else { throw failure("unexpected `}'") }
                 commands[start].action = .group(end: commands.count)
-            default: command.action = try action(letter)
             }
+            command.action = try action(letter)
+            skipBlanks()
+            guard
+                letter == "{" || letter == ":" || "\n;}#".unicodeScalars.contains(rest.first ?? ";")
+            else { throw failure("extra characters after command") }
             commands.append(command)
         }
-        guard open.isEmpty else { throw AppletFailure("unterminated {") }
+        guard open.isEmpty else { throw failure("unmatched `{'", busyBox: "unterminated {") }
         return commands
     }
 
-    private mutating func number() -> Int? {
-        let start = position
-        skip(\.isDigit)
-        return start == position ? nil : Int(text(bytes[start..<position])) ?? .max
+    private mutating func address() throws -> SedCommand.Address? {
+        if let first = number() { return take("~") ? .step(first, number() ?? 0) : .line(first) }
+        if take("$") { return .last }
+        guard take("\\") || rest.first == "/", let delimiter = rest.popFirst() else { return nil }
+        let pattern = try delimited(delimiter, in: "address regex", isPattern: true)
+        return .pattern(try expression(pattern, flags: take(while: "IM".unicodeScalars.contains)))
     }
 
-    private mutating func address(isSecond: Bool = false) throws -> SedCommand.Address? {
-        guard var byte = peek() else { return nil }
-        if isSecond, byte == UInt8(ascii: "+") {
-            position += 1
-            return .offset(min(number() ?? 0, 1 << 40))
+    /// The text up to `delimiter`, which may be escaped, or in a pattern stand in brackets.
+    private mutating func delimited(_ delimiter: Unicode.Scalar, in what: String, isPattern: Bool)
+        throws -> String
+    {
+        var text = ""
+        while let scalar = rest.popFirst(), scalar != "\n" {
+            if scalar == delimiter { return text }
+            if scalar == "\\", let next = rest.popFirst() {
+                text += next == delimiter && (isPattern || next != "&") ? String(next) : "\\\(next)"
+            } else if scalar == "[", isPattern,
+                let members = String(String.UnicodeScalarView(rest.prefix(500))).prefixMatch(
+                    of: /\^?\]?(?:\[:\w+:\]|[^\]\n])*\]/)?.output
+            {
+                text += "[" + members
+                rest.removeFirst(members.unicodeScalars.count)
+            } else {
+                text.unicodeScalars.append(scalar)
+            }
         }
-        if byte.isDigit, let first = number() {
-            guard peek() == UInt8(ascii: "~") else { return .line(first) }
-            position += 1
-            return .step(first, number() ?? 0)
-        }
-        if byte == .dollar {
-            position += 1
-            return .last
-        }
-        if byte == .backslash, position + 1 < bytes.count {
-            position += 1
-            byte = bytes[position]
-        } else if byte != UInt8(ascii: "/") {
-            return nil
-        }
-        position += 1
-        let pattern = try delimited(byte)
-        var ignoresCase = false
-        if peek() == UInt8(ascii: "I") {
-            ignoresCase = true
-            position += 1
-        }
-        return .pattern(try expression(pattern, ignoresCase: ignoresCase))
+        throw failure("unterminated \(what)", busyBox: "unmatched '\(delimiter)'")
     }
 
-    /// The text up to `delimiter`, which may be escaped inside.
-    private mutating func delimited(_ delimiter: UInt8) throws -> [UInt8] {
-        var result: [UInt8] = []
-        var isInSet = false
-        while let byte = peek() {
-            position += 1
-            if byte == delimiter, !isInSet { return result }
-            if byte == .backslash, let next = peek(), !isInSet {
-                position += 1
-                if next == delimiter {
-                    result.append(next)
-                } else if next == .newline {
-                    result += [.backslash, .newline]
-                } else {
-                    result += [byte, next]
-                }
+    /// Takes `n`, `t`, `x41` and their like from the start of `rest`; nil for what else follows a backslash.
+    static func escape(_ rest: inout Substring) -> UInt8? {
+        if let code = ["n": 10, "t": 9, "r": 13, "f": 12, "v": 11, "a": 7][rest.first ?? " "]
+            as UInt8?
+        {
+            rest.removeFirst()
+            return code
+        }
+        guard let found = rest.prefixMatch(of: /x[0-9a-fA-F]{1,2}|o[0-7]{1,3}|d[0-9]{1,3}/)?.output
+        else { return nil }
+        rest.removeFirst(found.count)
+        return UInt8(
+            truncatingIfNeeded: Int(
+                found.dropFirst(), radix: found.first == "x" ? 16 : found.first == "o" ? 8 : 10)
+                ?? 0)
+    }
+
+    /// `text` with those escapes replaced; other backslashes stay only if it `isPattern`.
+    static func unescaped(_ text: String, isPattern: Bool) -> String {
+        var (rest, result) = (text[...], [UInt8]())
+        while let character = rest.popFirst() {
+            guard character == "\\", !rest.isEmpty else {
+                result += character.utf8
                 continue
             }
-            if byte == UInt8(ascii: "["), delimiter != UInt8(ascii: "[") {
-                // An unclosed bracket does not start a set.
-                isInSet =
-                    isInSet
-                    || bytes[position...].prefix { $0 != .newline }.contains(UInt8(ascii: "]"))
-            } else if byte == UInt8(ascii: "]"), result.last != UInt8(ascii: "["),
-                !(result.last == UInt8(ascii: "^") && result.dropLast().last == UInt8(ascii: "["))
-            {
-                isInSet = false
-            }
-            result.append(byte)
+            result +=
+                escape(&rest).map { [$0] } ?? (isPattern ? [.backslash] : [])
+                + rest.removeFirst().utf8
         }
-        throw AppletFailure("unmatched '\(text([delimiter]))'")
+        return Userland.text(result)
     }
 
-    private mutating func expression(
-        _ pattern: [UInt8], ignoresCase: Bool
-    ) throws -> RegularExpression {
-        if pattern.isEmpty {
-            guard let lastPattern else { throw AppletFailure("no previous regexp") }
-            return lastPattern
-        }
-        do throws(RegularExpression.Failure) {
-            let expression = try RegularExpression(
-                text(pattern), syntax: isExtended ? .extended : .basic, ignoresCase: ignoresCase)
-            lastPattern = expression
-            return expression
+    private func expression(_ pattern: String, flags letters: String) throws -> RegularExpression? {
+        guard !pattern.isEmpty else { return nil }
+        var flags = RegularExpression.Flags(ignoresCase: letters.uppercased().contains("I"))
+        flags.isMultiline = letters.uppercased().contains("M")
+        do {
+            return try RegularExpression(
+                Self.unescaped(pattern, isPattern: true), syntax: isExtended ? .extended : .basic,
+                flags: flags)
         } catch {
-            throw AppletFailure("bad regex '\(text(pattern))': \(error.text)")
+            throw failure(error.text, busyBox: "bad regex '\(pattern)': \(error.text)")
         }
     }
 
-    private mutating func action(_ letter: UInt8) throws -> SedCommand.Action {
+    private mutating func action(_ letter: Character) throws -> SedCommand.Action {
+        if letter == "s" || letter == "y" {
+            guard let delimiter = rest.popFirst(), delimiter != "\n", delimiter != "\\" else {
+                throw failure(
+                    "unterminated `\(letter)' command",
+                    busyBox: "bad format in substitution expression")
+            }
+            let parts = try [letter == "s", false].map {
+                try delimited(delimiter, in: "`\(letter)' command", isPattern: $0)
+            }
+            if letter == "s" { return .substitute(try substitution(parts[0], parts[1])) }
+            let sides = parts.map { Self.unescaped($0, isPattern: false) }
+            guard sides[0].count == sides[1].count else {
+                throw failure("strings for `y' command are different lengths")
+            }
+            return .translate(Dictionary(zip(sides[0], sides[1])) { first, _ in first })
+        }
+        skipBlanks()
         switch letter {
-        case UInt8(ascii: "s"): return try substitution()
-        case UInt8(ascii: "y"):
-            guard let delimiter = peek() else {
-                throw AppletFailure("bad format in substitution expression")
-            }
-            position += 1
-            let from = Escapes.decode(try delimited(delimiter), style: .ansi).bytes
-            let to = Escapes.decode(try delimited(delimiter), style: .ansi).bytes
-            guard from.count == to.count else {
-                throw AppletFailure("strings for y command are different lengths")
-            }
-            return .translate(from, to)
-        case UInt8(ascii: "a"), UInt8(ascii: "i"), UInt8(ascii: "c"):
-            return .text(letter, try textArgument())
-        case UInt8(ascii: "q"), UInt8(ascii: "Q"):
-            skip { $0.isBlank }
-            let code = number() ?? 0
-            return .quit(Int32(truncatingIfNeeded: code & 255), prints: letter == UInt8(ascii: "q"))
-        case UInt8(ascii: "b"), UInt8(ascii: "t"), UInt8(ascii: "T"), UInt8(ascii: ":"):
-            skip { $0.isBlank }
-            let start = position
-            skip { !$0.isSpace && $0 != UInt8(ascii: ";") && $0 != UInt8(ascii: "}") }
-            let name = text(bytes[start..<position])
-            return letter == UInt8(ascii: ":") ? .label(name) : .jump(letter, name)
+        case "a", "i", "c": return .text(letter, try textArgument())
+        case "r", "w": return .text(letter, take { $0 != "\n" })
+        case "b", "t", "T", ":":
+            return .text(letter, take { !$0.properties.isWhitespace && $0 != ";" && $0 != "}" })
+        case "q", "Q": return .quit(Int32((number() ?? 0) & 255), prints: letter == "q")
+        case _ where "{}pPdDnNgGhHx=lzF".contains(letter): return .simple(letter)
+        case "e", "R", "W", "v": throw AppletFailure.unsupported("the command \(letter)")
         default:
-            guard "pdDnNgGhHxP=l".utf8.contains(letter) else {
-                throw AppletFailure("unsupported command \(text([letter]))")
-            }
-            return .simple(letter)
+            throw failure("unknown command: `\(letter)'", busyBox: "unsupported command \(letter)")
         }
     }
 
     /// The text of `a`, `i`, `c`: the rest of the line, with escaped newlines.
-    private mutating func textArgument() throws -> [UInt8] {
-        skip { $0.isBlank }
-        if peek() == .backslash {
-            position += 1
-            let start = position
-            skip { $0.isBlank }
-            // Blanks behind the backslash are text, unless the text begins on the next line.
-            if peek() == .newline { position += 1 } else { position = start }
+    private mutating func textArgument() throws -> String {
+        // Blanks behind the backslash are text, unless the text begins on the next line.
+        if take("\\"), rest.drop(while: { $0 == " " }).first == "\n" {
+            rest = rest.drop { $0 == " " }.dropFirst()
         }
-        var result: [UInt8] = []
-        while let byte = peek(), byte != .newline {
-            position += 1
-            if byte == .backslash, let next = peek() {
-                position += 1
-                result.append(next)
-            } else {
-                result.append(byte)
-            }
-        }
-        return result + [.newline]
+        guard !rest.isEmpty else { throw failure("expected \\ after `a', `c' or `i'") }
+        var isEscaped = false
+        return Self.unescaped(
+            take { exchange(&isEscaped, with: $0 == "\\" && !isEscaped) || $0 != "\n" },
+            isPattern: false) + "\n"
     }
 
-    private mutating func substitution() throws -> SedCommand.Action {
-        guard let delimiter = peek(), delimiter != .newline, delimiter != .backslash else {
-            throw AppletFailure("bad format in substitution expression")
+    private mutating func substitution(_ pattern: String, _ replacement: String) throws
+        -> SedCommand.Substitution
+    {
+        let flags = take(while: "gpiImMe0123456789".unicodeScalars.contains)
+        if flags.contains("e") { throw AppletFailure.unsupported("the flag e of s") }
+        var result = SedCommand.Substitution(
+            expression: try expression(pattern, flags: flags), replacement: Self.pieces(replacement)
+        )
+        (result.isGlobal, result.prints, result.number) = (
+            flags.contains("g"), flags.contains("p"), Int(flags.filter(\.isNumber)) ?? 1
+        )
+        if take("w") { result.file = take { $0 != "\n" }.trimmed }
+        guard " \t\n;}#".unicodeScalars.contains(rest.first ?? ";") else {
+            rest.removeFirst()
+            throw failure("unknown option to `s'", busyBox: "unknown option to s command")
         }
-        position += 1
-        let pattern = try delimited(delimiter)
-        let replacement = try replacementText(delimiter)
-        var (all, prints, ignoresCase, count) = (false, false, false, 1)
-        flags: while let byte = peek() {
-            switch byte {
-            case UInt8(ascii: "g"): all = true
-            case UInt8(ascii: "p"): prints = true
-            case UInt8(ascii: "i"), UInt8(ascii: "I"): ignoresCase = true
-            case 49...57:
-                count = number() ?? 1
-                continue flags
-            case .newline, UInt8(ascii: ";"), UInt8(ascii: "}"), UInt8(ascii: "#"), .space, .tab:
-                break flags
-            default: throw AppletFailure("unknown option to s command")
-            }
-            position += 1
+        for case .group(let number) in result.replacement
+        where number > result.expression?.groupNames.count ?? 9 {
+            throw failure("invalid reference \\\(number) on `s' command's RHS")
         }
-        return .substitute(
-            try expression(pattern, ignoresCase: ignoresCase), replacement: replacement, all: all,
-            number: count, prints: prints)
+        return result
     }
 
-    private mutating func replacementText(_ delimiter: UInt8) throws -> [SedCommand.Piece] {
-        var pieces: [SedCommand.Piece] = []
-        var literal: [UInt8] = []
-        func flushed() -> [SedCommand.Piece] { literal.isEmpty ? [] : [.text(literal)] }
-        while let byte = peek() {
-            position += 1
-            if byte == delimiter { return pieces + flushed() }
-            if byte == UInt8(ascii: "&") {
-                pieces += flushed() + [.group(0)]
-                literal = []
-            } else if byte == .backslash, let next = peek() {
-                position += 1
-                switch next {
-                case 48...57:
-                    pieces += flushed() + [.group(Int(next) - 48)]
-                    literal = []
-                case UInt8(ascii: "U"), UInt8(ascii: "L"), UInt8(ascii: "E"), UInt8(ascii: "u"),
-                    UInt8(ascii: "l"):
-                    pieces += flushed() + [.changeCase(next)]
-                    literal = []
-                case UInt8(ascii: "n"): literal.append(.newline)
-                case UInt8(ascii: "t"): literal.append(.tab)
-                case UInt8(ascii: "r"): literal.append(UInt8(ascii: "\r"))
-                default: literal.append(next)
-                }
+    private static func pieces(_ replacement: String) -> [SedCommand.Piece] {
+        var (rest, pieces) = (replacement[...], [SedCommand.Piece]())
+        while let character = rest.popFirst() {
+            if character != "\\" || rest.isEmpty {
+                pieces.append(character == "&" ? .group(0) : .text(Array(character.utf8)))
+            } else if let byte = escape(&rest) {
+                pieces.append(.text([byte]))
             } else {
-                literal.append(byte)
+                let next = rest.removeFirst()
+                pieces.append(
+                    next.isASCII && next.isNumber
+                        ? .group(next.wholeNumberValue ?? 0)
+                        : "ULEul".contains(next) ? .changeCase(next) : .text(Array(next.utf8)))
             }
         }
-        throw AppletFailure("unmatched '\(text([delimiter]))'")
+        return pieces
     }
 }

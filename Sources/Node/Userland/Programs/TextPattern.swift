@@ -1,3 +1,5 @@
+import Patterns
+
 /// A POSIX extended regular expression, for use by other modules.
 package struct TextPattern: Sendable {
     private let expression: RegularExpression

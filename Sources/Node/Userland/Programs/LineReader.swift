@@ -1,0 +1,52 @@
+package import Simulation
+
+/// Reads a source line by line.
+package struct LineReader {
+    private let source: any ByteSource
+    private let end: UInt8
+    /// **Unit**: bytes. With 1, nothing behind a line is taken from the next reader.
+    private let chunk: Int
+    private var buffer: [UInt8] = []
+    private var position = 0
+    /// Where the search for the next newline goes on.
+    private var searched = 0
+    private var isAtEnd = false
+    /// Whether the last line given ended in a newline.
+    package private(set) var lastHadNewline = true
+
+    package init(_ source: any ByteSource, end: UInt8 = 10, chunk: Int = 65_536) {
+        (self.source, self.end, self.chunk) = (source, end, chunk)
+    }
+
+    /// Whether `next` can answer without waiting.
+    package var hasLine: Bool { isAtEnd || buffer[max(position, searched)...].contains(end) }
+
+    /// The next line without its newline; nil at the end.
+    ///
+    /// **Throws** if a line is longer than the memory allows.
+    package mutating func next() async throws -> [UInt8]? {
+        while true {
+            if let stop = buffer[max(position, searched)...].firstIndex(of: end) {
+                defer { position = stop + 1 }
+                lastHadNewline = true
+                return Array(buffer[position..<stop])
+            }
+            if isAtEnd {
+                guard position < buffer.count else { return nil }
+                defer { position = buffer.count }
+                lastHadNewline = false
+                return Array(buffer[position...])
+            }
+            buffer.removeFirst(position)
+            (position, searched) = (0, buffer.count)
+            guard buffer.count <= ShellLimits.inputBytes else {
+                throw AppletFailure("out of memory", status: 2)
+            }
+            if let more = try await source.read(upTo: chunk) {
+                buffer += more
+            } else {
+                isAtEnd = true
+            }
+        }
+    }
+}

@@ -1,0 +1,27 @@
+/// What `set -o` and `shopt` switch, under bash's names.
+enum ShellOption: String, CaseIterable, Sendable {
+    case allexport, braceexpand, errexit, errtrace, histexpand, noclobber, noexec, noglob, nounset,
+        pipefail, xtrace
+    case dotglob, extglob, failglob, globstar, nocaseglob, nocasematch, nullglob
+    case expandAliases = "expand_aliases", inheritErrexit = "inherit_errexit"
+
+    /// In the order of `$-`.
+    static let letters: KeyValuePairs<Character, ShellOption> = [
+        "a": .allexport, "e": .errexit, "f": .noglob, "n": .noexec, "u": .nounset, "x": .xtrace,
+        "B": .braceexpand, "C": .noclobber, "E": .errtrace, "H": .histexpand,
+    ]
+    static let ofSet = Array(allCases.prefix { $0 != .dotglob })
+    static let ofShopt = Array(allCases.dropFirst(ofSet.count))
+
+    /// These hold here anyway, or change nothing that a session could show.
+    static let settled =
+        "h m hashall monitor history emacs interactive-comments checkwinsize cmdhist histappend progcomp promptvars"
+        .split(separator: " ")
+    /// bash has these.
+    static let missing = """
+        b k p t v P T functrace ignoreeof keyword nolog notify onecmd physical posix privileged verbose vi assoc_expand_once autocd cdable_vars cdspell checkhash checkjobs
+        complete_fullquote direxpand dirspell execfail extdebug extquote force_fignore globasciiranges globskipdots gnu_errfmt histreedit histverify hostcomplete huponexit
+        interactive_comments lastpipe lithist localvar_inherit localvar_unset login_shell mailwarn no_empty_cmd_completion noexpand_translation patsub_replacement
+        progcomp_alias restricted_shell shift_verbose sourcepath varredir_close xpg_echo
+        """.split(whereSeparator: \.isWhitespace)
+}
