@@ -64,8 +64,27 @@ package enum Charts {
         ("mongodb", "mongo", ["8.0.13", "7.0.14"], 27017),
     ].flatMap { (name: String, image: String, tags: [String], port: Int) in
         zip(["2.0.0", "1.0.0"], tags).map {
-            chart(name, version: $0, image: image, tag: $1, port: port, logins: logins[name] ?? [])
+            refusingOtherValues(
+                chart(
+                    name, version: $0, image: image, tag: $1, port: port,
+                    logins: logins[name] ?? [], isPublic: port == 80))
         }
+    }
+
+    /// The published charts have many more values, which would be ignored without a word.
+    private static func refusingOtherValues(_ chart: FileBundle) -> FileBundle {
+        let known = SavedText.lines(
+            String(decoding: chart.files["values.yaml"] ?? [], as: UTF8.self)
+        ).filter { $0.first?.isLetter == true }.map { "\"\($0.prefix { $0 != ":" })\"" }
+        var chart = chart
+        chart.files["templates/values-check.yaml"] = Array(
+            """
+            {{- range $name, $value := omit .Values "global" "enabled" \(known.joined(separator: " ")) }}
+            {{- fail (printf "the value %s is not supported by Kubarium's chart; see helm show values" $name) }}
+            {{- end }}
+
+            """.utf8)
+        return chart
     }
 
     /// An add-on's manifest as a chart. Its namespace goes into `crds`, which no release owns.
@@ -86,7 +105,7 @@ package enum Charts {
 
     private static func chart(
         _ name: String, version: String, image: String, tag: String, port: Int,
-        logins: [Login] = []
+        logins: [Login] = [], isPublic: Bool = false
     ) -> FileBundle {
         var files = templates.mapValues { $0 + "\n" }
         if !logins.isEmpty { addTemplates(for: logins, to: &files) }
@@ -106,7 +125,7 @@ package enum Charts {
 
             containerPort: \(port)
             service:
-              type: ClusterIP
+              type: \(isPublic ? "LoadBalancer" : "ClusterIP")
               port: \(port)
 
             # Variables of the container, kept in a Secret.
@@ -136,6 +155,9 @@ package enum Charts {
 
             resources: {}
             nodeSelector: {}
+            tolerations: []
+            affinity: {}
+            podAnnotations: {}
 
             """
         if !logins.isEmpty {
@@ -208,6 +230,7 @@ package enum Charts {
         metadata:
           name: {{ include "CHART.fullname" . }}
           labels: {{- include "CHART.labels" . | nindent 4 }}
+            helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
         {{- end }}
         """,
         "templates/deployment.yaml": """
@@ -223,7 +246,16 @@ package enum Charts {
           template:
             metadata:
               labels: {{- include "CHART.labels" . | nindent 8 }}
+              {{- with .Values.podAnnotations }}
+              annotations: {{ toJson . }}
+              {{- end }}
             spec:
+              {{- with .Values.tolerations }}
+              tolerations: {{ toJson . }}
+              {{- end }}
+              {{- with .Values.affinity }}
+              affinity: {{ toJson . }}
+              {{- end }}
               serviceAccountName: {{ include "CHART.serviceAccountName" . }}
               {{- with .Values.nodeSelector }}
               nodeSelector: {{ toJson . }}

@@ -1,3 +1,4 @@
+import Template
 import API
 import Encoding
 import Machine
@@ -14,7 +15,7 @@ struct HelmError: Error, CustomStringConvertible {
 struct Chart {
     let bundle: FileBundle
     /// `Chart.yaml` and `values.yaml`.
-    let metadata: Value
+    var metadata: Value
     let defaults: Value
     let subcharts: [Chart]
 
@@ -26,11 +27,12 @@ struct Chart {
             throw HelmError("Chart.yaml file is missing")
         }
         self.bundle = bundle
-        metadata = try ChartValues.parse(file, name: "Chart.yaml")
-        defaults = try ChartValues.parse(bundle.files["values.yaml"] ?? [], name: "values.yaml")
+        metadata = try Self.metadata(file)
+        defaults = try ChartValues.floats(
+            ChartValues.parse(bundle.files["values.yaml"] ?? [], name: "values.yaml"))
         let inner = bundle.below("charts")
         subcharts = try Set(inner.files.keys.map { String($0.prefix { $0 != "/" }) }).sorted()
-            .filter { !$0.hasPrefix(".") }.map {
+            .filter { !$0.hasPrefix(".") && !$0.hasPrefix("_") }.map {
                 try Chart(
                     inner.files[$0].flatMap(FileBundle.init(packed:)) ?? inner.below($0),
                     depth: depth + 1)
@@ -38,15 +40,47 @@ struct Chart {
         for field in ["name", "version"] where metadata.text(field).isEmpty {
             throw HelmError("validation: chart.metadata.\(field) is required")
         }
+        guard SemanticVersion(metadata.text("version")) != nil else {
+            throw HelmError(
+                "validation: chart.metadata.version \(GoText.quoted(metadata.text("version"))) is invalid"
+            )
+        }
+        guard ["", "application", "library"].contains(metadata.text("type")) else {
+            throw HelmError("validation: chart.metadata.type must be application or library")
+        }
+    }
+
+    /// A version that is written as a number counts as text.
+    static func metadata(_ file: [UInt8]) throws -> Value {
+        var metadata = try ChartValues.parse(file, name: "Chart.yaml")
+        for field in ["version", "appVersion"] where metadata[field]?.real != nil {
+            metadata[field] = metadata[field].map { .string(GoText.plain($0)) }
+        }
+        return metadata
     }
 
     /// The chart in a directory or an archive.
     init(at path: String, _ files: FileSystem) throws {
+        try self.init(Self.bundle(at: path, files))
+    }
+
+    /// The files of a directory, but for those that its `.helmignore` names, or those of an archive.
+    static func bundle(at path: String, _ files: FileSystem) throws -> FileBundle {
         var bundle = (try? files.read(path)).flatMap(FileBundle.init(packed:)) ?? FileBundle()
-        for name in files.exists(path + "/Chart.yaml") ? files.descendants(of: path) : [] {
+        let ignored = try IgnoredFiles(
+            Manifest.text(of: (try? files.read(path + "/.helmignore")) ?? []))
+        for name in files.exists(path + "/Chart.yaml") ? files.descendants(of: path) : []
+        where !ignored.contains(name) {
             bundle.files[name] = try? files.read(Path.join(path, name))
         }
-        try self.init(bundle)
+        return bundle
+    }
+
+    /// The names of the dependencies that `charts` lacks.
+    var missingDependencies: [String] {
+        metadata.list("dependencies").map { $0.text("name") }.filter { name in
+            !subcharts.contains { $0.name == name }
+        }
     }
 
     /// The chart as a release stores it.
@@ -60,7 +94,8 @@ struct Chart {
                 }.map { ["name": .string($0), "data": .string(Base64.encode($1))] })
         }
         return [
-            "metadata": metadata, "templates": entries(inTemplates: true), "values": defaults,
+            "metadata": metadata, "templates": entries(inTemplates: true),
+            "values": ChartValues.plain(defaults),
             "files": entries(inTemplates: false),
         ]
     }

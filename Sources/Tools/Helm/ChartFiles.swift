@@ -1,27 +1,39 @@
 import API
 import Encoding
+import Machine
 import Template
 
-/// The methods of `.Files`, which templates see as a map from paths to texts.
+/// `.Files`: a map from paths to bytes, with methods.
 ///
 /// Upstream: helm pkg/engine files.go.
 enum ChartFiles {
-    /// By name, with the leading dot of a method.
-    static let methods: [String: TemplateFunction] = [
-        ".Get": TemplateFunction(2) { $0[0][try $0.text(1)] ?? "" },
-        ".Lines": TemplateFunction(2) {
-            Value(texts: SavedText.lines($0[0].text(try $0.text(1))).map(String.init))
-        },
-        ".Glob": TemplateFunction(2) { call in
-            let pattern = try pattern(call.text(1))
-            return Value(stringMap: (call[0].stringMap ?? [:]).filter { pattern.matches($0.key) })
-        },
-        ".AsConfig": .text(1) { yaml($0[0]) { $0 } },
-        ".AsSecrets": .text(1) { yaml($0[0]) { Base64.encode(Array($0.utf8)) } },
-    ]
+    static func object(_ files: [(path: String, bytes: [UInt8])]) -> Datum {
+        let object = TemplateObject(
+            "engine.files",
+            content: Datum(
+                members: files.map { ($0.path, .string(String(decoding: $0.bytes, as: UTF8.self))) }
+            ))
+        func text(_ name: Datum) -> String {
+            String(decoding: files.first { $0.path == name.text }?.bytes ?? [], as: UTF8.self)
+        }
+        for name in ["Get", "GetBytes"] { object.methods[name] = (1, { .string(text($0[0])) }) }
+        object.methods["Lines"] = (1, { Datum(texts: SavedText.lines(text($0[0]))) })
+        object.methods["Glob"] = (
+            1,
+            { arguments in
+                let pattern = try pattern(arguments[0].printed())
+                return Self.object(files.filter { pattern.matches($0.path) })
+            }
+        )
+        object.methods["AsConfig"] = (
+            0, { _ in yaml(files) { String(decoding: $0, as: UTF8.self) } }
+        )
+        object.methods["AsSecrets"] = (0, { _ in yaml(files) { Base64.encode($0) } })
+        return .object(object)
+    }
 
     /// `*` and `?` stay within one directory, `**` does not; `{a,b}` and `[a-c]` are choices.
-    private static func pattern(_ glob: String) throws -> LinearPattern {
+    static func pattern(_ glob: String) throws -> LinearPattern {
         let signs = ["**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"]
         let source = try LinearPattern(#"\*\*|[*?{},.+()|^$]"#).replacing(in: glob) {
             signs[$0.expand("$0")] ?? "\\" + $0.expand("$0")
@@ -30,11 +42,47 @@ enum ChartFiles {
     }
 
     /// The files by their names without directories, as the `data` of a ConfigMap or Secret.
-    private static func yaml(_ files: Value, encode: (String) -> String) -> String {
-        var data: Value = [:]
-        for (path, text) in files.object ?? Object() {
-            data[String(path.split(separator: "/").last ?? "")] = .string(encode(text.string ?? ""))
+    private static func yaml(_ files: [(path: String, bytes: [UInt8])], encode: ([UInt8]) -> String)
+        -> Datum
+    {
+        let data = Dictionary(files.map { (Path.name($0.path), encode($0.bytes)) }) { $1 }
+        return .string(String(YAMLWriter.write(Value(stringMap: data)).dropLast()))
+    }
+}
+
+/// The rules of a `.helmignore`.
+///
+/// Upstream: helm pkg/ignore.
+struct IgnoredFiles {
+    private var rules: [(pattern: LinearPattern, isForNames: Bool, isForFolders: Bool)] = []
+
+    init(_ text: String) throws {
+        for line in SavedText.lines(text).map(\.trimmed) + ["templates/.?*"]
+        where !line.isEmpty && !line.hasPrefix("#") {
+            guard !line.contains("**") else {
+                throw HelmError("double-star (**) syntax is not supported")
+            }
+            guard !line.hasPrefix("!") else {
+                throw HelmError("a rule with ! in .helmignore is not supported by Kubarium")
+            }
+            let glob = line.hasSuffix("/") ? line.dropLast() : line[...]
+            rules.append(
+                (
+                    try ChartFiles.pattern(String(glob.trimmingPrefix("/"))), !glob.contains("/"),
+                    line.hasSuffix("/")
+                ))
         }
-        return String(YAMLWriter.write(data).dropLast())
+    }
+
+    /// Whether a rule names the file or a folder that it is in.
+    func contains(_ path: String) -> Bool {
+        let parts = path.split(separator: "/").map(String.init)
+        return parts.indices.contains { index in
+            rules.contains {
+                (!$0.isForFolders || index < parts.count - 1)
+                    && $0.pattern.matches(
+                        $0.isForNames ? parts[index] : parts[...index].joined(separator: "/"))
+            }
+        }
     }
 }

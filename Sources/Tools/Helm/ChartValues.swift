@@ -3,6 +3,8 @@ import Encoding
 import Userland
 
 /// The values that `-f`, `--set` and its variants give.
+///
+/// As in Helm, only `--set` gives integers. Each number of a file or of JSON is a float.
 enum ChartValues {
     static func parse(_ bytes: [UInt8], name: String) throws -> Value {
         let value: Value
@@ -15,19 +17,23 @@ enum ChartValues {
         return value
     }
 
-    static func given(_ options: LongOptions, _ call: Call) async throws -> Value {
+    static func given(_ options: Options, _ call: Call) async throws -> Value {
         var values: Value = [:]
         for path in options.all("values") {
-            values = values.overlaid(with: try parse(await call.content(path), name: path))
+            values = values.overlaid(with: floats(try parse(await call.content(path), name: path)))
         }
         for text in options.all("set-json") {
+            if text.hasPrefix("{"), let object = try? JSONParser.parse(text) {
+                values = values.overlaid(with: floats(object))
+                continue
+            }
             var cursor = TextCursor(text)
             values = try assign(&cursor, in: values) {
                 guard let value = try? JSONParser.parse($0.take { _ in true }) else {
                     throw HelmError(
                         "failed parsing --set-json data \(text); give one KEY=JSON for each flag")
                 }
-                return value
+                return floats(value)
             }
         }
         for flag in ["set", "set-string"] {
@@ -48,7 +54,37 @@ enum ChartValues {
             var cursor = TextCursor(String(text))
             values = try assign(&cursor, in: values) { _ in .string(content) }
         }
+        for text in options.all("set-literal") {
+            var cursor = TextCursor(text)
+            values = try assign(&cursor, in: values) { .string($0.take { _ in true }) }
+        }
         return values
+    }
+
+    static func floats(_ value: Value) -> Value {
+        mapped(value) { $0.real.map(Value.double) ?? $0 }
+    }
+
+    /// As JSON stores it: a whole float is written like an integer.
+    static func plain(_ value: Value) -> Value {
+        mapped(value) { if case .double(let number) = $0 { Value(real: number) } else { $0 } }
+    }
+
+    private static func mapped(_ value: Value, _ change: (Value) -> Value) -> Value {
+        if let items = value.array { return .array(items.map { mapped($0, change) }) }
+        return value.object.map {
+            .object(Object(uniqueMembers: $0.map { ($0.name, mapped($0.value, change)) }))
+        } ?? change(value)
+    }
+
+    /// `given` over `defaults`. A default is dropped if it is null, or if null is given for it.
+    static func coalesced(_ given: Value, over defaults: Value) -> Value {
+        guard var result = given.object, let members = defaults.object else { return given }
+        for (name, standard) in members {
+            let own = result[name] ?? (standard.object == nil ? standard : [:])
+            result[name] = own.isNull ? nil : coalesced(own, over: standard)
+        }
+        return .object(result)
     }
 
     /// Reads `value` or `{x,y}`.

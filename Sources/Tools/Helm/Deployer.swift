@@ -7,15 +7,22 @@ import Userland
 /// ```
 ///   pending-ACTION ─▶ pre hooks ─▶ apply ─▶ delete what is left over ─▶ wait ─▶ post hooks ─▶ deployed
 /// ```
-///
-/// Differs: `helm` takes over fields that others have changed, as with `--force-conflicts`, and keeps
-/// every revision.
 struct Deployer {
     let store: ReleaseStore
-    let options: LongOptions
+    let options: Options
     let call: Call
 
     var undoesFailure: Bool { options.has("atomic") || options.has("rollback-on-failure") }
+    private var waits: Bool {
+        get throws {
+            try options.choice(
+                "wait",
+                [
+                    "": true, "true": true, "watcher": true, "legacy": true, "hookOnly": false,
+                    "false": false,
+                ]) ?? false
+        }
+    }
     private var timeout: String { options["timeout"] ?? "5m" }
 
     /// `action` is `install`, `upgrade` or `rollback`. A failure is recorded in the revision, and thrown.
@@ -32,11 +39,11 @@ struct Deployer {
         try await store.save(release.marked("pending-" + action))
         do {
             try await runHooks("pre-" + action, of: release)
-            try await store.apply(objects)
+            try await store.apply(objects, forces: options.has("force-conflicts"))
             try await prune(
                 history.filter { $0.status == "deployed" || $0.revision == release.revision - 1 },
                 keeping: objects)
-            if options.has("wait") || undoesFailure {
+            if try waits || undoesFailure {
                 for workload in objects
                 where ["Deployment", "StatefulSet", "DaemonSet"].contains(workload.text("kind")) {
                     try await store.kubectl(
@@ -54,6 +61,8 @@ struct Deployer {
         }
         let deployed = release.marked("deployed", description)
         try await store.save(deployed)
+        let kept = try options.number("history-max") ?? 10
+        if kept > 0 { try await store.delete(history.dropLast(kept - 1).map(\.secret)) }
         return deployed
     }
 
@@ -90,7 +99,7 @@ struct Deployer {
             releases.flatMap { try $0.objects() }.reversed().filter {
                 seen.insert(identity($0)).inserted
                     && $0["metadata"]["annotations"]["helm.sh/resource-policy"] != "keep"
-            })
+            }, waits: objects.isEmpty && waits)
     }
 
     /// Runs the hooks of `event` by weight, each Job or Pod to its end; returns their names.

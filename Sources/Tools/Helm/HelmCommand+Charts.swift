@@ -12,7 +12,7 @@ extension HelmCommand {
         case "version":
             try await call.print(
                 options.has("short")
-                    ? "v4.2.0+kubarium" : "version.BuildInfo{Version:\"v4.2.0+kubarium\"}")
+                    ? HelmProgram.version : "version.BuildInfo{Version:\"\(HelmProgram.version)\"}")
         case "create":
             let folder = try options.operand(0, "the chart's name")
             guard !call.files.exists(call.process.resolve(folder + "/Chart.yaml")) else {
@@ -20,7 +20,8 @@ extension HelmCommand {
             }
             try call.save(Charts.starter(Path.name(folder)), in: folder)
             try await call.print("Creating " + folder)
-        case "template", "lint": try await render(isLint: command == "lint")
+        case "template": try await template()
+        case "lint": try await lint()
         case "package", "pull":
             let (chart, folder) = (
                 try await chart(options.operand(0, "the chart")),
@@ -51,31 +52,26 @@ extension HelmCommand {
         return true
     }
 
-    private func render(isLint: Bool) async throws {
-        let place = options.operands.last ?? "."
-        let release = try await Release(
-            name: options.operands.dropLast().first ?? "release-name",
-            namespace: options["namespace"] ?? "default", revision: 1, chart: chart(place),
-            values: ChartValues.given(options, call), call.simulation)
-        if isLint {
-            return try await call.print(
-                "==> Linting \(place)\n\n1 chart(s) linted, 0 chart(s) failed")
-        }
-        let (mark, chosen) = ("---\n# Source: ", options.all("show-only"))
-        let documents = (release.value.text("manifest") + release.hooksYAML).split(separator: mark)
-            .filter { chosen.isEmpty || chosen.contains(where: $0.prefix { $0 != "\n" }.hasSuffix) }
-        if documents.isEmpty, let name = chosen.first {
-            throw HelmError("could not find template \(name) in chart")
-        }
-        try await call.write(documents.map { mark + $0 }.joined().utf8)
-    }
-
+    /// Differs: `helm dependency update` writes no `Chart.lock`, and `build` takes the newest versions, too.
     private func fetchDependencies() async throws {
-        guard ["update", "up", "build"].contains(try options.operand(0, "update")) else {
-            throw AppletFailure.unsupported("dependency " + options.operands[0])
+        let action = try options.operand(0, "update or list")
+        guard ["update", "up", "build", "list", "ls"].contains(action) else {
+            throw AppletFailure.unsupported("dependency " + action)
         }
         let folder = options.operands.dropFirst().first ?? "."
         let parent = try await chart(folder)
+        if action.hasPrefix("l") {
+            let rows = parent.metadata.list("dependencies").map {
+                ["name", "version", "repository"].map($0.text) + [
+                    parent.missingDependencies.contains($0.text("name"))
+                        ? "missing"
+                        : parent.bundle.files["charts/\($0.text("name"))/Chart.yaml"] == nil
+                            ? "ok" : "unpacked"
+                ]
+            }
+            try await print(["NAME", "VERSION", "REPOSITORY", "STATUS"], rows)
+            return try await call.print("")
+        }
         for entry in parent.metadata.list("dependencies") where !entry.text("repository").isEmpty {
             let source = entry.text("repository")
             let found =

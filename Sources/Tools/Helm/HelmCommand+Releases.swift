@@ -15,18 +15,22 @@ extension HelmCommand {
         let first = try options.operand(command == "get" ? 1 : 0, "the release's name")
         for name in command == "uninstall" ? options.operands : [first] {
             let history = try await store.revisions(of: name)
+            if history.isEmpty, options.has("ignore-not-found") {
+                try await call.print("release \"\(name)\" uninstalled")
+                continue
+            }
             guard
                 let release = history.last(where: {
                     [nil, String($0.revision)].contains(options["revision"])
                 })
             else { throw HelmError("release: not found; see helm list -A") }
             switch command {
-            case "status": try await call.print(release.summary)
+            case "status": try await report(release, resources: store.resources(of: release))
             case "get": try await get(release)
             case "history":
                 try await print(
                     ["REVISION", "UPDATED", "STATUS", "CHART", "APP VERSION", "DESCRIPTION"],
-                    history.map {
+                    history.suffix(options.number("max") ?? .max).map {
                         [
                             String($0.revision), $0.time(), $0.status, $0.chart,
                             $0.metadata.text("appVersion"), $0.info.text("description"),
@@ -58,7 +62,7 @@ extension HelmCommand {
             options.operand(isNamed ? 1 : 0, "the release's name or the chart"))
         let name =
             isNamed ? options.operands[0] : "\(chart.name)-\(call.simulation.now.secondsSinceEpoch)"
-        let history = try await store.revisions(of: name)
+        let history = try await isUpgrade || dryRun == nil ? store.revisions(of: name) : []
         if !isUpgrade, !history.isEmpty {
             throw HelmError("cannot reuse a name that is still in use")
         }
@@ -75,27 +79,30 @@ extension HelmCommand {
         }
         var values = try await ChartValues.given(options, call)
         let current = history.last { $0.status == "deployed" }
-        if options.has("reuse-values") || values == [:] && !options.has("reset-values") {
-            values = (current?.value["config"] ?? [:]).overlaid(with: values)
+        if options.has("reuse-values") || options.has("reset-then-reuse-values")
+            || values == [:] && !options.has("reset-values") && isUpgrade
+        {
+            values = ChartValues.floats(current?.value["config"] ?? [:]).overlaid(with: values)
         }
-        var release = try Release(
-            name: name, namespace: store.namespace, revision: (history.last?.revision ?? 0) + 1,
-            chart: chart, values: values, call.simulation)
+        let tree = try ChartTree(chart, values: values)
+        var release = try await self.release(
+            name, of: tree, values: values, revision: (history.last?.revision ?? 0) + 1, in: store)
+        let computed = options.has("debug") ? ChartValues.plain(tree.values) : nil
         if let first = history.first {
             release.value["info"]["first_deployed"] = first.info["first_deployed"]
         }
         let action = history.isEmpty ? "install" : "upgrade"
-        if options.has("dry-run") {
-            return try await call.print(
-                release.marked("pending-" + action, "Dry run complete").summary + [
-                    "HOOKS:", release.hooksYAML + "MANIFEST:", release.value.text("manifest"),
-                ])
+        if try dryRun != nil {
+            return try await report(
+                release.marked("pending-" + action, "Dry run complete"),
+                details: release.details(computed: computed))
         }
-        if history.isEmpty { try await prepare(for: chart, store) }
+        if history.isEmpty { try await prepare(for: tree, store) }
         do {
             release = try await deployer.deploy(
                 release, as: action, after: history,
-                description: history.isEmpty ? "Install complete" : "Upgrade complete")
+                description: options["description"]
+                    ?? (history.isEmpty ? "Install complete" : "Upgrade complete"))
         } catch let error as HelmError where deployer.undoesFailure {
             let after = try await store.revisions(of: name)
             if let current {
@@ -107,13 +114,25 @@ extension HelmCommand {
                 "release \(name) failed, and has been \(current == nil ? "uninstalled" : "rolled back"): \(error)"
             )
         }
-        try await call.print(
-            (history.isEmpty ? [] : ["Release \"\(name)\" has been upgraded. Happy Helming!"])
-                + release.summary)
+        if !history.isEmpty, isTable {
+            try await call.print("Release \"\(name)\" has been upgraded. Happy Helming!")
+        }
+        try await report(
+            release, details: computed == nil ? [] : release.details(computed: computed))
+    }
+
+    private func report(_ release: Release, resources: [String] = [], details: [String] = [])
+        async throws
+    {
+        try await isTable
+            ? call.print(
+                release.summary(
+                    resources: resources, details: details, hidesNotes: options.has("hide-notes")))
+            : print(release.value)
     }
 
     /// Creates what does not belong to the release: its namespace, and the definitions in `crds`.
-    private func prepare(for chart: Chart, _ store: ReleaseStore) async throws {
+    private func prepare(for tree: ChartTree, _ store: ReleaseStore) async throws {
         if options.has("create-namespace") {
             try await store.apply([
                 [
@@ -122,9 +141,12 @@ extension HelmCommand {
                 ]
             ])
         }
-        let definitions = try chart.bundle.below("crds").sorted.flatMap {
-            try Manifest.documents($0.bytes)
-        }
+        let definitions =
+            try options.has("skip-crds")
+            ? []
+            : tree.definitions.flatMap {
+                try Manifest.documents($0.bytes)
+            }
         try await store.apply(definitions)
         try await store.kubectl(
             ["wait", "--for=condition=Established"],
@@ -133,10 +155,13 @@ extension HelmCommand {
 
     private func list(_ store: ReleaseStore) async throws {
         let all = try await store.revisions(of: nil, inAllNamespaces: options.has("all-namespaces"))
-        let states = ["pending", "failed", "deployed"].filter(options.has)
+        let states = ["pending", "failed", "deployed", "uninstalled", "superseded"].filter(
+            options.has)
+        let pattern = try options["filter"].map { try LinearPattern($0) }
         var seen: Set<[String]> = []
         let latest = all.reversed().filter {
-            seen.insert([$0.name, $0.namespace]).inserted
+            pattern?.matches($0.name) != false
+                && (options.has("superseded") || seen.insert([$0.name, $0.namespace]).inserted)
                 && (states.isEmpty || states.contains(where: $0.status.hasPrefix))
         }.reversed()
         if options.has("short") { return try await call.print(latest.map(\.name)) }
@@ -154,24 +179,20 @@ extension HelmCommand {
     private func get(_ release: Release) async throws {
         switch options.operands[0] {
         case "all":
-            let own = release.value["config"] ?? [:]
             try await call.print(
-                release.summary + [
-                    "USER-SUPPLIED VALUES:", YAMLWriter.write(own == [:] ? .null : own), "HOOKS:",
-                    release.hooksYAML + "MANIFEST:", release.value.text("manifest"),
-                ])
+                release.summary(details: release.details(computed: release.computedValues)))
         case "manifest": try await call.print(release.value.text("manifest"))
         case "hooks": try await call.print(release.hooksYAML)
         case "notes": try await call.print(["NOTES:", release.info.text("notes")])
         case "values":
             let own = release.value["config"] ?? [:]
-            if !options.has("output") {
+            if isTable {
                 try await call.print(
                     options.has("all") ? "COMPUTED VALUES:" : "USER-SUPPLIED VALUES:")
             }
             try await print(
                 options.has("all")
-                    ? MergePatch.apply(own, to: release.value["chart"]["values"] ?? [:])
+                    ? release.computedValues
                     : own == [:] ? .null : own)
         case let other: throw AppletFailure.unsupported("get " + other)
         }

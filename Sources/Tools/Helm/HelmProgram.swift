@@ -8,32 +8,41 @@ package struct HelmProgram: Applet {
     package static let usage = """
         COMMAND [-n NAMESPACE]
           install | upgrade [--install] | template   NAME CHART [-f FILE] [--set KEY=VALUE]
-              [--version V] [--create-namespace] [--wait] [--atomic] [--dry-run] [--reuse-values]
+              [--version V] [--create-namespace] [--wait] [--atomic] [--dry-run] [--debug] [--reuse-values]
           list [-A] | status NAME | history NAME | get all|values|manifest|notes|hooks NAME
           rollback NAME [REVISION] | test NAME | uninstall NAME
           repo add NAME URL | repo list|update|remove | search repo [WORD] [--versions]
-          create NAME | lint | package | pull [--untar] | show chart|values | dependency update
+          create NAME | lint | package | pull [--untar] | show chart|values | dependency update|list
         """
 
-    private static let rendering = "f,values= set= set-string= set-file= set-json= version= repo= "
-    private static let deploying = "wait timeout= no-hooks "
+    static let version = "v4.2.0+kubarium"
+    private static let rendering =
+        "f,values= set= set-string= set-file= set-json= set-literal= skip-schema-validation "
+    private static let finding = "version= repo= "
+    private static let deploying = "wait=? timeout= no-hooks "
     private static let installing =
-        rendering + deploying
-        + "create-namespace dry-run atomic rollback-on-failure force-conflicts "
+        rendering + finding + deploying
+        + "create-namespace dry-run=? atomic rollback-on-failure force-conflicts skip-crds hide-notes description= o,output= "
 
     /// The options of each command.
     private static let syntax = [
         "install": installing + "g,generate-name",
-        "upgrade": installing + "i,install reuse-values reset-values",
-        "template": rendering + "s,show-only=", "lint": rendering + "strict",
-        "rollback": deploying, "uninstall": deploying + "keep-history", "test": deploying,
-        "list": "A,all-namespaces a,all q,short pending failed deployed o,output=",
-        "status": "revision=", "history": "o,output=",
+        "upgrade": installing
+            + "i,install reuse-values reset-values reset-then-reuse-values history-max=",
+        "template": rendering + finding
+            + "s,show-only= kube-version= a,api-versions= is-upgrade output-dir= include-crds skip-tests no-hooks dry-run=?",
+        "lint": rendering + "strict quiet kube-version=",
+        "rollback": deploying + "force-conflicts history-max=",
+        "uninstall": deploying + "keep-history ignore-not-found", "test": "timeout=",
+        "list":
+            "A,all-namespaces a,all q,short pending failed deployed uninstalled superseded f,filter= no-headers o,output=",
+        "status": "revision= o,output=", "history": "max= o,output=",
         "get": "a,all revision= o,output=", "repo": "force-update o,output=",
         "search": "l,versions o,output=", "create": "", "package": "d,destination=",
-        "pull": "version= repo= untar d,destination=", "show": "version= repo=", "dependency": "",
-        "version": "short",
+        "pull": finding + "untar d,destination=", "show": finding,
+        "dependency": "", "version": "short",
     ]
+    private static let refused = ["completion", "env", "plugin", "push", "registry", "verify"]
     private static let aliases = [
         "ls": "list", "delete": "uninstall", "del": "uninstall", "inspect": "show", "fetch": "pull",
         "dep": "dependency", "hist": "history",
@@ -44,17 +53,23 @@ package struct HelmProgram: Applet {
 
     package func main(_ call: Call) async throws -> Int32 {
         let common = " n,namespace= kubeconfig= kube-context= debug h,help"
-        let rest = try LongOptions(call.arguments, common, stopsAtOperand: true).operands
+        let rest = try Options(call.arguments, table: common, stopsAtOperand: true).operands
         guard let word = rest.first, word != "help", !rest.contains("--help"), !rest.contains("-h")
         else { return try await call.succeed("Usage: helm " + help) }
         let name = Self.aliases[word] ?? word
-        guard let own = Self.syntax[name] else {
+        guard !Self.refused.contains(name) else {
             throw AppletFailure.unsupported("the command \(name)")
+        }
+        guard let own = Self.syntax[name] else {
+            return try await call.fail(
+                "Error: unknown command \(GoText.quoted(name)) for \"helm\"\nRun 'helm --help' for usage."
+            )
         }
         let command = HelmCommand(
             call: call,
-            options: try LongOptions(
-                call.arguments.dropLast(rest.count) + rest.dropFirst(), own + common))
+            options: try Options(
+                call.arguments.dropLast(rest.count) + rest.dropFirst(), table: own + common))
+        _ = try command.options.choice("output", ["table": 0, "json": 0, "yaml": 0])
         do {
             if try await !command.onCharts(name) { try await command.onReleases(name) }
             return 0
@@ -64,7 +79,7 @@ package struct HelmProgram: Applet {
             return try await call.fail(
                 "Error: "
                     + (["install": "INSTALLATION FAILED: ", "upgrade": "UPGRADE FAILED: "][name]
-                        ?? "") + TerminalText.escaped("\(error)"))
+                        ?? "") + TerminalText.escaped(HelmCommand.text(of: error)))
         }
     }
 }
@@ -72,9 +87,23 @@ package struct HelmProgram: Applet {
 /// One command line of `helm`.
 struct HelmCommand {
     let call: Call
-    let options: LongOptions
+    let options: Options
 
     var repositories: Repositories { Repositories(call: call) }
+    var isTable: Bool { [nil, "table"].contains(options["output"]) }
+
+    enum DryRun { case client, server }
+
+    var dryRun: DryRun? {
+        get throws {
+            try options.choice(
+                "dry-run",
+                [
+                    "": .client, "true": .client, "client": .client, "server": .server, "none": nil,
+                    "false": nil,
+                ] as [String: DryRun?]) ?? nil
+        }
+    }
 
     func chart(_ name: String) async throws -> Chart {
         try await repositories.chart(name, version: options["version"], in: options["repo"])
@@ -82,7 +111,7 @@ struct HelmCommand {
 
     /// Prints a table, or with `-o` a list of objects.
     func print(_ titles: [String], _ rows: [[String]]) async throws {
-        guard [nil, "table"].contains(options["output"]) else {
+        guard isTable else {
             return try await print(
                 .array(
                     rows.map {
@@ -97,7 +126,7 @@ struct HelmCommand {
             ([titles] + rows).map { $0[column].count }.max() ?? 0
         }
         try await call.print(
-            ([titles] + rows).map {
+            ((options.has("no-headers") ? [] : [titles]) + rows).map {
                 TerminalText.escaped(
                     zip($0, widths).map { $0.leftAligned($1) }.joined(separator: "\t"))
             })

@@ -20,18 +20,8 @@ struct Release {
 
     init(
         name: String, namespace: String, revision: Int, chart: Chart, values: Value,
-        _ simulation: Simulation
-    ) throws {
-        guard name.count <= 53, Names.dns1123Subdomain(name).isEmpty else {
-            throw HelmError(
-                "invalid release name \"\(name)\": use at most 53 small letters, digits and dashes")
-        }
-        let facts: Value = [
-            "Name": .string(name), "Namespace": .string(namespace),
-            "Revision": Value(count: revision), "IsInstall": .bool(revision == 1),
-            "IsUpgrade": .bool(revision > 1), "Service": "Helm",
-        ]
-        let rendering = try Rendering(chart, values: values, release: facts, simulation)
+        rendering: Rendering, at time: SimulatedInstant
+    ) {
         let hooks = rendering.hooks.map { hook -> Value in
             [
                 "name": hook.object["metadata"]["name"] ?? "", "kind": hook.object["kind"] ?? "",
@@ -41,12 +31,12 @@ struct Release {
                 "delete_policies": Value(texts: hook.annotation("hook-delete-policy")),
             ]
         }
-        let now = CivilTime(simulation.now).rfc3339
+        let now = CivilTime(time).rfc3339
         value = [
             "name": .string(name),
             "info": Value(stringMap: [
                 "first_deployed": now, "last_deployed": now, "notes": rendering.notes,
-            ]), "chart": chart.stored, "config": values,
+            ]), "chart": chart.stored, "config": ChartValues.plain(values),
             "manifest": .string(rendering.manifest), "hooks": .array(hooks),
             "version": Value(count: revision), "namespace": .string(namespace),
             "apply_method": "ssa",
@@ -87,7 +77,8 @@ struct Release {
 
     /// The objects of the release or of one of its hooks, with its namespace and its marks of ownership.
     func objects(of hook: Value? = nil) throws -> [Value] {
-        try Manifest.documents((hook ?? value).text("manifest") + "\n").map { object in
+        try Manifest.documents((hook ?? value).text("manifest") + "\n").filter { !$0.isNull }.map {
+            object in
             object.overlaid(with: [
                 "metadata": [
                     "namespace": .string(object["metadata"]["namespace"].string ?? namespace),
@@ -113,13 +104,38 @@ struct Release {
             ?? ""
     }
 
-    /// What `helm status` prints.
-    var summary: [String] {
-        let notes = SavedText.lines(info.text("notes")).map(String.init)
-        return [
+    /// What `helm get values --all` prints.
+    var computedValues: Value {
+        ChartValues.coalesced(value["config"] ?? [:], over: value["chart"]["values"] ?? [:])
+    }
+
+    /// What `helm status` prints. `resources` and `details` stand before and after the line about tests.
+    func summary(resources: [String] = [], details: [String] = [], hidesNotes: Bool = false)
+        -> [String]
+    {
+        let notes =
+            hidesNotes
+            ? []
+            : SavedText.lines(info.text("notes").withoutEndSpace.drop(while: \.isWhitespace)).map(
+                String.init)
+        let head = [
             "NAME: \(name)", "LAST DEPLOYED: \(time())", "NAMESPACE: \(namespace)",
             "STATUS: \(status)", "REVISION: \(revision)",
             "DESCRIPTION: \(info.text("description"))",
-        ] + (notes.isEmpty ? [] : ["NOTES:"] + notes)
+        ]
+        let hasTests = value.list("hooks").contains { $0.texts("events").contains("test") }
+        return head + resources + (hasTests ? [] : ["TEST SUITE: None"]) + details
+            + (notes.isEmpty ? [] : ["NOTES:"] + notes)
+    }
+
+    /// The values, given and computed, if there are `computed` ones; then the hooks and the manifest.
+    func details(computed: Value?) -> [String] {
+        let values = computed.map {
+            [
+                "USER-SUPPLIED VALUES:", YAMLWriter.write(value["config"] ?? [:]),
+                "COMPUTED VALUES:", YAMLWriter.write($0),
+            ]
+        }
+        return (values ?? []) + ["HOOKS:", hooksYAML + "MANIFEST:", value.text("manifest")]
     }
 }

@@ -9,7 +9,7 @@ struct ReleaseStore {
     private let flags: [String]
     private(set) var namespace = "default"
 
-    init(_ options: LongOptions, _ call: Call) async throws {
+    init(_ options: Options, _ call: Call) async throws {
         process = call.process
         flags =
             options.all("kubeconfig").map { "--kubeconfig=" + $0 }
@@ -40,9 +40,61 @@ struct ReleaseStore {
         ).flatMap { $0["items"].array ?? [$0] }
     }
 
-    func apply(_ objects: [Value]) async throws {
-        try await kubectl(
-            ["apply", "--server-side", "--force-conflicts", "--field-manager=helm"], on: objects)
+    func apply(_ objects: [Value], forces: Bool = true) async throws {
+        do {
+            try await kubectl(
+                ["apply", "--server-side", "--force-conflicts=\(forces)", "--field-manager=helm"],
+                on: objects)
+        } catch let error as HelmError {
+            // The rest is kubectl's advice.
+            guard let conflict = error.description.firstRange(of: "\nPlease review") else {
+                throw error
+            }
+            throw HelmError(
+                "conflict occurred while applying object: "
+                    + error.description[..<conflict.lowerBound]
+                    + "; --force-conflicts takes the fields over")
+        }
+    }
+
+    /// What `lookup` gives: the object, the list if no name is given, or nothing.
+    func lookUp(_ query: Engine.Query) async throws -> Value {
+        let type =
+            query.apiVersion.halves(at: "/").map { "\(query.kind).\($1).\($0)" } ?? query.kind
+        let place =
+            query.namespace.isEmpty
+            ? (query.name.isEmpty ? ["-A"] : []) : ["--namespace=" + query.namespace]
+        let found = try await get(place + ["--", type] + (query.name.isEmpty ? [] : [query.name]))
+        return query.name.isEmpty
+            ? [
+                "apiVersion": .string(query.apiVersion), "kind": .string(query.kind + "List"),
+                "items": .array(found),
+            ] : found.first ?? [:]
+    }
+
+    /// `GROUP/VERSION` and `GROUP/VERSION/KIND` of the custom resources; none if the user may not list them.
+    func customAPIVersions() async throws -> [String] {
+        ((try? await get(["customresourcedefinitions"])) ?? []).compactMap { $0["spec"] }.flatMap {
+            spec in
+            spec.list("versions").map { "\(spec.text("group"))/\($0.text("name"))" }.flatMap {
+                [$0, "\($0)/\(spec["names"]["kind"].string ?? "")"]
+            }
+        }
+    }
+
+    /// The section `RESOURCES` of `helm status`.
+    func resources(of release: Release) async throws -> [String] {
+        func type(_ object: Value) -> String {
+            "\(object.text("apiVersion").split(separator: "/").last ?? "")/\(object.text("kind"))"
+        }
+        let objects = try release.objects()
+        var (lines, seen) = ([String](), Set<String>())
+        for name in objects.map(type) where seen.insert(name).inserted {
+            let table = try await kubectl(
+                ["get", "--ignore-not-found"], on: objects.filter { type($0) == name })
+            if !table.isEmpty { lines += ["==> " + name, table] }
+        }
+        return lines.isEmpty ? [] : ["RESOURCES:"] + lines + [""]
     }
 
     func delete(_ objects: [Value], waits: Bool = false) async throws {

@@ -29,98 +29,69 @@ struct Rendering {
 
     private(set) var documents: [Document] = []
     private(set) var notes = ""
-    private var set: TemplateSet
-    /// Each template that gives output, with what it sees as `.`.
-    private var inputs: [(path: String, data: Value)] = []
 
     var hooks: [Document] { documents.filter { !$0.annotation("hook").isEmpty } }
     var manifest: String { documents.filter { $0.annotation("hook").isEmpty }.map(\.yaml).joined() }
 
-    /// `release` is what templates see as `.Release`.
-    init(_ chart: Chart, values: Value, release: Value, _ simulation: Simulation) throws {
-        var functions = Sprig(simulation).all.merging(ChartFiles.methods) { $1 }
-        functions[".Has"] = TemplateFunction(2) { .bool($0[0].array?.contains($0[1]) == true) }
-        set = TemplateSet(functions: functions, isStrict: true)
-        try load(
-            chart, at: chart.name, values: values,
-            common: ["Release": release, "Capabilities": Self.capabilities])
-        for (path, data) in inputs {
-            let text = try set.render(path, data).replacing("<no value>", with: "")
-            if path == chart.name + "/templates/NOTES.txt" { notes = text }
-            if !path.hasSuffix("NOTES.txt") { try add(text, from: path) }
+    /// Output of a template that is no YAML.
+    struct InvalidYAML: Error, CustomStringConvertible {
+        let path: String
+        let reason: String
+        /// The output of all templates, for `--debug`.
+        let text: String
+
+        var description: String { "YAML parse error on \(path): \(reason)" }
+    }
+
+    /// `outputs` come from `Engine`.
+    init(_ outputs: [(path: String, text: String)], chart: String) throws(InvalidYAML) {
+        notes = outputs.first { $0.path == chart + "/templates/NOTES.txt" }?.text ?? ""
+        let manifests = outputs.filter {
+            !$0.path.hasSuffix("NOTES.txt") && !$0.text.allSatisfy(\.isWhitespace)
         }
-        func rank(_ document: Document) -> Int {
-            Self.order.firstIndex(of: document.object.text("kind")[...]) ?? .max
+        for (path, output) in manifests {
+            for text in Self.split(output) {
+                func invalid(_ reason: String) -> InvalidYAML {
+                    InvalidYAML(
+                        path: path, reason: reason,
+                        text: ([(path, output)] + manifests.filter { $0.path != path }).map {
+                            Document(path: $0, text: $1, object: .null).yaml
+                        }.joined())
+                }
+                let object: Value
+                do { object = try YAMLParser.parse(text + "\n") } catch {
+                    throw invalid("error converting YAML to JSON: \(error)")
+                }
+                guard object.isNull || object.object != nil else {
+                    throw invalid(
+                        "error unmarshaling JSON: a manifest must hold lines of the form key: value"
+                    )
+                }
+                documents.append(Document(path: path, text: text, object: object))
+            }
+        }
+        func rank(_ document: Document) -> (Int, String) {
+            (
+                Self.order.firstIndex(of: document.object.text("kind")[...]) ?? .max,
+                document.object.text("kind")
+            )
         }
         documents.sort { rank($0) < rank($1) }
     }
 
-    private static var capabilities: Value {
-        let version = Schema.kubernetesVersion
-        let numbers = version.dropFirst().split(separator: ".").map(String.init)
-        return [
-            "KubeVersion": Value(stringMap: [
-                "Version": version, "GitVersion": version, "Major": numbers[0], "Minor": numbers[1],
-            ]),
-            "APIVersions": Value(
-                texts: ResourceCatalog.shared.kinds.flatMap {
-                    [$0.apiVersion, "\($0.apiVersion)/\($0.kind)"]
-                }),
-        ]
+    /// The documents of a text. Only the last keeps the white space at its end.
+    static func split(_ text: String) -> [String] {
+        let parts = ("\n" + text.drop(while: \.isWhitespace)).split(
+            separator: "\n---", omittingEmptySubsequences: false)
+        return parts.enumerated().map { index, part in
+            let start = part.drop(while: \.isWhitespace)
+            return index == parts.count - 1 ? String(start) : start.withoutEndSpace
+        }.filter { !$0.isEmpty }
     }
+}
 
-    private mutating func load(
-        _ chart: Chart, at folder: String, values given: Value, common: Value
-    ) throws {
-        var values = MergePatch.apply(given, to: chart.defaults)
-        let dependencies = chart.metadata.list("dependencies")
-        for name in dependencies.map({ $0.text("name") })
-        where !chart.subcharts.contains(where: { $0.name == name }) {
-            throw HelmError(
-                "found in Chart.yaml, but missing in charts/ directory: \(name); run helm dependency update"
-            )
-        }
-        for subchart in chart.subcharts {
-            let own = subchart.defaults.overlaid(with: values[subchart.name] ?? [:]).overlaid(
-                with: ["global": values["global"] ?? [:]])
-            values[subchart.name] = own
-            let condition =
-                dependencies.first { $0.text("name") == subchart.name }?.text("condition") ?? ""
-            if condition.split(separator: ".").reduce(values as Value?, { $0[String($1)] }) == false
-            {
-                continue
-            }
-            try load(subchart, at: "\(folder)/charts/\(subchart.name)", values: own, common: common)
-        }
-        var data = common
-        data["Values"] = values
-        for (name, value) in chart.metadata.object ?? Object() {
-            data["Chart"][name.prefix(1).uppercased() + name.dropFirst()] =
-                value.real == nil ? value : .string(GoText.plain(value))
-        }
-        data["Files"] = Value(
-            stringMap: chart.bundle.files.filter {
-                !["templates/", "charts/"].contains(where: $0.key.hasPrefix)
-            }.mapValues(Manifest.text))
-        for (name, bytes) in chart.bundle.below("templates").sorted {
-            let path = "\(folder)/templates/\(name)"
-            try set.add(
-                SavedText.lines(Manifest.text(of: bytes) + "\n").joined(separator: "\n"), as: path)
-            data["Template"] = Value(stringMap: ["Name": path, "BasePath": folder + "/templates"])
-            if !["_", "."].contains(Path.name(name).first) { inputs.append((path, data)) }
-        }
-    }
-
-    private mutating func add(_ output: String, from path: String) throws {
-        for lines in SavedText.lines(output).split(whereSeparator: { $0.hasPrefix("---") }) {
-            let text = lines.drop(while: \.trimmed.isEmpty).reversed().drop(
-                while: \.trimmed.isEmpty
-            ).reversed().joined(separator: "\n")
-            let object: Value
-            do { object = try YAMLParser.parse(text + "\n") } catch {
-                throw HelmError("YAML parse error on \(path): \(error)")
-            }
-            if !object.isNull { documents.append(Document(path: path, text: text, object: object)) }
-        }
+extension StringProtocol {
+    var withoutEndSpace: String {
+        String(self[..<(lastIndex { !$0.isWhitespace }.map(index(after:)) ?? startIndex)])
     }
 }

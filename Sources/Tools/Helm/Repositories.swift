@@ -56,7 +56,7 @@ struct Repositories {
             return try await chart(inner, version: version, in: entry.text("url"))
         }
         let entry = try await index(at: url)["entries"][name].array?.first {
-            SemanticVersion($0.text("version")).satisfies(version ?? "*")
+            SemanticVersion($0.text("version"))?.satisfies(version ?? "*") == true
         }
         guard let place = entry?.texts("urls").first else {
             throw HelmError(

@@ -1,0 +1,107 @@
+import API
+import Encoding
+import Template
+import Userland
+
+/// A chart with the subcharts that are switched on, each under its alias, and the values of all.
+///
+/// Upstream: helm pkg/chart/v2/util dependencies.go, pkg/chart/common/util coalesce.go.
+struct ChartTree {
+    let chart: Chart
+    /// Where its files appear in messages: `web/charts/db`.
+    let folder: String
+    /// Those of a subchart are under its name.
+    private(set) var values: Value
+    private(set) var children: [ChartTree] = []
+
+    /// The subcharts before their parent.
+    var all: [ChartTree] { children.flatMap(\.all) + [self] }
+
+    /// The files in the `crds` of all charts.
+    var definitions: [(path: String, bytes: [UInt8])] {
+        all.reversed().flatMap { tree in
+            tree.chart.bundle.below("crds").sorted.map {
+                ("\(tree.folder)/crds/\($0.path)", $0.bytes)
+            }
+        }
+    }
+
+    init(_ chart: Chart, values given: Value) throws {
+        try self.init(
+            chart, in: "", given: given, tags: chart.defaults.overlaid(with: given)["tags"])
+    }
+
+    private init(_ chart: Chart, in parent: String, given: Value, tags: Value?) throws {
+        (self.chart, folder, values) = (
+            chart, parent + chart.name, ChartValues.coalesced(given, over: chart.defaults)
+        )
+        let entries = chart.metadata.list("dependencies")
+        let unlisted = chart.subcharts.filter { subchart in
+            !entries.contains { $0.text("name") == subchart.name }
+        }
+        for entry in entries + unlisted.map({ ["name": .string($0.name)] }) {
+            guard var subchart = chart.subcharts.first(where: { $0.name == entry.text("name") })
+            else { continue }
+            subchart.metadata["name"] = entry["alias"] ?? entry["name"]
+            // A null must reach the subchart, whose default it removes.
+            let own = (chart.defaults[subchart.name] ?? [:]).overlaid(
+                with: given[subchart.name] ?? [:])
+            guard own.object != nil || own.isNull else {
+                throw HelmError("type mismatch on \(subchart.name): its values must be a map")
+            }
+            let child = try ChartTree(
+                subchart, in: folder + "/charts/",
+                given: own.overlaid(with: ["global": values["global"] ?? [:]]), tags: tags)
+            var withChild = values
+            withChild[subchart.name] = child.values
+            guard Self.isEnabled(entry, by: withChild, tags: tags) else { continue }
+            children.append(child)
+            values = entry.list("import-values").reduce(withChild) {
+                ChartValues.coalesced($0, over: Self.imported($1, from: child.values))
+            }
+        }
+    }
+
+    private static func isEnabled(_ entry: Value, by values: Value, tags: Value?) -> Bool {
+        let conditions = entry.text("condition").split(separator: ",").compactMap {
+            member($0.trimmed, of: values).bool
+        }
+        let tagged = entry.texts("tags").compactMap { tags[$0].bool }
+        return conditions.first ?? (tagged.isEmpty || tagged.contains(true))
+    }
+
+    /// What an item of `import-values` adds to the parent's values.
+    private static func imported(_ item: Value, from child: Value) -> Value {
+        guard
+            let value = member(
+                item.string.map { "exports." + $0 } ?? item.text("child"), of: child),
+            value.object != nil
+        else { return [:] }
+        return item.text("parent").split(separator: ".").reversed().reduce(value) {
+            .object(Object([(String($1), $0)]))
+        }
+    }
+
+    private static func member(_ path: String, of values: Value) -> Value? {
+        path.split(separator: ".").reduce(values as Value?) { $0[String($1)] }
+    }
+
+    /// **Throws** if the values break the `values.schema.json` of a chart.
+    func checkSchemas() throws {
+        let lines = try all.reversed().flatMap { tree in
+            let problems = try tree.schemaProblems()
+            return problems.isEmpty ? [] : [tree.chart.name + ":"] + problems
+        }
+        guard lines.isEmpty else {
+            throw HelmError(
+                "values don't meet the specifications of the schema(s) in the following chart(s):\n"
+                    + lines.map { $0 + "\n" }.joined())
+        }
+    }
+
+    func schemaProblems() throws -> [String] {
+        try chart.bundle.files["values.schema.json"].map {
+            try ValuesSchema($0).problems(of: values)
+        } ?? []
+    }
+}
