@@ -1,3 +1,4 @@
+import PKI
 import API
 import Foundation
 import Simulation
@@ -97,7 +98,7 @@ struct FlagTests {
         "kubectl config set-cluster": ["FLAG x", "FLAG x --certificate-authority=pod.yaml"],
         "kubectl config set-credentials": ["FLAG x", "FLAG x --client-key=pod.yaml"],
         "kubectl config set": ["FLAG users.x.client-key-data x"],
-        "kubectl explain": ["FLAG po"],
+        "kubectl explain": ["FLAG po"], "kubectl kustomize": ["FLAG"],
         "kubectl cordon": ["FLAG n"], "kubectl uncordon": ["FLAG e"],
         "kubectl taint": ["FLAG node n a=b:NoSchedule"],
         "kubectl drain": [
@@ -110,7 +111,7 @@ struct FlagTests {
         "kubectl top node": ["FLAG"], "kubectl top pod": ["FLAG"],
         "kubectl version": ["FLAG"], "kubectl api-resources": ["FLAG"],
         "kubectl create configmap": ["FLAG x"], "kubectl create secret generic": ["FLAG x"],
-        "kubectl create secret tls": ["FLAG x --cert=pod.yaml --key=pod.yaml"],
+        "kubectl create secret tls": ["FLAG x --cert=tls.pem --key=tls.pem"],
         "kubectl create secret docker-registry": ["FLAG x --docker-username=a --docker-password=b"],
         "kubectl create namespace": ["FLAG x"], "kubectl create serviceaccount": ["FLAG x"],
         "kubectl create token": ["FLAG x", "FLAG x --bound-object-kind=Pod"],
@@ -232,6 +233,11 @@ struct FlagTests {
                 spec: {containers: [{name: c, image: i}]}
                 """
         }
+        let key = [UInt8](repeating: 1, count: 32)
+        let certificate = try? Applicant(subject: "/CN=x", privateKey: key).certificate(
+            from: Simulation(seed: 1).now, lifetime: .hours(1))
+        let identity = Identity(chain: [certificate ?? []], privateKey: key)
+        files.contents["/root/tls.pem"] = identity.certificatePEM + identity.privateKeyPEM
         return files
     }()
 

@@ -39,7 +39,7 @@ struct HelpTests {
     func examples() throws {
         var known: Set<String> = []
         for command in Self.all where command.spec.body != nil && command.path != "kubectl help" {
-            guard !CommandTree.refused.map(\.name).contains(command.spec.name) else { continue }
+
             let name = Self.name(command.path)
             known.insert(name)
             let texts = try #require(CommandTexts.entry(name), "no usage of \(name)")

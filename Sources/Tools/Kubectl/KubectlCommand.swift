@@ -63,6 +63,9 @@ package enum KubectlCommand {
             return try await showGroup(
                 command, Invocation(environment, path: resolution.path, parsed, own: []))
         }
+        if let reason = command.refusal {
+            throw .message("\(resolution.path) is not supported by Kubarium: \(reason)")
+        }
         let parser = FlagParser(command.flags + GlobalFlags.all, command: resolution.path)
         let parsed = try parser.parse(resolution.words, onRead: onFlagRead)
         let invocation = Invocation(

@@ -21,10 +21,12 @@ enum CommandTree {
         ] + KubectlNodes.specs + KubectlEvents.specs + [KubectlTop.spec, Kustomizer.spec]
 
     /// Commands that only report that they are not supported.
-    static let refused: [CommandSpec] = [
+    private static let refused: [CommandSpec] = [
 
         .refused(
             "plugin", summary: "Provides utilities for interacting with plugins",
-            why: "there are no plugins")
+            why: "there are no plugins"),
+        .refused(
+            "kuberc", summary: "Manage kuberc configuration files", why: "use aliases of the shell"),
     ]
 }

@@ -1,3 +1,4 @@
+import PKI
 import API
 import Encoding
 
@@ -45,10 +46,16 @@ enum CreateData {
         else {
             throw .message("key and cert must be specified")
         }
+        let (certificate, privateKey) = (try read(cert, invocation), try read(key, invocation))
+        if let problem = Identity.problem(
+            certificatePEM: Formats.text(certificate), keyPEM: Formats.text(privateKey))
+        {
+            throw .message(problem)
+        }
         var object = CreateGenerators.object("v1", "Secret", name)
         object["data"] = [
-            "tls.crt": .string(Base64.encode(try read(cert, invocation))),
-            "tls.key": .string(Base64.encode(try read(key, invocation))),
+            "tls.crt": .string(Base64.encode(certificate)),
+            "tls.key": .string(Base64.encode(privateKey)),
         ]
         object["type"] = "kubernetes.io/tls"
         return object

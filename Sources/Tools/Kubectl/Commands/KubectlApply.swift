@@ -17,6 +17,15 @@ enum KubectlApply {
     static let spec = CommandSpec(
         "apply", summary: "Apply a configuration to a resource by file name or stdin", flags: flags,
         subcommands: [
+            .refused(
+                "edit-last-applied",
+                summary: "Edit latest last-applied-configuration annotations of a resource/object",
+                why: "apply a changed file"),
+            .refused(
+                "set-last-applied",
+                summary:
+                    "Set the last-applied-configuration annotation on a live object to match the contents of a file",
+                why: "use kubectl apply"),
             CommandSpec(
                 "view-last-applied",
                 summary:
@@ -24,7 +33,7 @@ enum KubectlApply {
                 flags: Invocation.fileFlags + [
                     .string("output", "o"), .bool("all"), .string("selector", "l"),
                 ],
-                body: viewLastApplied)
+                body: viewLastApplied),
         ], body: run)
 
     @Sendable static func run(_ invocation: Invocation) async throws(KubectlError) {

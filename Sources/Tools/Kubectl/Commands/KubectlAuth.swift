@@ -6,6 +6,11 @@ enum KubectlAuth {
     static let spec = CommandSpec(
         "auth", summary: "Inspect authorization",
         subcommands: [
+            .refused(
+                "reconcile",
+                summary:
+                    "Reconciles rules for RBAC role, role binding, cluster role, and cluster role binding objects",
+                why: "use kubectl apply"),
             CommandSpec(
                 "can-i", summary: "Check whether an action is allowed",
                 flags: [

@@ -19,7 +19,8 @@ enum KubectlConfigCommand {
                 flags: [.string("output", "o"), .bool("no-headers")], body: contexts),
             CommandSpec("get-clusters", summary: "Display clusters defined in the kubeconfig") {
                 (invocation) async throws(KubectlError) in
-                let file = try Kubeconfig.load(invocation.environment, invocation.flags)
+                let file = try Kubeconfig.load(
+                    invocation.environment, invocation.flags, mayBeNew: true)
                 let names = (file.value["clusters"].array ?? []).compactMap { $0["name"].string }
                 try await invocation.print("NAME\n" + names.map { $0 + "\n" }.joined())
             },
@@ -42,7 +43,7 @@ enum KubectlConfigCommand {
             throw .message("if merge==false a precise file must be specified")
         }
         let format = try OutputFormat.parse(invocation) ?? .yaml
-        let file = try Kubeconfig.load(invocation.environment, flags)
+        let file = try Kubeconfig.load(invocation.environment, flags, mayBeNew: true)
         var value = file.value
         if flags.bool("flatten") {
             value = try KubeconfigResolution(invocation.environment, flags).flattened()
@@ -96,13 +97,13 @@ enum KubectlConfigCommand {
     }
 
     @Sendable private static func current(_ invocation: Invocation) async throws(KubectlError) {
-        let file = try Kubeconfig.load(invocation.environment, invocation.flags)
+        let file = try Kubeconfig.load(invocation.environment, invocation.flags, mayBeNew: true)
         guard !file.currentContext.isEmpty else { throw .message("current-context is not set") }
         try await invocation.print(file.currentContext + "\n")
     }
 
     @Sendable private static func contexts(_ invocation: Invocation) async throws(KubectlError) {
-        let file = try Kubeconfig.load(invocation.environment, invocation.flags)
+        let file = try Kubeconfig.load(invocation.environment, invocation.flags, mayBeNew: true)
         let wanted = invocation.arguments
         let all = (file.value["contexts"].array ?? []).filter {
             wanted.isEmpty || wanted.contains($0["name"].string ?? "")
@@ -133,7 +134,7 @@ enum KubectlConfigCommand {
         guard invocation.arguments.count == 1, let name = invocation.arguments.first else {
             throw invocation.usage("unexpected args: \(invocation.arguments)")
         }
-        var file = try Kubeconfig.load(invocation.environment, invocation.flags)
+        var file = try Kubeconfig.load(invocation.environment, invocation.flags, mayBeNew: true)
         guard file.entry("contexts", "context", named: name) != nil else {
             throw .message("no context exists with the name: \"\(name)\"")
         }
@@ -143,7 +144,7 @@ enum KubectlConfigCommand {
     }
 
     @Sendable private static func set(_ invocation: Invocation) async throws(KubectlError) {
-        var file = try Kubeconfig.load(invocation.environment, invocation.flags)
+        var file = try Kubeconfig.load(invocation.environment, invocation.flags, mayBeNew: true)
         let isCurrent = invocation.flags.bool("current")
         guard let name = isCurrent ? file.currentContext : invocation.arguments.first, !name.isEmpty
         else {

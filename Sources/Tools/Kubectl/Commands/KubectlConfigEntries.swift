@@ -22,13 +22,21 @@ enum KubectlConfigEntries {
             flags: [
                 .string("server"), .string("certificate-authority"), .bool("embed-certs"),
                 .bool("insecure-skip-tls-verify"), .string("tls-server-name"),
+                .string("proxy-url").refused("kubectl reaches its server directly"),
             ], body: setCluster),
         CommandSpec(
             "set-credentials", summary: "Set a user entry in kubeconfig",
             flags: [
                 .string("client-certificate"), .string("client-key"), .bool("embed-certs"),
                 .string("token"), .string("username"), .string("password"),
-            ], body: setUser),
+            ]
+                + [
+                    "exec-command", "exec-api-version", "exec-arg", "exec-env",
+                    "exec-interactive-mode", "auth-provider", "auth-provider-arg",
+                ].map {
+                    Flag.string($0).refused(
+                        "kubectl runs no credential plugins; use --token or a certificate")
+                }, body: setUser),
         CommandSpec("get-users", summary: "Display users defined in the kubeconfig") {
             (invocation) async throws(KubectlError) in
             let file = try Kubeconfig.load(invocation.environment, invocation.flags)
@@ -100,7 +108,8 @@ enum KubectlConfigEntries {
         guard invocation.arguments.count == 1, let name = invocation.arguments.first else {
             throw .message("unexpected args: [\(invocation.arguments.joined(separator: " "))]")
         }
-        var file = try Kubeconfig.load(invocation.environment, invocation.globalFlags)
+        var file = try Kubeconfig.load(
+            invocation.environment, invocation.globalFlags, mayBeNew: true)
         var entry = file.entry(kind.list, kind.member, named: name) ?? [:]
         try edit(&entry, file.origin(of: name, in: kind.list) ?? file.path)
         file.put(entry, as: name, in: kind.list, kind.member)
@@ -134,7 +143,7 @@ enum KubectlConfigEntries {
         let summary = "Delete the specified \(kind.word) from the kubeconfig"
         return CommandSpec("delete-\(kind.word)", summary: summary) {
             (invocation) async throws(KubectlError) in
-            var file = try Kubeconfig.load(invocation.environment, invocation.flags)
+            var file = try Kubeconfig.load(invocation.environment, invocation.flags, mayBeNew: true)
             guard invocation.arguments.count == 1, let name = invocation.arguments.first else {
                 throw invocation.usage("one \(kind.word) must be named")
             }
@@ -157,7 +166,7 @@ enum KubectlConfigEntries {
         guard words.count == 2 else {
             throw .message("Unexpected args: [\(words.joined(separator: " "))]")
         }
-        var file = try Kubeconfig.load(invocation.environment, invocation.flags)
+        var file = try Kubeconfig.load(invocation.environment, invocation.flags, mayBeNew: true)
         let problem = "cannot rename the context \"\(words[0])\","
         guard file.entry("contexts", "context", named: words[0]) != nil else {
             throw .message("\(problem) it's not in \(file.path)")
@@ -203,7 +212,7 @@ enum KubectlConfigEntries {
     private static func change(
         property: String, to value: Value?, _ invocation: Invocation
     ) throws(KubectlError) {
-        var file = try Kubeconfig.load(invocation.environment, invocation.flags)
+        var file = try Kubeconfig.load(invocation.environment, invocation.flags, mayBeNew: true)
         let parts = property.split(separator: ".", maxSplits: 2).map(String.init)
         let kind = [Kind.cluster, .context, .user].first { $0.list == parts.first }
         if property == "current-context" {

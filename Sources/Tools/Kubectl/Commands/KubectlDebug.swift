@@ -18,7 +18,14 @@ enum KubectlDebug {
             .string("copy-to"), .bool("replace"), .bool("same-node"), .bool("share-processes"),
             .list("set-image"), .bool("arguments-only"),
             .bool("stdin", "i"), .bool("tty", "t"), .bool("attach"), .bool("quiet", "q"),
-        ], body: run)
+            .string("custom").refused("use --profile, or edit a copy made with --copy-to"),
+        ]
+            + ["annotations", "labels", "liveness", "readiness", "startup"].map {
+                Flag.bool("keep-" + $0).refused("a copy has no labels, annotations or probes")
+            } + [
+                .bool("keep-init-containers").refused(
+                    "a copy keeps its init containers", unless: "true")
+            ], body: run)
 
     @Sendable static func run(_ invocation: Invocation) async throws(KubectlError) {
         let flags = invocation.flags

@@ -54,7 +54,9 @@ enum KubectlRun {
         }
         var report = try Report(invocation)
         try await report.done(pods, object, "created")
-        if flags.bool("expose") { try await expose(name, invocation) }
+        if flags.bool("expose") {
+            try await expose(name, labels: object["metadata"]["labels"], &report, invocation)
+        }
     }
 
     // MARK: - The pod
@@ -129,8 +131,9 @@ enum KubectlRun {
         return container
     }
 
-    private static func expose(_ name: String, _ invocation: Invocation) async throws(KubectlError)
-    {
+    private static func expose(
+        _ name: String, labels: Value?, _ report: inout Report, _ invocation: Invocation
+    ) async throws(KubectlError) {
         guard let port = invocation.flags.int("port") else {
             throw .message("--port must be set when exposing a service")
         }
@@ -140,14 +143,15 @@ enum KubectlRun {
                 "ports": [
                     ["port": .int(Int64(port)), "protocol": "TCP", "targetPort": .int(Int64(port))]
                 ],
-                "selector": ["run": .string(name)],
+                "selector": labels ?? [:],
             ],
         ]
         let services = try await invocation.mapper().resource(named: "services")
-        _ = try await invocation.client().value(
-            "POST", services.path(namespace: try invocation.namespace()),
-            query: try invocation.changeQuery(manager: "kubectl-run"), body: service)
-        var report = try Report(invocation)
+        if try invocation.dryRun() != .client {
+            _ = try await invocation.client().value(
+                "POST", services.path(namespace: try invocation.namespace()),
+                query: try invocation.changeQuery(manager: "kubectl-run"), body: service)
+        }
         try await report.done(services, service, "created")
     }
 

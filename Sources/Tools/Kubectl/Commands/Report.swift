@@ -28,7 +28,9 @@ struct Report {
         let name = object["metadata"]["name"].string ?? ""
         // The answer to a Binding is a Status.
         let displayName =
-            object["kind"] == "Status" ? "status/<unknown>" : "\(mapping.kindName)/\(name)"
+            object["kind"] == "Status"
+            ? "status/<unknown>"
+            : "\(object["kind"] == "Scale" && invocation.commandPath == "kubectl patch" ? "scale.autoscaling" : mapping.kindName)/\(name)"
         if isNameOnly { return try await invocation.print(displayName + "\n") }
         guard printer != nil else {
             return try await invocation.print("\(displayName) \(operation)\(dryRun.suffix)\n")

@@ -8,6 +8,8 @@ struct WorkloadRevision: Sendable {
     var changeCause: String?
     /// As it is stored: of a Deployment with the hash that its ReplicaSet adds to the labels.
     var template: Value
+    /// Those of its ReplicaSet; nil for other revisions.
+    var annotations: [String: String]?
 
     /// The template as the workload itself had it.
     var original: Value {
@@ -36,7 +38,8 @@ struct RolloutHistory {
         return try await ReplicaSetHistory.of(info, invocation).map { set in
             WorkloadRevision(
                 number: ReplicaSetHistory.revision(set), changeCause: Self.changeCause(set),
-                template: set["spec"]["template"] ?? [:])
+                template: set["spec"]["template"] ?? [:],
+                annotations: set["metadata"]["annotations"].stringMap ?? [:])
         }.filter { $0.number > 0 }
     }
 
@@ -147,14 +150,31 @@ extension KubectlRollout {
                     info.mapping, info.object,
                     "skipped rollback (current template already matches revision \(target.number))")
             }
-            let patch: Value = [
-                ["op": "replace", "path": "/spec/template", "value": target.original]
-            ]
+            let annotations = target.annotations.map { old -> Value in
+                [
+                    "op": "add", "path": "/metadata/annotations",
+                    "value": Value(
+                        stringMap: restored(old, into: metadata["annotations"].stringMap ?? [:])),
+                ]
+            }
+            let patch = Value.array(
+                [["op": "replace", "path": "/spec/template", "value": target.original]]
+                    + [annotations].compactMap(\.self))
             let object = try await invocation.client().value(
                 "PATCH", info.path, query: try invocation.changeQuery(manager: "kubectl-rollout"),
                 body: patch, contentType: MediaType.jsonPatch)
             try await report.done(info.mapping, object, "rolled back")
         }
+    }
+
+    /// A Deployment's annotations after an undo: the old ones, but for those that the controller and `apply` keep.
+    private static func restored(_ old: [String: String], into current: [String: String])
+        -> [String: String]
+    {
+        func isKept(_ name: String) -> Bool {
+            name == LastApplied.annotation || name.hasPrefix("deployment.kubernetes.io/")
+        }
+        return old.filter { !isKept($0.key) }.merging(current.filter { isKept($0.key) }) { $1 }
     }
 
     /// The revision that was asked for, or the one before the newest.

@@ -22,9 +22,7 @@ package struct KubectlCompleter {
         if let flag = line.openFlag { return values(of: flag, partial, line) }
         if partial.hasPrefix("-") { return flags(partial, line) }
         if !line.command.subcommands.isEmpty, line.arguments.isEmpty {
-            let refused = Set(line.path.isEmpty ? CommandTree.refused.map(\.name) : [])
-            let names = line.command.subcommands.map(\.name).filter { !refused.contains($0) }
-            return .words(names)
+            return .words(line.command.subcommands.filter { $0.refusal == nil }.map(\.name))
         }
         return arguments(partial, line)
     }
@@ -73,7 +71,8 @@ package struct KubectlCompleter {
         case "completion": return .words(["bash", "fish", "powershell", "zsh"])
         case "explain", "create token":
             guard line.arguments.isEmpty else { return .words([]) }
-            return .words(line.path == "explain" ? types(partial, nil) : names("sa", line))
+            return .words(
+                line.path == "explain" ? types(partial, nil) + fields(partial) : names("sa", line))
         case "auth can-i":
             if line.arguments.isEmpty { return .words(Self.verbs) }
             return .words(line.arguments.count == 1 ? types(partial, nil) : [])
@@ -120,6 +119,18 @@ package struct KubectlCompleter {
         if !tail.isEmpty { words += listed.flatMap(\.shortNames) }
         if kinds == nil { words.append("all") }
         return words.map { head + $0 }
+    }
+
+    /// `pod.spec.containers`.
+    private func fields(_ partial: String) -> [String] {
+        let path = partial.split(separator: ".", omittingEmptySubsequences: false).dropLast().map(
+            String.init)
+        guard let resource = path.first.flatMap(resource) else { return [] }
+        let type = path.dropFirst().reduce(Schema.shared.type(of: resource.groupVersionKind)) {
+            type, name in
+            type?.field(named: name)?.type.objectName.flatMap(Schema.shared.type(named:))
+        }
+        return (type?.fields ?? []).map { (path + [$0.name]).joined(separator: ".") }
     }
 
     /// `pod/web`.

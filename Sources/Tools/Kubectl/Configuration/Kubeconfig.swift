@@ -23,10 +23,11 @@ struct Kubeconfig {
 
     /// Reads the files that count; there may be none.
     static func load(
-        _ environment: KubectlEnvironment, _ flags: FlagValues
+        _ environment: KubectlEnvironment, _ flags: FlagValues, mayBeNew: Bool = false
     ) throws(KubectlError) -> Kubeconfig {
         if let explicit = flags.string("kubeconfig"), !explicit.isEmpty {
             guard environment.files.exists(environment.absolute(explicit)) else {
+                if mayBeNew { return Kubeconfig([], path: explicit) }
                 throw .message("stat \(explicit): no such file or directory")
             }
             return try Kubeconfig([explicit], environment)

@@ -4,8 +4,8 @@ import Simulation
 
 /// `describe` of a kind that has no description of its own: every field, its name in words.
 ///
-/// Differs: `kubectl describe` uses the generic layout for certificate requests and other rare
-/// kinds that have their own layout upstream.
+/// Differs: `kubectl describe` uses the generic layout for some rare kinds that have
+/// their own layout upstream.
 enum DescribeGeneric {
     private static let shownAbove = ["name", "namespace", "labels", "annotations", "managedFields"]
 

@@ -36,6 +36,11 @@ enum DescribePod {
         }
         DescribeContainers(indent: "", statuses: status["containerStatuses"], resolver: resolver)
             .write("Containers", spec["containers"].array ?? [], &out)
+        if let ephemeral = spec["ephemeralContainers"].array, !ephemeral.isEmpty {
+            DescribeContainers(
+                indent: "", statuses: status["ephemeralContainerStatuses"], resolver: resolver
+            ).write("Ephemeral Containers", ephemeral, &out)
+        }
         writeGates(pod, &out)
         writeConditions(status["conditions"].array ?? [], &out)
         DescribeVolumes.write(spec["volumes"].array ?? [], indent: "", &out)
@@ -58,6 +63,12 @@ enum DescribePod {
         }
         if let reason = status["reason"].string { out.field(0, "Reason", reason) }
         if let message = status["message"].string { out.field(0, "Message", message) }
+        if let profile = pod["spec"]["securityContext"]["seccompProfile"] {
+            out.field(0, "SeccompProfile", profile.text("type"))
+            if let file = profile["localhostProfile"].string {
+                out.field(0, "LocalhostProfile", file)
+            }
+        }
         out.field(0, "IP", status["podIP"].string ?? "")
         let addresses = status["podIPs"].array ?? []
         if addresses.isEmpty {

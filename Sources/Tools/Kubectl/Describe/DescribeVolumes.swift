@@ -50,6 +50,13 @@ enum DescribeVolumes {
         } else if let projected = volume["projected"] {
             type("Projected", "a volume that contains injected data from multiple sources")
             for source in projected["sources"].array ?? [] { writeProjected(source, &out) }
+        } else if let local = volume["local"] {
+            type("LocalVolume", "a persistent volume backed by local storage on a node")
+            out.field(2, "Path", local.text("path"))
+        } else if let image = volume["image"] {
+            type("Image", "a container image or OCI artifact")
+            out.field(2, "Reference", image.text("reference"))
+            out.field(2, "PullPolicy", image.text("pullPolicy"))
         } else if let nfs = volume["nfs"] {
             type("NFS", "an NFS mount that lasts the lifetime of a pod")
             out.field(2, "Server", nfs["server"].string ?? "")
@@ -101,6 +108,7 @@ enum DescribeTemplate {
         if !initContainers.isEmpty { containers.write("Init Containers", initContainers, &out) }
         containers.write("Containers", spec["containers"].array ?? [], &out)
         DescribeVolumes.write(spec["volumes"].array ?? [], indent: "  ", &out)
+        if let name = spec["priorityClassName"].string { out.field(1, "Priority Class Name", name) }
         out.labels(1, "Node-Selectors", spec["nodeSelector"].stringMap)
         out.list(1, "Tolerations", DescribePod.tolerations(spec["tolerations"].array ?? []))
     }

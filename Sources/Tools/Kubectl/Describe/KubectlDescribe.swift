@@ -114,6 +114,8 @@ struct Describer {
         case "limitranges":
             DescribeLimits.write(range: object, &description)
             return description.aligned
+        case "certificatesigningrequests.certificates.k8s.io":
+            DescribeRequest.write(object, &description)
         case "cronjobs.batch": DescribeCronJob.write(object, &description)
         case "horizontalpodautoscalers.autoscaling": DescribeAutoscaler.write(object, &description)
         case "ingresses.networking.k8s.io":

@@ -12,6 +12,8 @@ struct CommandSpec: Sendable {
     var subcommands: [CommandSpec]
     /// Nil for a group that does nothing of its own.
     var body: Body?
+    /// Why the command is refused, whatever follows its name.
+    var refusal: String?
 
     init(
         _ name: String, aliases: [String] = [], summary: String, flags: [Flag] = [],
@@ -24,9 +26,9 @@ struct CommandSpec: Sendable {
 
     /// A command that exists upstream and is refused here by name.
     static func refused(_ name: String, summary: String, why: String) -> CommandSpec {
-        CommandSpec(name, summary: summary, flags: []) { (_) async throws(KubectlError) in
-            throw .message("kubectl \(name) is not part of this cluster: \(why)")
-        }
+        var spec = CommandSpec(name, summary: summary)
+        spec.refusal = why
+        return spec
     }
 
     func subcommand(_ word: String) -> CommandSpec? {

@@ -158,6 +158,14 @@ enum CommandTexts {
         create ingress NAME --rule=HOST/PATH=SERVICE:PORT
           # Requests for shop.example.com go to the Service web
           kubectl create ingress shop --rule='shop.example.com/*=web:80'
+          # One exact path, for every host
+          kubectl create ingress health --rule='/healthz=web:http'
+          # Two paths of one host, each with all below it, for the class nginx
+          kubectl create ingress shop --class=nginx --rule='shop.example.com/*=web:80' --rule='shop.example.com/api*=api:8080'
+          # With TLS from the Secret shop-tls
+          kubectl create ingress shop --rule='shop.example.com/*=web:80,tls=shop-tls'
+          # With an annotation, and a Service for all other requests
+          kubectl create ingress shop --annotation=team=shop --default-backend=sorry:80 --rule='shop.example.com/*=web:80'
         create job NAME --image=IMAGE -- [COMMAND] [ARGUMENT...]
           # Run a command once
           kubectl create job hello --image=busybox -- echo hello

@@ -50,6 +50,36 @@ enum FlagTexts {
          Regular expressions for the paths that the proxy passes on.
         address=127.0.0.1
          The address at which to listen.
+        auth-provider
+         The provider that gives the user a token.
+        auth-provider-arg
+         A setting of that provider, as key=value.
+        custom
+         A file with a part of a container that is laid over the profile.
+        exec-api-version
+         The version of the objects that this program prints.
+        exec-arg
+         An argument for this program.
+        exec-command
+         The program that gives the user credentials.
+        exec-env
+         A variable for this program, as NAME=value.
+        exec-interactive-mode
+         Whether this program may ask questions.
+        keep-annotations
+         Let the copy keep the annotations.
+        keep-init-containers=true
+         Let the copy keep the init containers.
+        keep-labels
+         Let the copy keep the labels.
+        keep-liveness
+         Let the copy keep the liveness probes.
+        keep-readiness
+         Let the copy keep the readiness probes.
+        keep-startup
+         Let the copy keep the startup probes.
+        kustomize/output
+         The file to write the objects to, instead of standard output.
         port-forward/address=[localhost]
          The addresses at which to listen, separated by commas.
         aggregation-rule
@@ -142,6 +172,8 @@ enum FlagTexts {
          The container to use. Without it: the annotated default, or the first.
         containers
          Show the containers of each pod.
+        proxy-url
+         The proxy through which the server is reached.
         set/containers='*'
          The containers to change, by name; * stands for any characters.
         context

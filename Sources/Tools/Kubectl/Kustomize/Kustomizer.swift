@@ -12,12 +12,25 @@ import Encoding
 /// Differs: a kustomization cannot have `replacements`, `vars`, `helmCharts`, plugins or remote
 /// directories, and may read files outside its own directory.
 struct Kustomizer {
-    static let spec = CommandSpec("kustomize", summary: "Build a kustomization target") {
+    static let spec = CommandSpec(
+        "kustomize", summary: "Build a kustomization target", flags: [.string("output", "o")]
+    ) {
         (invocation) async throws(KubectlError) in
         guard invocation.arguments.count <= 1 else {
             throw .message("specify one path to kustomization.yaml")
         }
-        try await invocation.printData(yaml(of: invocation.arguments.first ?? ".", invocation))
+        let output = invocation.flags.string("output")
+        let text = try await yaml(of: invocation.arguments.first ?? ".", invocation)
+        guard let path = output else {
+            return try await invocation.printData(text)
+        }
+        let environment = invocation.environment
+        guard !environment.files.isDirectory(environment.absolute(path)) else {
+            throw .message("a directory for --output is not supported by Kubarium; name a file")
+        }
+        do { try environment.files.write(Array(text.utf8), to: environment.absolute(path)) } catch {
+            throw .message("open \(path): \(error)")
+        }
     }
 
     private static let fields = [
@@ -113,8 +126,49 @@ struct Kustomizer {
             try await invocation.printError(
                 "# Warning: '\(name)' is deprecated. Please use '\(successor)' instead.\n")
         }
+        try Self.checkFields(of: .object(file), in: environment.absolute(folder))
         try Self.checkImages(of: .object(file))
         return .object(file)
+    }
+
+    /// The members of the objects that a field holds, or lists.
+    private static let members = [
+        "images": "name newName newTag digest", "replicas": "name count",
+        "labels": "pairs includeSelectors includeTemplates",
+        "configMapGenerator": "name namespace behavior literals files envs options",
+        "secretGenerator": "name namespace behavior literals files envs options type",
+        "patches": "path patch target", "patchesJson6902": "path patch target",
+        "target": "group version kind name namespace labelSelector annotationSelector",
+        "generatorOptions": "labels annotations disableNameSuffixHash immutable",
+        "options": "labels annotations disableNameSuffixHash immutable",
+    ]
+    /// Members that upstream has besides.
+    private static let refusedMembers = [
+        "images.tagSuffix", "labels.fields", "configMapGenerator.env", "secretGenerator.env",
+        "patches.options",
+    ]
+
+    private static func checkFields(of file: Value, in folder: String) throws(KubectlError) {
+        if let kind = file["kind"].string, !["Kustomization", "Component"].contains(kind) {
+            throw .message(
+                "Failed to read kustomization file under \(folder):\nkind should be Kustomization or Component"
+            )
+        }
+        var pending = (file.object ?? Object()).map { ($0.name, $0.value) }
+        while let (field, value) = pending.popLast() {
+            guard let known = members[field]?.split(separator: " ") else { continue }
+            for (name, member) in (value.array ?? [value]).flatMap({ Array($0.object ?? Object()) })
+            {
+                guard !refusedMembers.contains("\(field).\(name)") else {
+                    throw .message("\(name) in \(field) is not supported by Kubarium")
+                }
+                guard known.contains(name[...]) else {
+                    throw .message(
+                        "invalid Kustomization: json: unknown field \(GoText.quoted(name))")
+                }
+                if name != "labels" { pending.append((name, member)) }
+            }
+        }
     }
 
     /// Refuses a tag without quotes that YAML reads as a number: `1.20` would become `1.2`.

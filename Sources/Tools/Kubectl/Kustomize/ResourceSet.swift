@@ -93,8 +93,31 @@ struct ResourceSet {
             do {
                 resources[index].value = try Patch(mediaType: form, body: body).apply(
                     to: resources[index].value, type: type, in: Schema.shared)
+                if form == MediaType.strategicMergePatch {
+                    resources[index].value = Self.ordered(resources[index].value, as: body)
+                }
             } catch { throw .message("cannot patch \(resources[index].id): \(error.message)") }
         }
+    }
+
+    /// Kustomize moves the items that a patch names to the front of their list.
+    private static func ordered(_ value: Value, as patch: Value) -> Value {
+        var result = value
+        if var rest = value.array {
+            let named = (patch.array ?? []).compactMap { item -> Value? in
+                guard
+                    let key = ["mountPath", "containerPort", "port", "name"].first(where: {
+                        item[$0] != nil
+                    }), let index = rest.firstIndex(where: { $0[key] == item[key] })
+                else { return nil }
+                return ordered(rest.remove(at: index), as: item)
+            }
+            return .array(named + rest)
+        }
+        for (name, part) in patch.object ?? Object() where value.object != nil {
+            result[name] = value[name].map { ordered($0, as: part) }
+        }
+        return result
     }
 
     /// Applies the fields of a kustomization that change all its objects.

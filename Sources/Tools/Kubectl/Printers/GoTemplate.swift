@@ -7,7 +7,7 @@ import Template
 struct GoTemplate: Sendable {
     private var set = TemplateSet(functions: [
         "base64decode": .base64Decoding,
-        "exists": TemplateFunction(2) { .bool($0[0][try $0.text(1)] != nil) },
+        "exists": TemplateFunction(2) { .bool($0[0].map?.members[try $0.text(1)] != nil) },
     ])
 
     init(_ template: String) throws(KubectlError) {

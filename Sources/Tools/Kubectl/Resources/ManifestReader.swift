@@ -164,6 +164,17 @@ struct ManifestReader {
         let metadata = value["metadata"]
         let name = metadata["name"].string ?? ""
         let given = metadata["namespace"].string ?? ""
+        // With `--local` no server is asked, so any kind will do, and the object gets no namespace.
+        if invocation.flags.bool("local") {
+            let mapping = ResourceMapping(
+                resource: GroupVersionResource(
+                    group: kind.group, version: kind.version, resource: kind.kind.lowercased() + "s"
+                ), kind: kind.kind, singular: kind.kind.lowercased(),
+                isNamespaced: !given.isEmpty, shortNames: [], categories: [], verbs: [],
+                subresources: [])
+            return ResourceInfo(
+                mapping: mapping, namespace: given, name: name, object: value, source: source)
+        }
         guard let mapping = try await invocation.mapper().resource(for: kind) else {
             throw .message(
                 "resource mapping not found for name: \(GoText.quoted(name)) namespace: \(GoText.quoted(given)) from"

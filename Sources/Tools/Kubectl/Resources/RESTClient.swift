@@ -49,6 +49,7 @@ struct RESTClient: Sendable {
         }
         let response: APIResponse
         let started = invocation.now
+        try await RequestLog(invocation).note(request)
         do { response = try await Deadline(config.requestTimeout).send(request, self) } catch {
             switch error {
             case .cancelled: throw .interrupted
