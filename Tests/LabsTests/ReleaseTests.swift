@@ -139,7 +139,8 @@ struct ReleaseTests {
         switch judge.strict(screen, on: try console(), workbench) {
         case .decided(let verdict): #expect(lost(verdict) == wrong)
         case .failed(let fault):
-            #expect(lost(judge.partial(screen, after: fault, on: try console())) == wrong)
+            let again = try UnstampedText.console(for: lab, workbench, after: fault)
+            #expect(lost(judge.partial(screen, after: fault, on: again)) == wrong)
         }
     }
 

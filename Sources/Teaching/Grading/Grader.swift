@@ -208,7 +208,8 @@ package struct Grader {
         }
         let console: any Console
         do {
-            console = try UnstampedText.console(for: own, workbench, in: fresh?.session)
+            console = try UnstampedText.console(
+                for: own, workbench, in: fresh?.session, after: job.fault)
         } catch { return .decided(judge.broken("\(error)")) }
         guard let fault = job.fault else {
             return judge.with(seed: own.seed).strict(text, on: console, workbench)

@@ -18,6 +18,7 @@ package enum StrictAnswer: Sendable {
                 .object(
                     Object([
                         ("failed", .int(Int64(fault.step))),
+                        ("behavior", .optional(fault.behavior)),
                         ("reread", .array(fault.reread.sorted().map { .int(Int64($0)) })),
                         ("line", .int(Int64(finding.line))),
                         ("message", .string(finding.message)),
@@ -45,6 +46,8 @@ package enum StrictAnswer: Sendable {
                 expected: json["expected"].string, found: json["found"].string, line: place)
         }
         let reread = Set(json["reread"].array?.compactMap(\.int) ?? [])
-        self = .failed(UnstampedText.Fault(finding, step: step, reread: reread))
+        var fault = UnstampedText.Fault(finding, step: step, reread: reread)
+        fault.behavior = json["behavior"].int
+        self = .failed(fault)
     }
 }

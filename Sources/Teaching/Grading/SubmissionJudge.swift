@@ -46,7 +46,7 @@ package struct SubmissionJudge {
     }
 
     /// The same for a text that may be a screen of release 1 or 2: if it fails on `console`, it may
-    /// still pass on a cluster that acts as that release's did.
+    /// still pass, or come further, on a cluster that acts as that release's did.
     package func strict(_ text: String, on console: any Console, _ workbench: LabWorkbench)
         -> StrictAnswer
     {
@@ -54,11 +54,15 @@ package struct SubmissionJudge {
         var earlier = workbench
         earlier.topology.behavior = 2
         func spare() -> (any Console)? { try? UnstampedText.console(for: lab, earlier) }
-        guard case .failed = answer, let console = spare(),
-            case .decided(var verdict) = strict(text, on: console, spare: spare)
-        else { return answer }
-        verdict.reason = texts.earlierScreen
-        return .decided(verdict)
+        guard case .failed(let today) = answer, let console = spare() else { return answer }
+        switch strict(text, on: console, spare: spare) {
+        case .decided(var verdict):
+            verdict.reason = texts.earlierScreen
+            return .decided(verdict)
+        case .failed(var fault):
+            fault.behavior = earlier.topology.behavior
+            return fault.finding.line > today.finding.line ? .failed(fault) : answer
+        }
     }
 
     /// Everything is done.

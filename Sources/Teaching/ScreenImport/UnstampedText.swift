@@ -28,6 +28,8 @@ package struct UnstampedText {
         package let step: Int
         /// The places of the broken rows whose second reading was the right one.
         package let reread: Set<Int>
+        /// The release that the cluster acted like (`Topology.behavior`); nil for this one.
+        package var behavior: Int?
 
         package init(_ finding: Finding, step: Int = 0, reread: Set<Int> = []) {
             (self.finding, self.step, self.reread) = (finding, step, reread)
@@ -45,12 +47,19 @@ package struct UnstampedText {
         (screen, transcript) = try CopiedScreen.read(copied, of: lab, texts, reread: reread)
     }
 
-    /// The console on which such a text is judged, in an `unused` session or in a new one.
+    /// The console on which such a text is judged, in an `unused` session or in a new one. After a
+    /// `fault`, its cluster acts like the one on which that was found.
     ///
     /// **Throws** if no cluster can be made.
     package static func console(
-        for lab: Lab, _ workbench: LabWorkbench, in unused: LearnerSession? = nil
+        for lab: Lab, _ workbench: LabWorkbench, in unused: LearnerSession? = nil,
+        after fault: Fault? = nil
     ) throws(ClusterError) -> any Console {
+        if let behavior = fault?.behavior {
+            var earlier = workbench
+            earlier.topology.behavior = behavior
+            return try Self.console(for: lab, earlier)
+        }
         func console(in session: LearnerSession) -> SessionConsole {
             // Some commands wait for a Job of a quarter of an hour.
             LabWorkbench.console(for: lab, in: session, commandLimit: .hours(1))
