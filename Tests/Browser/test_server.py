@@ -30,7 +30,7 @@ class ServerTests(unittest.TestCase):
 
             # The editor is Kubarium's own, which can start no shell.
             bob.send("keys", "vi x\r")
-            bob.output("^X Leave")
+            bob.output(":wq saves and leaves")
 
             teacher = Client(room.url, {"key": room.teacher.split("#")[1]})
             teacher.send("free", "Ann")

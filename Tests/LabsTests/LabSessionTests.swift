@@ -162,9 +162,9 @@ struct LabSessionTests {
         let bench = try Bench()
         #expect(bench.type("images kubia").contains("luksa/kubia  1.0 v[1-4]"))
         #expect(bench.type("images").contains("  redis\n"))
-        #expect(bench.type("images sybase").contains("no registry of this cluster has sybase"))
+        #expect(bench.type("images sybase").contains("sybase is not in Kubarium's registries"))
         bench.type("kubectl run db --image=oracle:23")
-        #expect(bench.type("sleep 9").contains("no registry of this cluster has oracle:23"))
+        #expect(bench.type("sleep 9").contains("oracle:23 is not in Kubarium's registries"))
         #expect(!bench.type("sleep 60").contains("no registry"))
     }
 

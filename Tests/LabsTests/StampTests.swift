@@ -1,3 +1,4 @@
+import Userland
 import Grading
 import Labs
 import ScreenImport
@@ -61,8 +62,10 @@ struct StampTests {
 
     @Test("a key typed in a watch, an edit, a timeline and a last logout keep all points")
     func honest() throws {
-        labSession.useEditor { _, _, file in
-            Array(String(decoding: file, as: UTF8.self).replacing("\"9\"", with: "\"10\"").utf8)
+        labSession.useEditor { request in
+            let file = request.contents ?? []
+            return Array(
+                String(decoding: file, as: UTF8.self).replacing("\"9\"", with: "\"10\"").utf8)
         }
         type(.line("kubectl get nodes -w"), .interrupt, .line("timeline; clock"))
         type(.line("kubectl create cm shop --from-literal=price=9"), .line("kubectl edit cm shop"))

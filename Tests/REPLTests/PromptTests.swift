@@ -180,6 +180,31 @@ struct PromptTests {
         }
     }
 
+    @Test("Ctrl-Z stops the command, and fg lets it go on")
+    func suspends() throws {
+        try withTerminal([]) { terminal, _ in
+            terminal.send("sh -c 'echo be$((1+1))gun; sleep 4; echo en$((1+1))ded'\r")
+            try terminal.expect("be2gun")
+            terminal.send("\u{1a}")
+            try terminal.expect("Stopped")
+            terminal.send("fg\r")
+            try terminal.expect("en2ded")
+        }
+    }
+
+    @Test("without an editor on the computer, vi is Kubarium's own, and :q! makes no file")
+    func ownVi() throws {
+        try withTerminal([], environment: ["PATH": "/nowhere", "EDITOR": "", "VISUAL": ""]) {
+            terminal, _ in
+            terminal.send("vi a; vi b; echo has:$(cat a):$(ls b 2>/dev/null):\r")
+            try terminal.expect("\"a\" [New]")
+            terminal.send("iword\u{1b}:wq\r")
+            try terminal.expect("\"b\" [New]")
+            terminal.send("ix\u{1b}:q!\r")
+            try terminal.expect("has:word::")
+        }
+    }
+
     @Test("without nano there is a small editor, and less shows a screen at a time")
     func screens() throws {
         try withTerminal([], environment: ["PATH": "/nowhere"]) { terminal, _ in
@@ -187,7 +212,7 @@ struct PromptTests {
             try terminal.expect("^X Leave")
             terminal.send("one\rtwo")
             terminal.send("\u{f}")
-            try terminal.expect("Save as a.txt?")
+            try terminal.expect("^C: back): a.txt")
             terminal.send("\r")
             try terminal.expect("Saved 2 lines")
             terminal.send("\u{18}")

@@ -1,3 +1,4 @@
+import Editors
 import Labs
 import Testing
 
@@ -69,10 +70,38 @@ struct SmallEditorTests {
         #expect(saved("a\nb: port\n", keys) == "a\nb: Xport\n")
     }
 
+    @Test("Ctrl-\\ replaces the places that the learner confirms, once around the text")
+    func replaces() {
+        let start: [Any] = [Key.down, Key.control("\\"), "a", Key.enter, "aa", Key.enter]
+        let save: [Any] = [Key.control("o"), Key.enter]
+        #expect(saved("a\na a\n", start + ["nyy"] + save) == "aa\na aa\n")
+        #expect(saved("a\na a\n", start + ["a"] + save) == "aa\naa aa\n")
+    }
+
+    @Test("Alt-U takes back a run of typed characters, and Ctrl-A and Ctrl-E go to the line's ends")
+    func undoes() {
+        let keys: [Any] = [
+            Key.control("e"), "bc", Key.control("a"), "xy", Key.escape, "u", Key.control("o"),
+            Key.enter,
+        ]
+        #expect(saved("a\n", keys) == "abc\n")
+    }
+
+    @Test("Ctrl-O takes another name, and leaves the first file as it was")
+    func savesAs() {
+        var (editor, written) = (SmallEditor("a.txt", [], PromptTexts(.english)), [String]())
+        editor.write = { name, _ in
+            written.append(name)
+            return true
+        }
+        for key in Key.all(in: "x\u{f}\u{8}\u{8}\u{8}yml\r") { _ = editor.press(key) }
+        #expect(written == ["a.yml"] && editor.saved == nil)
+    }
+
     @Test("the last two lines name the keys, in the learner's language")
     func keys() {
         var editor = SmallEditor("f", [], PromptTexts(.chinese))
-        let picture = editor.picture(FullScreen.Size(columns: 80, rows: 10))
+        let picture = editor.picture(ScreenSize(columns: 80, rows: 10))
         #expect(picture.rows.count == 10)
         #expect(picture.rows[8].contains("^O 保存"))
         #expect(picture.rows[9].contains("^X 离开"))
@@ -95,7 +124,7 @@ struct SmallEditorTests {
 struct PagerTests {
     private func pager(_ count: Int, rows: Int = 11) -> Pager {
         var pager = Pager((1...count).map { "line \($0)\n" }.joined(), PromptTexts(.english))
-        pager.resize(FullScreen.Size(columns: 40, rows: rows))
+        pager.resize(ScreenSize(columns: 40, rows: rows))
         return pager
     }
 
@@ -139,10 +168,10 @@ struct LearnerEditorTests {
     @Test("nano is nano, vi is what VISUAL or EDITOR name, and empty ones name nothing")
     func chooses() {
         #expect(choice("nano", ["EDITOR": "ed"], installed: ["nano", "vi"]) == .program("nano"))
-        #expect(choice("nano", installed: ["vi"]) == .small(missing: "nano"))
+        #expect(choice("nano", installed: ["vi"]) == .nano)
         #expect(choice("vi", ["VISUAL": "", "EDITOR": "code -w"]) == .program("code -w"))
         #expect(choice("vi", ["VISUAL": "", "EDITOR": " "], installed: ["vi"]) == .program("vi"))
         #expect(choice("vi", installed: ["vim"]) == .program("vim"))
-        #expect(choice("vi") == .small(missing: "vi"))
+        #expect(choice("vi") == .vi)
     }
 }

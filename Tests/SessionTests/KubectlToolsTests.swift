@@ -1,3 +1,4 @@
+import Userland
 import Foundation
 import Session
 import Simulation
@@ -116,8 +117,11 @@ struct EditTests {
     func learnersEditor() throws {
         let prompt = try Self.prompt()
         #expect(prompt.type("kubectl edit cm web").hasPrefix("vi: there is no screen to edit on"))
-        prompt.session.editor.use { _, _, old in
-            Array(String(decoding: old, as: UTF8.self).replacing("a: \"1\"", with: "a: z").utf8)
+        prompt.session.editor.use { request in
+            Array(
+                String(decoding: request.contents ?? [], as: UTF8.self).replacing(
+                    "a: \"1\"", with: "a: z"
+                ).utf8)
         }
         #expect(prompt.type("kubectl edit cm web") == "configmap/web edited")
         let again = try Prompt()

@@ -1,3 +1,5 @@
+import Machine
+import Userland
 import Cluster
 import Session
 import Simulation
@@ -49,7 +51,7 @@ struct RecordingTests {
             let terminal = session.terminal(name)
             session.advance(until: { terminal.isWaiting }, limit: .seconds(60))
         }
-        session.editor.use { _, _, old in old + Array("data: {a: b}\n".utf8) }
+        session.editor.use { ($0.contents ?? []) + Array("data: {a: b}\n".utf8) }
         session.feed(.file(path: "/root/in/shop.yaml", contents: Array(manifest.utf8)), to: "")
         session.feed(.line("kubectl get po --watch"), to: "watcher")
         session.advance(until: { false }, limit: .milliseconds(1234))
@@ -69,6 +71,31 @@ struct RecordingTests {
         wait("")
         session.feed(.line("kubectl get po -o wide; kubectl get events"), to: "watcher")
         wait("watcher")
+    }
+
+    @Test("what an editor has saved is in the recording while it is still open, other files too")
+    func savesWhileEditing() throws {
+        let session = try Self.session()
+        var entries: [InputLogEntry] = []
+        session.editor.use { request in
+            request.save("/tmp/other", Array("b\n".utf8))
+            request.save(request.path, Array("a\n".utf8))
+            return Array("a\n".utf8)
+        } onSave: { [unowned session] in
+            entries = session.inputLog
+        }
+        session.feed(.line("vi own"), to: "")
+        session.advance(until: { session.terminal("").isWaiting }, limit: .seconds(5))
+        #expect(entries == session.inputLog)
+        let again = try Self.session()
+        again.replay(entries)
+        again.advance(until: { again.terminal("").isWaiting }, limit: .seconds(5))
+        for one in [session, again] {
+            #expect(
+                [one.master.files.text("/root/own"), one.master.files.text("/tmp/other")] == [
+                    "a\n", "b\n",
+                ])
+        }
     }
 
     @Test("two terminals, an interrupted watch, an editor and files replay byte for byte")

@@ -1,3 +1,4 @@
+import Editors
 package import Tutor
 import Foundation
 package import Labs
@@ -74,9 +75,9 @@ package final class PromptLoop {
         defer { keys.restore() }
         let learnersEditor = LearnerEditor(
             workspace: labSession.workspace, texts: texts, mayStartPrograms: page?.isSeat != true)
-        labSession.useEditor { learnersEditor.edit($0, $1, $2) }
+        labSession.useEditor { learnersEditor.edit($0) }
         labSession.ask = Question.isYes
-        labSession.columns = { FullScreen.Size.current.columns }
+        labSession.columns = { ScreenSize.current.columns }
         if let seat = page?.seat(on: labSession.workbench) {
             labSession.takeSeat(seat, opening: lab)
         } else if let lab {
@@ -91,7 +92,8 @@ package final class PromptLoop {
             let (terminal, before) = (
                 session.terminal(session.control.terminal), labSession.generation
             )
-            waitForPrompt(terminal)
+            KeyboardSignals.hearingSuspension { waitForPrompt(terminal) }
+
             if let paged = Screen.takeHeld() {
                 Pager.show(paged, texts) { [weak self] in self?.keepUp() }
                 pacer.wake()
@@ -230,7 +232,9 @@ package final class PromptLoop {
             if before != input || isInterrupted { pacer.wake() }
             if let note = takeRestNote() { Screen.show(note) }
             if isInterrupted { labSession.type(.interrupt, at: terminal.name) }
-            if exchange(&isNew, with: false) || isInterrupted, pacer.speed == 0 {
+            let isSuspended = KeyboardSignals.takeSuspension()
+            if isSuspended { labSession.type(.suspend, at: terminal.name) }
+            if exchange(&isNew, with: false) || isInterrupted || isSuspended, pacer.speed == 0 {
                 session.simulation.advance(
                     to: session.simulation.now.advanced(by: Defaults.pausedCommand), until: isDone)
                 followJump()
@@ -238,7 +242,9 @@ package final class PromptLoop {
             servePage()
             // Ctrl-C is heard between any two steps of the cluster: a busy program, or a jump of the
             // clock, may need long for the stretch of time that is asked for here.
-            advance(until: { isDone() || KeyboardSignals.hasInterrupt })
+            advance(until: {
+                isDone() || KeyboardSignals.hasInterrupt || KeyboardSignals.hasSuspension
+            })
         }
         followJump()
     }

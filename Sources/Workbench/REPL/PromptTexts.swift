@@ -81,12 +81,12 @@ struct PromptTexts: Sendable {
     var editorKeys: [String] {
         language == .chinese
             ? [
-                "^O 保存      ^W 查找      ^K 剪切一行",
-                "^X 离开      ^C 位置      ^U 粘贴",
+                "^O 保存      ^W 查找      ^K 剪切一行  ^\\ 替换",
+                "^X 离开      ^C 位置      ^U 粘贴      Alt-U 撤销",
             ]
             : [
-                "^O Save      ^W Find      ^K Cut line",
-                "^X Leave     ^C Position  ^U Paste",
+                "^O Save      ^W Find      ^K Cut line  ^\\ Replace",
+                "^X Leave     ^C Position  ^U Paste     Alt-U Undo",
             ]
     }
 
@@ -95,9 +95,11 @@ struct PromptTexts: Sendable {
             "Type to write; Ctrl-O saves, Ctrl-X leaves", "直接输入文字；Ctrl-O 保存，Ctrl-X 离开")
     }
 
-    func askSave(_ name: String) -> String {
-        choose("Save as \(name)? Enter: yes, ^C: no", "保存为 \(name)？回车：是，^C：否")
+    var askSave: String {
+        choose("File name to write (Enter: save, ^C: back): ", "要写入的文件名（回车：保存，^C：返回）：")
     }
+
+    var cannotWrite: String { choose("This file cannot be written", "无法写入这个文件") }
 
     var askLeave: String {
         choose(
@@ -106,6 +108,22 @@ struct PromptTexts: Sendable {
     }
 
     var askFind: String { choose("Find: ", "查找：") }
+
+    var askReplacement: String { choose("Replace with: ", "替换为：") }
+
+    var askReplace: String {
+        choose("Replace this one? Y: yes, N: no, A: all, ^C: stop", "替换这一处吗？Y：是，N：否，A：全部，^C：停止")
+    }
+
+    var viHelp: String {
+        choose("i: write   Esc: stop writing   :wq saves and leaves", "i：输入   Esc：结束输入   :wq 保存并离开")
+    }
+
+    func fileNotKept(_ path: String) -> String {
+        choose(
+            "\(path) exists or cannot be written, so it stays as it was; save under another name",
+            "\(path) 已存在或无法写入，因此保持不变；请用别的名字保存")
+    }
 
     func savedLines(_ count: Int) -> String {
         choose("Saved \(count) line\(count == 1 ? "" : "s")", "已保存 \(count) 行")

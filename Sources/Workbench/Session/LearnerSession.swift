@@ -62,7 +62,7 @@ package final class LearnerSession {
         let faults = ClusterFaults(cluster)
         do {
             master = try MasterHost(
-                cluster: cluster, control: control, editor: editor, faults: faults
+                cluster: cluster, control: control, faults: faults
             ).machine(with: configuration.programs)
             try cluster.boot(onProgress: configuration.onBoot)
         } catch {
@@ -109,7 +109,7 @@ package final class LearnerSession {
     package func existingTerminal(_ name: String) -> SessionTerminal? { terminals[name] }
 
     private func open(_ name: String) -> SessionTerminal {
-        let terminal = SessionTerminal(simulation, name: name)
+        let terminal = SessionTerminal(simulation, name: name, editor: editor)
         terminals[name] = terminal
         onTerminal?(terminal)
         let streams = Process.Streams(
@@ -133,8 +133,12 @@ package final class LearnerSession {
         case .line(let text): press(.line(text), input, at: name)
         case .endOfFile: press(.endOfFile, input, at: name)
         case .interrupt: press(.interrupt, input, at: name)
+        case .suspend:
+            let terminal = terminal(name)
+            note(input, for: name)
+            terminal.suspend()
         case .open: _ = terminal(name)
-        case .editor: break
+        case .editor, .editorFile: break
         case .file(let path, let contents):
             note(input, for: name)
             put(contents, at: path)
@@ -182,13 +186,12 @@ package final class LearnerSession {
         _ entries: [InputLogEntry], until end: SimulatedInstant? = nil,
         onEntry: (InputLogEntry) -> Void = { _ in }
     ) {
-        editor.expect(
-            entries.compactMap { if case .editor(let text) = $0.input { .some(text) } else { nil } }
-        )
-        for entry in entries {
-            // What the editor left is asked for by the editor.
-            if case .editor = entry.input { continue }
+        for (index, entry) in entries.enumerated() {
             simulation.advance(to: entry.instant)
+            simulation.settle()
+            // What the editor left is asked for by the editor.
+            if entry.input.isFromEditor { continue }
+            editor.expect(entries[(index + 1)...].prefix(while: \.input.isFromEditor).map(\.input))
             feed(entry.input, to: entry.terminal)
             onEntry(entry)
         }

@@ -7,7 +7,6 @@ import Userland
 struct MasterHost {
     let cluster: Cluster
     let control: SessionControl
-    let editor: SessionEditor
     let faults: any EtcdFaults
 
     /// What a login shell starts with.
@@ -18,7 +17,7 @@ struct MasterHost {
     ]
 
     /// The prompt in the labs has a dollar sign even for root.
-    static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit k=kubectl\n"
+    static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit k=kubectl ll='ls -l'\n"
 
     /// The `.bashrc` of the default cluster's master, with etcdctl set up.
     private var bashrc: String {
@@ -31,9 +30,8 @@ struct MasterHost {
         var own: [String: any Program] = [
             "kubectl": KubectlProgram(cluster: cluster),
             "etcdctl": EtcdctlProgram(cluster: cluster), "etcdutl": EtcdutlProgram(),
-            "vi": EditorProgram(editor: editor),
-            "vim": EditorProgram(editor: editor), "nano": EditorProgram(editor: editor),
-            "edit": EditorProgram(editor: editor), "clock": ClockProgram(control: control),
+            "vi": ViProgram(), "vim": ViProgram(), "nano": ViProgram(), "edit": ViProgram(),
+            "clock": ClockProgram(control: control),
             "terminal": TerminalProgram(control: control),
             "trace": TraceProgram(cluster: cluster), "why": WhyProgram(cluster: cluster),
             "power": PowerProgram(cluster: cluster),

@@ -1,3 +1,4 @@
+import Userland
 import Cluster
 import Encoding
 import Machine
@@ -163,7 +164,12 @@ private struct RecordingParser {
         case "word": return .word(try unescaped(rest))
         case "eof": return .endOfFile
         case "interrupt": return .interrupt
+        case "suspend": return .suspend
         case "editor": return .editor(try bytes(rest))
+        case "editorfile":
+            // A simulated program writes it, so it may be anywhere on its machine.
+            let (name, contents) = rest.halves(at: " ") ?? (rest, "")
+            return .editorFile(path: try unescaped(name), contents: try bytes(contents))
         case "noeditor": return .editor(nil)
         case "removed": return .file(path: try path(rest), contents: nil)
         case "lab": return .lab(try unescaped(rest))

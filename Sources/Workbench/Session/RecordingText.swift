@@ -104,7 +104,10 @@ package struct RecordingText: Sendable {
         case .word(let text): "word " + escaped(text, keepingBlanks: true)
         case .endOfFile: "eof"
         case .interrupt: "interrupt"
+        case .suspend: "suspend"
         case .editor(let text): text.map { "editor " + Base64.encode($0) } ?? "noeditor"
+        case .editorFile(let path, let contents):
+            "editorfile \(escaped(path)) " + Base64.encode(contents)
         case .outside(let path, let file): "outside \(escaped(path)) " + words(file)
         case .file(let path, let contents?):
             "file \(escaped(path)) " + Base64.encode(contents)

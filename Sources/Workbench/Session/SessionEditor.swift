@@ -1,15 +1,16 @@
+package import Userland
 import Simulation
 
 /// The editor behind `vi`: text from a replay, text prepared in advance, or the learner's editor.
 ///
 /// In each case the result is recorded in the session's log.
 package final class SessionEditor: Sendable {
-    /// Takes the editor's name, a file's path and contents and gives the new contents; nil if there
-    /// is no screen.
-    package typealias Edit =
-        @Sendable (_ program: String, _ path: String, _ contents: [UInt8]) -> [UInt8]?
+    /// Gives the new contents of the file; nil if there is no screen.
+    package typealias Edit = @Sendable (EditRequest) -> [UInt8]?
+
     private let body: Confined<Edit?>
-    private let expected: Confined<[[UInt8]?]>
+    private let expected: Confined<[SessionInput]>
+    private let onSave: Confined<(() -> Void)?>
     private let log: SessionLog
     private let opened: Confined<[Opened]>
 
@@ -26,32 +27,64 @@ package final class SessionEditor: Sendable {
     init(_ simulation: Simulation, log: SessionLog) {
         body = Confined(simulation, nil)
         expected = Confined(simulation, [])
+        onSave = Confined(simulation, nil)
         opened = Confined(simulation, [])
         self.log = log
     }
 
-    /// Sets what opens the learner's editor.
-    package func use(_ edit: Edit?) { body.value = edit }
+    /// Sets what opens the learner's editor, and who keeps the session each time that it saves.
+    package func use(_ edit: Edit?, onSave: (() -> Void)? = nil) {
+        (body.value, self.onSave.value) = (edit, onSave)
+    }
 
     /// Puts down what the next editors left when the session was recorded.
-    func expect(_ texts: [[UInt8]?]) { expected.value = texts }
+    func expect(_ inputs: [SessionInput]) { expected.value = inputs }
 
-    /// The new contents of the file at `path`, which holds `contents`; nil if nothing can edit it.
-    func edit(
-        with program: String, _ path: String, _ contents: [UInt8], at terminal: SessionTerminal,
-        isShown: Bool
-    ) -> [UInt8]? {
-        let new: [UInt8]?
-        let prepared = terminal.takeEditorText()
-        if !expected.value.isEmpty {
-            new = expected.value.removeFirst()
+    /// Nil if nothing can edit the file.
+    func edit(_ request: EditRequest, at terminal: SessionTerminal, isShown: Bool) -> EditResult? {
+        let (start, prepared) = (log.entries.count, terminal.takeEditorText())
+        opened.value.append(Opened(contents: request.contents ?? [], isShown: isShown))
+        var inputs: [SessionInput]
+        if let end = expected.value.firstIndex(where: {
+            if case .editor = $0 { true } else { false }
+        }) {
+            inputs = Array(expected.value[...end])
+            expected.value.removeFirst(end + 1)
         } else if let lines = prepared {
-            new = Array((lines.joined(separator: "\n") + (lines.isEmpty ? "" : "\n")).utf8)
+            inputs = [
+                .editor(Array((lines.joined(separator: "\n") + (lines.isEmpty ? "" : "\n")).utf8))
+            ]
         } else {
-            new = body.value?(program, path, contents)
+            var live = request
+            live.save = { [self] path, contents in
+                note(contents, at: path, of: request, from: start, terminal)
+            }
+            let new = body.value?(live)
+            inputs = log.entries[start...].dropLast().map(\.input) + [.editor(new)]
         }
-        opened.value.append(Opened(contents: contents, isShown: isShown))
-        log.append(.editor(new), terminal: terminal.name)
-        return new
+        log.replace(from: start, with: inputs, terminal: terminal.name)
+        guard case .editor(let contents?) = inputs.popLast() else { return nil }
+        return EditResult(
+            contents: contents,
+            otherFiles: inputs.compactMap {
+                if case .editorFile(let path, let contents) = $0 { (path, contents) } else { nil }
+            })
+    }
+
+    /// Writes the log as if the editor had ended now, so that a closed window loses nothing that was saved.
+    private func note(
+        _ contents: [UInt8], at path: String, of request: EditRequest, from start: Int,
+        _ terminal: SessionTerminal
+    ) {
+        var inputs = log.entries[start...].map(\.input)
+        let own = inputs.popLast() ?? .editor(request.contents ?? [])
+        inputs.removeAll { if case .editorFile(path, _) = $0 { true } else { false } }
+        // An empty `editor` entry does not tell a new, empty file from none.
+        if path != request.path || contents.isEmpty {
+            inputs.append(.editorFile(path: path, contents: contents))
+        }
+        inputs.append(path == request.path ? .editor(contents) : own)
+        log.replace(from: start, with: inputs, terminal: terminal.name)
+        onSave.value?()
     }
 }

@@ -12,6 +12,12 @@ final class SessionLog: Sendable {
 
     var entries: [InputLogEntry] { state.value }
 
+    /// Replaces the entries from `start` on.
+    func replace(from start: Int, with inputs: [SessionInput], terminal: String) {
+        state.value.removeSubrange(start...)
+        for input in inputs { append(input, terminal: terminal) }
+    }
+
     func append(_ input: SessionInput, terminal: String) {
         state.value.append(
             InputLogEntry(instant: simulation.now, terminal: terminal, input: input))

@@ -2,60 +2,6 @@ import Machine
 import Simulation
 import Userland
 
-/// `vi FILE`: writes the text prepared for it and prints it, as the labs show it.
-///
-/// When another program starts it, such as `kubectl edit`, it prints nothing, like a real screen
-/// editor.
-///
-/// Differs: `vi` is not a screen editor. In a transcript the lines after `vi FILE` are the file; at
-/// the prompt the learner's own `$EDITOR` opens the file.
-struct EditorProgram: Program {
-    let editor: SessionEditor
-
-    func run(_ process: Process) async -> Int32 {
-        if Path.name(process.arguments[0]).hasPrefix("vi"), ViProgram.isScripted(process) {
-            return await ViProgram().run(process)
-        }
-        let operands = process.arguments.dropFirst().filter { !$0.hasPrefix("-") }
-        let name = process.arguments.first?.split(separator: "/").last.map(String.init) ?? "vi"
-        guard operands.count == 1, let operand = operands.first else {
-            return await refuse(process, "\(name): name one file")
-        }
-        let path = process.resolve(operand)
-        let old = (try? process.files.read(path)) ?? []
-        let new: [UInt8]
-        if let terminal = process.streams.terminal as? SessionTerminal,
-            let edited = editor.edit(
-                with: name, path, old, at: terminal, isShown: process.wasTyped)
-        {
-            new = edited
-        } else {
-            let advice =
-                process.wasTyped
-                ? "write the file with: cat > \(operand) <<'EOF'"
-                : "name an editor that needs none, as in EDITOR='sed -i s/old/new/'"
-            return await refuse(process, "\(name): there is no screen to edit on; \(advice)")
-        }
-        do throws(FileError) { try process.files.write(path, new) } catch {
-            return await refuse(process, "\(name): \(operand): \(error.text)")
-        }
-        if process.wasTyped { try? await process.output.write(new) }
-        return 0
-    }
-
-    private func refuse(_ process: Process, _ text: String) async -> Int32 {
-        try? await process.error.write(text + "\n")
-        return 1
-    }
-}
-
-extension Process {
-    /// Whether a login shell started it, whose name begins with a dash: somebody typed its name.
-    fileprivate var wasTyped: Bool {
-        machine.processes[parent]?.process.arguments.first?.hasPrefix("-") ?? false
-    }
-}
-
 /// A program that exists as a file but only reports that it is not supported.
 struct UnsupportedProgram: Program {
     let name: String
@@ -82,8 +28,11 @@ struct ClockProgram: Program {
             return await show(process)
         case "pace" where words.count == 1: return await show(process)
         case "advance" where words.count == 2:
-            guard let duration = parseDuration(words[1]), duration <= .seconds(86_400 * 366) else {
-                break
+            guard let duration = parseDuration(words[1]) else { break }
+            guard duration <= .seconds(86_400 * 366) else {
+                try? await process.error.write(
+                    "clock: one jump may be 8784h, a year; jump several times\n")
+                return 2
             }
             return await advance(duration, process)
         default: break

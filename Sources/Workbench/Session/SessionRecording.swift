@@ -70,8 +70,12 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case endOfFile
     /// Ctrl-C.
     case interrupt
-    /// What the learner's editor left; nil if it failed. Noted when the editor has ended.
+    /// Ctrl-Z.
+    case suspend
+    /// What the learner's editor left; nil if it failed. Noted each time that the editor saves.
     case editor([UInt8]?)
+    /// Another file that the editor saved; the `editor` entry follows.
+    case editorFile(path: String, contents: [UInt8])
     /// Something of the workspace folder came in, or was removed there.
     case outside(path: String, OutsideFile)
     /// The same in releases 1 and 2, where it was written like a program's file; nil if removed.
@@ -82,6 +86,14 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case labFile(path: String, contents: [UInt8])
     /// A command has ended, and the lab has checked its output.
     case told
+
+    /// Whether an editor notes it, inside the command that started the editor.
+    var isFromEditor: Bool {
+        switch self {
+        case .editor, .editorFile: true
+        default: false
+        }
+    }
 
     /// The path that something from the workspace folder came to; nil for other input.
     package var outsidePath: String? {

@@ -13,7 +13,7 @@ package import Userland
 ///
 /// Differs: a prompt always starts a new line; after output that ends without a newline, as curl's
 /// often does, a real terminal shows the prompt right behind it.
-package final class SessionTerminal: ShellSeat, Sendable {
+package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
     /// What a person can do at a keyboard.
     package enum Input: Sendable, Hashable {
         case line(String)
@@ -61,9 +61,10 @@ package final class SessionTerminal: ShellSeat, Sendable {
     private let simulation: Simulation
     private let state: Confined<State>
     private let readers: WaitQueue
+    private let editor: SessionEditor?
 
-    package init(_ simulation: Simulation, name: String = "") {
-        (self.simulation, self.name) = (simulation, name)
+    package init(_ simulation: Simulation, name: String = "", editor: SessionEditor? = nil) {
+        (self.simulation, self.name, self.editor) = (simulation, name, editor)
         interrupts = InterruptStack(simulation)
         state = Confined(simulation, State())
         readers = WaitQueue(simulation)
@@ -124,6 +125,12 @@ package final class SessionTerminal: ShellSeat, Sendable {
         }
     }
 
+    package func edit(_ request: EditRequest, isShown: Bool) -> EditResult? {
+        var request = request
+        request.isOnMaster = request.process.files === state.value.masterFiles
+        return editor?.edit(request, at: self, isShown: isShown)
+    }
+
     /// The text that an editor started here is to write; taken once.
     package func takeEditorText() -> [String]? {
         defer { state.value.editorText = nil }
@@ -173,6 +180,9 @@ package final class SessionTerminal: ShellSeat, Sendable {
         state.value.input.append(input)
         readers.wakeOne()
     }
+
+    /// Ctrl-Z.
+    func suspend() { if prompt == nil { shell?.suspend() } }
 
     /// Puts down what an editor that is started next will write.
     package func prepareEditor(_ lines: [String]?) { state.value.editorText = lines }

@@ -132,8 +132,8 @@ package struct LabRecorder {
         case .endOfFile:
             guard let found = Prompt.split(prompt)?.prompt else { return nil }
             return found.isHost ? nil : "exit"
-        case .interrupt:
-            remarks.append(texts.notRecorded("Ctrl-C"))
+        case .interrupt, .suspend:
+            remarks.append(texts.notRecorded(input.key == .interrupt ? "Ctrl-C" : "Ctrl-Z"))
             return nil
         }
     }

@@ -15,13 +15,15 @@ extension TypedInput {
             case .line(let text): typed(.line(text))
             case .endOfFile: typed(.endOfFile)
             case .interrupt: typed(.interrupt)
+            case .suspend: typed(.suspend)
             case .editor(let text?):
                 // An editor ends before anything else is typed at its terminal.
                 guard let line = inputs.lastIndex(where: { $0.terminal == entry.terminal })
                 else { continue }
                 inputs[line].editorText = SavedText.lines(SavedText.text(text)).map(String.init)
             // A lab begins with a cluster, and says itself what is in it.
-            case .open, .editor(nil), .outside, .file, .lab, .labFile, .told, .word: continue
+            case .open, .editor(nil), .editorFile, .outside, .file, .lab, .labFile, .told, .word:
+                continue
             }
         }
         // The input that ends the recording is not part of the lab.

@@ -7,6 +7,7 @@ package struct TypedInput: Sendable, Hashable {
         case line(String)
         case endOfFile
         case interrupt
+        case suspend
     }
     package var instant: SimulatedInstant
     package var terminal: String

@@ -1,3 +1,4 @@
+import Userland
 import Labs
 import Tutor
 import Cluster
@@ -53,7 +54,9 @@ struct ScreenReplay {
         let labSession = try LabSession(workbench, recording: plan, fresh: fresh, known: lab) {
             shown in notes.withLock { $0.add(shown) }
         }
-        labSession.useEditor { _, _, file in notes.withLock { $0.edits.popFirst() }?(file) }
+        labSession.useEditor { request in
+            notes.withLock { $0.edits.popFirst() }?(request.contents ?? [])
+        }
         labSession.onTold = { [progress = labSession.progress] told in
             let isPaged = told.result.record.runs.contains {
                 ["less", "more"].contains($0.arguments.first)

@@ -86,6 +86,7 @@ struct StampedScreen {
             case .open: inputs = [.open]
             case .endOfFile: inputs = [.endOfFile]
             case .interrupt: inputs = [.interrupt]
+            case .suspend: inputs = [.suspend]
             case .lab:
                 inputs = [.lab(lab.name)]
                 inputs += lab.files.sorted { $0.key < $1.key }.map {

@@ -1,3 +1,4 @@
+import Encoding
 import Transcript
 
 /// How many columns of a screen text takes.

@@ -111,10 +111,10 @@ struct ErrorReader {
         }
         let missing = ": No such file or directory"
         guard line.hasSuffix(missing) else { return nil }
-        // BusyBox and GNU quote the name; bash puts it behind its own.
-        let quoted = ["can't open '", "can't stat '", "cannot stat '", "cannot access '"]
+        // Most programs quote the name; sed puts it behind its words, and bash behind its own name.
         let name =
-            quoted.lazy.compactMap { between(line, $0, "'") }.first ?? between(line, ": ", missing)
+            between(line, " '", "'") ?? between(line, "can't read ", missing)
+            ?? between(line, ": ", missing)
         return name.map { .noSuchFile($0, near: nearest($0, Array(attempt.labFiles.keys))) }
     }
 

@@ -48,6 +48,14 @@ extension LabSession {
         kept.problems = Set(problems)
     }
 
+    /// Keeps what an open editor has saved. The next `save` reports a failure.
+    func saveWhileEditing() {
+        guard !state.storage.isKept, progress.lab != nil || seat != nil,
+            let attempts = store?.attempts(at: progress.lab)
+        else { return }
+        _ = try? saveSession(to: attempts)
+    }
+
     private func saveAttempt() throws(ProgressStore.Failure) {
         let lab = progress.lab
         let hasBegun = !commands.isEmpty || state.attempt.goesOn || state.attempt.number != nil

@@ -173,7 +173,7 @@ package final class LabSession {
     func attach() {
         for terminal in session.openTerminals { attach(terminal) }
         session.onTerminal = { [weak self] terminal in self?.attach(terminal) }
-        session.editor.use(editor)
+        useEditor(editor)
         let place = session.cluster.topology.hostSecondsFromUTC
         session.simulation.onEndlessWork { [onShown] work in
             onShown(.own("## \(work.description(secondsFromUTC: place))\n"))
@@ -196,7 +196,7 @@ package final class LabSession {
     /// Sets what opens the learner's editor.
     package func useEditor(_ edit: SessionEditor.Edit?) {
         editor = edit
-        session.editor.use(edit)
+        session.editor.use(edit) { [weak self] in self?.saveWhileEditing() }
     }
 
     // MARK: - What comes in
@@ -254,7 +254,7 @@ package final class LabSession {
             if let request = PromptCommands.request(in: line, for: .shellElsewhere) {
                 grant(request, after: "")
             }
-        case .open, .interrupt, .editor, .outside, .file: break
+        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file: break
         }
     }
 

@@ -21,6 +21,11 @@ private struct OwnWord: Program {
             try? await process.error.write("\(name): one word at most; see: help\n")
             return 2
         }
+        if !process.streams.isOutputTerminal {
+            try? await process.error.write(
+                "\(name): writes to the screen; a pipe or a file for it is not supported by Kubarium\n"
+            )
+        }
         progress.request(PromptRequest(word: name, arguments: arguments))
         return 0
     }

@@ -15,7 +15,7 @@ extension Stamp {
     private static let groupLength = 16
 
     private enum Kind: Int {
-        case told, line, word, open, endOfFile, interrupt, lab, editor, noEditor
+        case told, line, word, open, endOfFile, interrupt, lab, editor, noEditor, suspend
     }
 
     /// The stamp's line, which continues the chain at `link`, and moves `link` behind itself.
@@ -43,7 +43,7 @@ extension Stamp {
                 writer.add(edit.removed)
                 writer.add(edit.inserted)
                 for line in edit.lines { writer.add(line) }
-            case .told, .open, .endOfFile, .interrupt, .lab, .editor(nil): break
+            case .told, .open, .endOfFile, .interrupt, .suspend, .lab, .editor(nil): break
             }
         }
         link.checksum = Self.checksum(Writer.bytes(of: link.checksum) + writer.bytes)
@@ -90,6 +90,7 @@ extension Stamp {
         case .open: .open
         case .endOfFile: .endOfFile
         case .interrupt: .interrupt
+        case .suspend: .suspend
         case .lab: .lab
         case .editor(let edit): edit == nil ? .noEditor : .editor
         }
@@ -191,6 +192,7 @@ extension Stamp {
             case .open: return .open
             case .endOfFile: return .endOfFile
             case .interrupt: return .interrupt
+            case .suspend: return .suspend
             case .lab: return .lab
             case .noEditor: return .editor(nil)
             case .editor:

@@ -30,7 +30,7 @@ package struct Stamp: Equatable, Sendable {
 
     /// `SessionInput`, without the files that come from the lab or from a workspace.
     package enum Input: Equatable, Sendable {
-        case told, open, endOfFile, interrupt, lab
+        case told, open, endOfFile, interrupt, suspend, lab
         case line(Text)
         case word(Text)
         /// Nil if the editor has failed.
@@ -79,8 +79,8 @@ package struct Stamp: Equatable, Sendable {
 
     static func isOnTick(_ input: SessionInput) -> Bool {
         switch input {
-        case .line, .word, .endOfFile, .interrupt, .told: true
-        case .open, .editor, .outside, .file, .lab, .labFile: false
+        case .line, .word, .endOfFile, .interrupt, .suspend, .told: true
+        case .open, .editor, .editorFile, .outside, .file, .lab, .labFile: false
         }
     }
 

@@ -52,13 +52,14 @@ struct Stamper {
         case .open: return .open
         case .endOfFile: return .endOfFile
         case .interrupt: return .interrupt
+        case .suspend: return .suspend
         case .lab: return .lab
         // Kubarium's words are spelled out: `lab 3` may stand on another screen, and `solution` must
         // count even if it is cut out.
         case .line(let line):
             return .line(Stamp.Text(Array(line.utf8), isShown: !PromptCommands.isWord(line)))
         case .word(let line): return .word(Stamp.Text(Array(line.utf8), isShown: false))
-        case .outside, .file, .labFile: return nil
+        case .outside, .file, .labFile, .editorFile: return nil
         case .editor(let saved):
             edits += 1
             return .editor(saved.flatMap { edit(from: editor.openedFiles[edits - 1], to: $0) })

@@ -75,9 +75,19 @@ package struct Completer {
             let isValue = typed.partial.contains("=")
             return isValue ? files(typed.partial) : context.variables
         case "command", "type", "which": return context.commands
+        case "watch", "sudo", "time":
+            let command = Array(rest.drop { $0.hasPrefix("-") || Double($0) != nil })
+            guard let first = command.first else { return context.commands }
+            return arguments(
+                (context.alias(first)?.split(separator: " ").map(String.init) ?? [first])
+                    + command.dropFirst(), typed)
         default: break
         }
-        if let words = subcommands(of: program, rest) { return words }
+        if let words = subcommands(of: program, rest),
+            !words.isEmpty || !["helm", "kubeadm", "ssh"].contains(program)
+        {
+            return words
+        }
         return typed.partial.hasPrefix("-") ? [] : files(typed.partial)
     }
 

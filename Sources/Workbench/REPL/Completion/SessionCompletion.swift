@@ -50,8 +50,25 @@ package struct SessionCompletion: CompletionContext {
         case "timeline": ["--svg"]
         case "reset": ["lab"]
         case "lab": labs
+        case "ssh": session.cluster.machines.map(\.plan.name)
+        case "systemctl":
+            ["daemon-reload"]
+                + ["status", "start", "stop", "restart", "enable", "disable", "is-active", "cat"]
+                .flatMap { verb in ["kubelet", "containerd"].map { "\(verb) \($0)" } }
+        case "helm":
+            Self.paths(
+                "create,dependency update,dependency list,get all,get values,get manifest,get notes,get hooks,history,install,lint,list,package,pull,repo add,repo list,repo update,repo remove,rollback,search repo,show chart,show values,status,template,test,uninstall,upgrade,version"
+            )
+        case "kubeadm":
+            Self.paths(
+                "certs check-expiration,certs renew,join,reset,token create,token delete,token list,upgrade apply,upgrade node,upgrade plan,version"
+            )
         default: []
         }
+    }
+
+    private static func paths(_ list: String) -> [String] {
+        list.split(separator: ",").map(String.init)
     }
 
     private var etcdMembers: [String] { session.cluster.etcdGroup?.names ?? [] }

@@ -1,37 +1,13 @@
+import Editors
 import Foundation
-import Labs
 
-/// The whole screen of the learner's terminal, for the pager and the small editor.
+/// The whole screen of the learner's terminal, for the pager and the editors.
 ///
-/// They are pure values that say what their rows are and take keys; this class draws the rows and
+/// They say what their rows are and take keys; this class draws the rows and
 /// reads the keys. What stood on the screen before comes back at the end.
 final class FullScreen {
     private let original: termios
     private var pending: [UInt8] = []
-
-    /// The size of the terminal, in characters.
-    struct Size: Equatable {
-        var columns = 80
-        var rows = 24
-
-        /// Of standard output; 80 by 24 if it does not say.
-        static var current: Size {
-            var size = winsize()
-            guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0,
-                size.ws_row > 0
-            else { return Size() }
-            return Size(columns: Int(size.ws_col), rows: Int(size.ws_row))
-        }
-    }
-
-    /// The screen contents that a program wants drawn.
-    struct Picture {
-        /// From the top; each at most as wide as the screen.
-        var rows: [String]
-        /// Those shown with dark and light exchanged.
-        var marked: Set<Int> = []
-        var cursor: (row: Int, column: Int)?
-    }
 
     /// Takes the terminal; nil if there is none that can draw.
     init?() {
@@ -42,12 +18,12 @@ final class FullScreen {
         original = settings
         cfmakeraw(&settings)
         tcsetattr(STDIN_FILENO, TCSADRAIN, &settings)
-        // The second screen, which terminals keep for such programs.
-        Screen.show("\u{1b}[?1049h")
+        // The second screen, which terminals keep for such programs, and marks around pastes.
+        Screen.show("\u{1b}[?1049h\u{1b}[?2004h")
     }
 
     func leave() {
-        Screen.show("\u{1b}[?25h\u{1b}[?1049l")
+        Screen.show("\u{1b}[?2004l\u{1b}[?25h\u{1b}[?1049l")
         var settings = original
         tcsetattr(STDIN_FILENO, TCSADRAIN, &settings)
     }
@@ -55,15 +31,16 @@ final class FullScreen {
     /// Shows a program until it is over: `picture` is asked again after each key and each change of
     /// the size, `press` takes a key and says whether to go on.
     func run(
-        _ picture: (Size) -> Picture, onIdle: () -> Void = {}, press: (Key) -> Bool
+        _ picture: (ScreenSize) -> Picture, onIdle: () -> Void = {}, press: (Key) -> Bool
     ) {
-        var size = Size.current
+        var size = ScreenSize.current
         draw(picture(size), size)
         while true {
             guard let key = nextKey(onIdle: onIdle) else { return }
             if let key, !press(key) { return }
-            let new = Size.current
-            if key != nil || new != size {
+            let new = ScreenSize.current
+            // A paste is drawn once, at its end.
+            if key != nil && pending.count < 2 || new != size {
                 size = new
                 draw(picture(size), size)
             }
@@ -90,7 +67,7 @@ final class FullScreen {
         return .some(Key.take(from: &pending, isWhole: false))
     }
 
-    private func draw(_ picture: Picture, _ size: Size) {
+    private func draw(_ picture: Picture, _ size: ScreenSize) {
         var text = "\u{1b}[?25l\u{1b}[H"
         for row in 0..<size.rows {
             if row > 0 { text += "\r\n" }
@@ -105,16 +82,12 @@ final class FullScreen {
     }
 }
 
-extension String {
-    /// Cut to `columns` of a screen, and filled up with blanks if `isFilled`.
-    func fitted(to columns: Int, isFilled: Bool = false) -> String {
-        var (text, used) = ("", 0)
-        for character in self {
-            let width = TextWidth.columns(character)
-            if used + width > columns { break }
-            text.append(character)
-            used += width
-        }
-        return isFilled ? text + String(repeating: " ", count: max(0, columns - used)) : text
+extension ScreenSize {
+    /// Of standard output; 80 by 24 if it does not say.
+    static var current: ScreenSize {
+        var size = winsize()
+        guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0
+        else { return ScreenSize() }
+        return ScreenSize(columns: Int(size.ws_col), rows: Int(size.ws_row))
     }
 }

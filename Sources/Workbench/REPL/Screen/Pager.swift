@@ -1,3 +1,4 @@
+import Editors
 import Labs
 import Session
 
@@ -26,7 +27,7 @@ struct Pager {
     }
 
     /// Folds the lines for a window; the last row is the pager's own.
-    mutating func resize(_ size: FullScreen.Size) {
+    mutating func resize(_ size: ScreenSize) {
         height = max(1, size.rows - 1)
         guard size.columns != columns else { return }
         columns = size.columns
@@ -37,11 +38,11 @@ struct Pager {
     /// Whether all can be seen at once.
     var fits: Bool { rows.count <= height }
 
-    var picture: FullScreen.Picture {
+    var picture: Picture {
         let shown = Array(rows[top..<min(rows.count, top + height)])
         let filled = shown + Array(repeating: "~", count: height - shown.count)
         let status = typed.map { "/" + $0 } ?? note ?? (isAtEnd ? "(END)" : ":")
-        return FullScreen.Picture(
+        return Picture(
             rows: filled + [status.fitted(to: columns - 1)],
             marked: typed == nil && status != ":" ? [height] : [],
             cursor: (height, TextWidth.columns(status.fitted(to: columns - 1))))

@@ -1,3 +1,6 @@
+import Machine
+import Userland
+import Editors
 import Labs
 
 /// An editor in nano's manner, for machines that have none: Ctrl-O saves, Ctrl-X leaves, and the last
@@ -8,11 +11,14 @@ import Labs
 ///   apiVersion: v1
 ///   ...
 ///                  [ Saved 12 lines ]
-///   ^O Save     ^W Find      ^K Cut line
-///   ^X Leave    ^C Position  ^U Paste
+///   ^O Save     ^W Find      ^K Cut line   ^\ Replace
+///   ^X Leave    ^C Position  ^U Paste      Alt-U Undo
 /// ```
 struct SmallEditor {
-    private let name: String
+    private var name: String
+    private let firstName: String
+    /// Saves a file; false if that fails.
+    var write: (_ name: String, [UInt8]) -> Bool = { _, _ in true }
     private let texts: PromptTexts
     private var buffer: TextBuffer
     /// What the file is to hold; nil until it was saved.
@@ -24,16 +30,20 @@ struct SmallEditor {
     private var left = 0
     private var height = 20
     private var pattern = ""
+    private var cutLines: [TextBuffer.Line] = []
+    private var lastKey: Key?
     /// The last key was a character that came at once behind another: a text is being pasted.
     var isPasting = false
 
     /// What is asked on the line above the keys.
-    private enum Question {
-        case save, find, leave
+    private enum Question: Equatable {
+        case save, find, leave, findToReplace, replacement
+        /// Whether to replace the text at the cursor.
+        case replace(placesLeft: Int)
     }
 
     init(_ name: String, _ contents: [UInt8], _ texts: PromptTexts, note: String? = nil) {
-        (self.name, self.texts, self.note) = (name, texts, note)
+        (self.name, firstName, self.texts, self.note) = (name, name, texts, note)
         buffer = TextBuffer(contents)
     }
 
@@ -41,40 +51,84 @@ struct SmallEditor {
 
     /// Takes a key; false if the editor is to end.
     mutating func press(_ key: Key) -> Bool {
+        let before = exchange(&lastKey, with: key)
+        // A run of typed characters is one step of undo.
+        if key.character == nil || before?.character == nil { buffer.endStep() }
         if let question { return reply(key, to: question) }
         note = nil
         switch key {
+        // Terminals send Alt as Esc.
+        case .character(let letter) where before == .escape:
+            if !"uUeE".contains(letter) || !buffer.undo(isForward: "eE".contains(letter)) {
+                note = texts.editorHelp
+            }
         case .control("x"):
             guard buffer.isModified else { return false }
             question = .leave
-        case .control("o"), .control("s"): question = .save
-        case .control("w"): (question, answer) = (.find, pattern)
-        case .control("c"): note = texts.position(buffer.row + 1, of: max(1, buffer.lineCount))
-        case .control("k"): buffer.cutLine()
-        case .control("u"): buffer.paste()
-        case .control("g"): note = texts.editorHelp
-        case .control, .escape: note = texts.editorHelp
+        case .control("o"): (question, answer) = (.save, name)
+        case .control("s"): _ = save(as: name)
+        case .control("w"), .control("f"): (question, answer) = (.find, pattern)
+        case .control("\\"): (question, answer) = (.findToReplace, pattern)
+        case .control("c"): note = texts.position(cursor.row + 1, of: buffer.lines.count)
+        case .control("k"):
+            cutLines = (before == key ? cutLines : []) + [buffer.line]
+            buffer.replace(rows: cursor.row..<cursor.row + 1, with: [])
+            cursor.column = 0
+        case .control("u"): put(cutLines + [[]])
         default: edit(key)
         }
         return true
     }
 
+    private var cursor: Position {
+        get { buffer.cursor }
+        set { buffer.cursor = newValue }
+    }
+
+    private var previous: Position {
+        cursor.column > 0 || cursor.row == 0
+            ? Position(cursor.row, max(0, cursor.column - 1))
+            : Position(cursor.row - 1, buffer.lines[cursor.row - 1].count)
+    }
+
+    private var next: Position {
+        cursor.column < buffer.line.count
+            ? Position(cursor.row, cursor.column + 1)
+            : cursor.row + 1 < buffer.lines.count ? Position(cursor.row + 1, 0) : cursor
+    }
+
+    private mutating func put(
+        _ lines: [TextBuffer.Line], from start: Position? = nil, to end: Position? = nil
+    ) {
+        guard lines != [[]] || start ?? cursor != end ?? cursor else { return }
+        cursor = buffer.replace(from: start ?? cursor, to: end ?? cursor, with: lines)
+    }
+
+    private mutating func move(rows: Int) {
+        cursor.row = max(0, min(cursor.row + rows, buffer.lines.count - 1))
+        cursor.column = min(cursor.column, buffer.line.count)
+    }
+
     private mutating func edit(_ key: Key) {
         switch key {
-        case .character(let character): buffer.insert(character)
-        case .tab: for _ in 0..<2 { buffer.insert(" ") }
-        case .enter: buffer.breakLine(indents: !isPasting)
-        case .backspace: buffer.deleteBackward()
-        case .delete: buffer.deleteForward()
-        case .up: buffer.move(rows: -1)
-        case .down: buffer.move(rows: 1)
-        case .pageUp: buffer.move(rows: -height)
-        case .pageDown: buffer.move(rows: height)
-        case .left: buffer.left()
-        case .right: buffer.right()
-        case .home: buffer.move(toColumn: 0)
-        case .end: buffer.move(toColumn: .max)
-        case .control, .escape: break
+        case .character(let character): put([[character]])
+        case .paste(let lines): put(lines)
+        case .tab: put([isPasting ? ["\t"] : [" ", " "]])
+        case .enter:
+            put([
+                [], isPasting ? [] : Array(buffer.line.prefix(cursor.column).prefix { $0 == " " }),
+            ])
+        case .backspace: put([[]], from: previous)
+        case .delete, .control("d"): put([[]], to: next)
+        case .up: move(rows: -1)
+        case .down: move(rows: 1)
+        case .pageUp, .control("y"): move(rows: -height)
+        case .pageDown, .control("v"): move(rows: height)
+        case .left: cursor = previous
+        case .right: cursor = next
+        case .home, .control("a"): cursor.column = 0
+        case .end, .control("e"): cursor.column = buffer.line.count
+        case .control, .escape: note = texts.editorHelp
         }
     }
 
@@ -82,40 +136,87 @@ struct SmallEditor {
     private mutating func reply(_ key: Key, to question: Question) -> Bool {
         switch (question, key) {
         case (_, .control("c")), (_, .escape): self.question = nil
-        case (.save, .enter), (.save, .control("o")), (.save, .character("y")):
+        case (.save, .enter), (.save, .control("o")):
             self.question = nil
-            save()
-        case (.save, .control("x")):
-            save()
-            return false
+            _ = save(as: answer)
+        case (.save, .control("x")): return !save(as: answer)
         case (.leave, .character("y")), (.leave, .character("Y")), (.leave, .enter):
-            save()
-            return false
-        case (.leave, .character("n")), (.leave, .character("N")): return false
-        case (.find, .enter):
             self.question = nil
+            return !save(as: name)
+        case (.leave, .character("n")), (.leave, .character("N")): return false
+        case (.find, .enter), (.findToReplace, .enter):
             if !answer.isEmpty { pattern = answer }
-            if !pattern.isEmpty, !buffer.find(pattern) { note = texts.notFound(pattern) }
-        case (.find, .character(let character)): answer.append(character)
-        case (.find, .backspace): _ = answer.popLast()
+            (self.question, answer) = (question == .find ? nil : .replacement, "")
+            if question == .find { _ = find { $0 > $1 } }
+        case (.replacement, .enter): askToReplace(places.count)
+        case (.replace(let count), .character(let letter)): replace(count, letter.lowercased())
+        case (.save, .character(let character)), (.find, .character(let character)),
+            (.findToReplace, .character(let character)),
+            (.replacement, .character(let character)):
+            answer.append(character)
+        case (_, .backspace): _ = answer.popLast()
         default: break
         }
         return true
     }
 
-    private mutating func save() {
-        saved = buffer.contents
+    /// Where the pattern stands.
+    private var places: [Position] {
+        let wanted = Array(pattern)
+        return wanted.isEmpty
+            ? []
+            : buffer.lines.enumerated().flatMap { row, line in
+                line.ranges(of: wanted).map { Position(row, $0.lowerBound) }
+            }
+    }
+
+    /// Goes to the first place that is behind the cursor, or else to the first of all.
+    private mutating func find(isBehind: (Position, _ cursor: Position) -> Bool) -> Bool {
+        let places = places
+        guard let place = places.first(where: { isBehind($0, cursor) }) ?? places.first else {
+            note = texts.notFound(pattern)
+            return false
+        }
+        cursor = place
+        return true
+    }
+
+    private mutating func askToReplace(_ count: Int) {
+        question = find { $0 >= $1 } && count > 0 ? .replace(placesLeft: count) : nil
+    }
+
+    /// Takes `y`, `n`, or `a` for all that are left.
+    private mutating func replace(_ count: Int, _ choice: String) {
+        guard ["y", "n", "a"].contains(choice) else { return }
+        let around = places.filter { $0 >= cursor } + places.filter { $0 < cursor }
+        let chosen = around.prefix(choice == "a" ? count : choice == "y" ? 1 : 0)
+        if choice == "n" { cursor.column += pattern.count }
+        for place in chosen.sorted(by: >) {
+            put([Array(answer)], from: place, to: Position(place.row, place.column + pattern.count))
+        }
+        guard choice != "a", count > 1 else { return question = nil }
+        askToReplace(count - 1)
+    }
+
+    private mutating func save(as file: String) -> Bool {
+        guard write(file, buffer.contents) else {
+            note = texts.cannotWrite
+            return false
+        }
+        if file == firstName { saved = buffer.contents }
+        name = file
         buffer.saved()
-        note = texts.savedLines(buffer.lineCount)
+        note = texts.savedLines(buffer.lines.count)
+        return true
     }
 
     // MARK: - What is seen
 
-    mutating func picture(_ size: FullScreen.Size) -> FullScreen.Picture {
+    mutating func picture(_ size: ScreenSize) -> Picture {
         height = max(1, size.rows - 4)
-        top = min(top, buffer.row)
-        if buffer.row >= top + height { top = buffer.row - height + 1 }
-        let before = buffer.lines[buffer.row].prefix(buffer.column).map(Self.visible).joined()
+        top = min(top, cursor.row)
+        if cursor.row >= top + height { top = cursor.row - height + 1 }
+        let before = buffer.line.prefix(cursor.column).shown()
         let column = TextWidth.columns(before)
         // A long line is moved as a whole, by half a screen.
         let half = max(1, size.columns / 2)
@@ -123,36 +224,34 @@ struct SmallEditor {
             left = max(0, column / half - 1) * half
         }
         let shown = buffer.lines.dropFirst(top).prefix(height).map { line in
-            Self.cut(line.map(Self.visible).joined(), from: left, columns: size.columns)
+            Self.cut(line.shown(), from: left, columns: size.columns)
         }
         let title = "  nano  \(name)" + (buffer.isModified ? " *" : "")
         let status = statusLine
         let keys = texts.editorKeys.map { $0.fitted(to: size.columns - 1) }
         let empty = Array(repeating: "", count: height - shown.count)
-        let cursor =
-            question == nil
-            ? (1 + buffer.row - top, column - left)
+        let place =
+            question == nil || isAskingToReplace
+            ? (1 + cursor.row - top, column - left)
             : (height + 1, min(TextWidth.columns(status), size.columns - 1))
-        return FullScreen.Picture(
+        return Picture(
             rows: [title.fitted(to: size.columns, isFilled: true)] + shown + empty
                 + [status.fitted(to: size.columns - 1)] + keys,
-            marked: status.isEmpty ? [0] : [0, height + 1], cursor: cursor)
+            marked: status.isEmpty ? [0] : [0, height + 1], cursor: place)
     }
 
     private var statusLine: String {
         switch question {
-        case .save: texts.askSave(name)
+        case .save: texts.askSave + answer
         case .leave: texts.askLeave
-        case .find: texts.askFind + answer
+        case .find, .findToReplace: texts.askFind + answer
+        case .replacement: texts.askReplacement + answer
+        case .replace: texts.askReplace
         case nil: note.map { "[ \($0) ]" } ?? ""
         }
     }
 
-    /// Tabs and control characters as one sign each, so that columns can be counted.
-    private static func visible(_ character: Character) -> String {
-        if character == "\t" { return "    " }
-        return (character.unicodeScalars.first?.value ?? 0) < 32 ? "?" : String(character)
-    }
+    private var isAskingToReplace: Bool { if case .replace = question { true } else { false } }
 
     private static func cut(_ text: String, from start: Int, columns: Int) -> String {
         var position = 0
@@ -163,15 +262,24 @@ struct SmallEditor {
         return String(rest).fitted(to: columns)
     }
 
-    /// Lets the learner edit `contents`; gives what was saved, or the same if nothing was.
+    /// Lets the learner edit a file; gives what was saved, or the same if nothing was.
     ///
     /// Nil if there is no screen to draw on.
     static func edit(
-        _ name: String, _ contents: [UInt8], _ texts: PromptTexts, note: String? = nil
+        _ request: EditRequest, _ texts: PromptTexts, note: String? = nil
     ) -> [UInt8]? {
         guard let screen = FullScreen() else { return nil }
         defer { screen.leave() }
-        var editor = SmallEditor(name, contents, texts, note: note ?? texts.editorHelp)
+        let contents = request.contents ?? []
+        var editor = SmallEditor(request.name, contents, texts, note: note ?? texts.editorHelp)
+        editor.write = { name, contents in
+            let path = request.process.resolve(name)
+            guard request.canWrite(path), name == request.name || request.read(path) == nil else {
+                return false
+            }
+            request.save(path, contents)
+            return true
+        }
         screen.run(
             { editor.picture($0) },
             press: {
