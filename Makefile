@@ -15,7 +15,7 @@ XTERM_PACKAGES = libjs-xterm node-xterm
 CLASS_PACKAGES = $(XTERM_PACKAGES) python3-websocket
 
 .PHONY: run build server install package package-test test bench soak lint linters format generate setup
-.PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler
+.PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler compare-tools
 .PHONY: record-faults compare-prometheus bench-real bench-class browser-test homework check-generated
 .NOTPARALLEL:
 
@@ -84,6 +84,9 @@ compare-nodes: build
 
 compare-scheduler: build
 	@Scripts/compare-scheduler.sh .build/release/kubarium $(ARGS)
+
+compare-tools: build
+	@Scripts/compare-tools.sh .build/release/kubarium $(ARGS)
 
 record-faults:
 	@Scripts/record-faults.sh $(ARGS)

@@ -35,5 +35,7 @@ if [[ ${KUBARIUM_TESTS:-EtcdGRPCTests} == *EtcdGRPCTests* ]]; then
     "$swift" test --skip-build --no-parallel --filter EtcdGRPCTests
 fi
 if [ -z "${ONLY:-}" ]; then
-    KUBARIUM=$PWD/.build/debug/kubarium python3 -B -m unittest discover -s Tests/Manual
+    for folder in Manual Tools; do
+        KUBARIUM=$PWD/.build/debug/kubarium python3 -B -m unittest discover -s Tests/$folder
+    done
 fi

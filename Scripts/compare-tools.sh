@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# Runs the corpus of Tests/Tools through the real programs and stores their answers. Then runs it at
+# Kubarium's prompt, and fails if a line gives another answer without being refused by name.
+#
+# Usage: Scripts/compare-tools.sh KUBARIUM [FAMILY]...
+set -euo pipefail
+kubarium=$(realpath "$1")
+shift
+cd "$(dirname "$0")/.."
+for program in micromamba gawk busybox bc vim column xxd openssl curl; do
+    command -v "$program" >/dev/null || { echo "compare: please install $program first" >&2; exit 1; }
+done
+tools=${XDG_CACHE_HOME:-$HOME/.cache}/kubarium-compare-tools
+if [ ! -e "$tools/done" ]; then
+    echo "installing jq, yq, helm and kubectl"
+    micromamba create -y -q -p "$tools" -c conda-forge jq=1.8 go-yq=4 kubernetes-helm=4.2 kubernetes-client
+    touch "$tools/done"
+fi
+PATH=$tools/bin:$PATH python3 -B Scripts/compare/tools.py "$@"
+FAMILIES=$* KUBARIUM=$kubarium python3 -B -m unittest discover -s Tests/Tools

@@ -1,0 +1,5 @@
+kind: Pod
+name: a
+---
+kind: Service
+name: b
