@@ -17,6 +17,12 @@ package enum Correction: Sendable {
     /// Hosts have GNU's messages and bash's history expansion; BusyBox lacks GNU's options.
     case gnuTools
 
+    /// The programs that hosts lack without `gnuTools`.
+    static let addedPrograms = """
+        bc cmp comm expand fold install join lsb_release lsmod modprobe numfmt paste service sha512sum
+        shuf split strings swapoff swapon tput uuidgen
+        """.split(whereSeparator: \.isWhitespace).map(String.init)
+
     /// The first release that has it.
     fileprivate var release: Int {
         switch self {

@@ -48,11 +48,13 @@ struct HostFactory {
         hostFiles = HostFiles(
             topology: cluster.topology, pki: cluster.pki,
             publicAuthority: try PublicAuthority.make().certificatePEM)
+        let absent = cluster.topology.has(.gnuTools) ? [] : Correction.addedPrograms
         system = try hostFiles.system(
             cluster.simulation,
-            programs: StandardPrograms.hostNames + SystemPrograms.tools.map(\.0) + [
-                "mysql", "mysqldump", "psql", "kubeadm", "kubelet",
-            ] + Self.programs.keys.sorted())
+            programs: StandardPrograms.hostNames.filter { !absent.contains($0) }
+                + SystemPrograms.tools.map(\.0) + [
+                    "mysql", "mysqldump", "psql", "kubeadm", "kubelet",
+                ] + Self.programs.keys.sorted())
         containerPrograms = SystemPrograms.catalog(of: cluster)
         hostPrograms.hasGNUTools = cluster.topology.has(.gnuTools)
         for (name, make) in Self.programs {
