@@ -102,7 +102,7 @@ package final class JQContext {
 
 /// A jq program that is ready to run.
 ///
-/// Differs: `jq` refuses modules, streaming and a few rare mathematical functions by name.
+/// `jq` refuses modules, streaming and a few rare mathematical functions by name.
 package struct JQFilter: Sendable {
     package enum Dialect: Sendable {
         case jq

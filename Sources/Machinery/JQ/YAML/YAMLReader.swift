@@ -3,7 +3,7 @@ import Encoding
 
 /// Reads YAML with its comments and styles. The API's parser checks the text first and decodes quoted scalars.
 ///
-/// Differs: `yq` refuses anchors, tags and complex keys by name.
+/// `yq` refuses anchors, tags and complex keys by name.
 package struct YAMLReader {
     private var lines: [String]
     private var row = 0

@@ -5,7 +5,7 @@ package import Simulation
 /// The functions that Helm's charts use besides Go's own. Helm adds `lookup` and those for certificates.
 ///
 /// Upstream: Masterminds/sprig; helm pkg/engine funcs.go.
-/// Differs: charts may name the functions for passwords' hashes and encryption, and `fromToml`, but a
+/// Charts may name the functions for passwords' hashes and encryption, and `fromToml`, but a
 /// call is refused by name; so is a time zone other than UTC.
 package struct Sprig {
     typealias Function = TemplateFunction

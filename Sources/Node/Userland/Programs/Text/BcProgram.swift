@@ -4,7 +4,7 @@ import Simulation
 
 /// `bc` as a calculator: decimal arithmetic, comparisons, variables and `scale`.
 ///
-/// Differs: `bc` refuses functions, loops, other bases and numbers of more than 38 digits by name.
+/// `bc` refuses functions, loops, other bases and numbers of more than 38 digits by name.
 struct BcProgram: Applet {
     static let usage = "[-lq] [FILE]..."
 
