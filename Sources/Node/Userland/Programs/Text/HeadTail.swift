@@ -26,9 +26,10 @@ struct HeadProgram: Applet {
                 let bytes = try await source.read(
                     upTo: unit == "c" || name == "-" && source is FixedSource ? left : 4096)
             {
-                var end = 0
+                var end = unit == "c" ? min(left, bytes.count) : 0
+                left -= end
                 while end < bytes.count, left > 0 {
-                    if unit == "c" || bytes[end] == options.lineEnd { left -= 1 }
+                    if bytes[end] == options.lineEnd { left -= 1 }
                     end += 1
                 }
                 try await call.write(bytes[..<end])
