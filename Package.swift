@@ -206,21 +206,33 @@ let tools: [Target] =
 
 /// What the modules that judge and teach work with.
 let inSession: [Target.Dependency] = [
-    "API", "Cluster", "Encoding", "Machine", "Session", "Simulation", "Transcript", "UserFiles",
+    "API", "Cluster", "Encoding", "Machine", "Phrases", "Session", "Simulation", "Transcript", "UserFiles",
 ]
+
+/// What the modules that read a running cluster work with.
+let atCluster: [Target.Dependency] = [
+    "API", "APIServer", "Cluster", "ContainerRuntime", "Encoding", "Etcd", "Kinds", "Machine", "Phrases",
+    "PodNetwork", "Scheduler", "Simulation",
+]
+
+/// `SessionTests` tests these, through `why` and `draw`.
+let explaining: [Target] =
+    component("Phrases", in: "Teaching", imports: ["Encoding"], tests: nil)
+    + component("Diagnosis", in: "Teaching", imports: atCluster, tests: nil)
+    + component("Scenes", in: "Teaching", imports: atCluster + ["Diagnosis"], tests: nil)
 
 let teaching: [Target] =
     component("Transcript", in: "Teaching", imports: ["Encoding"])
     // Its tests are those of the whole tier.
     + component(
         "Labs", in: "Teaching",
-        imports: inSession + ["Etcdctl", "Kubectl", "Userland"],
+        imports: inSession + ["Etcdctl", "Kubectl", "Scenes", "Userland"],
         tests: ["Authoring", "Grading", "ScreenImport", "TestSupport", "Tutor"],
         testdata: ["routes", "testdata"])
     + component(
         "Tutor", in: "Teaching",
         imports: inSession + [
-            "ContainerRuntime", "GoCommandLine", "Kubectl", "Labs", "Settings", "Userland",
+            "ContainerRuntime", "GoCommandLine", "Kubectl", "Labs", "Scenes", "Settings", "Userland",
         ],
         tests: nil)
     + component("ScreenImport", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
@@ -228,7 +240,7 @@ let teaching: [Target] =
         "Grading", in: "Teaching", imports: inSession + ["Labs", "ScreenImport", "Tutor"],
         tests: nil)
     + component(
-        "Authoring", in: "Teaching", imports: inSession + ["Grading", "Labs", "Tutor"], tests: nil)
+        "Authoring", in: "Teaching", imports: inSession + ["Grading", "Labs", "Scenes", "Tutor"], tests: nil)
 
 let workbench: [Target] =
     component("UserFiles", in: "Workbench")
@@ -261,26 +273,26 @@ let workbench: [Target] =
     + component(
         "Session", in: "Workbench",
         imports: [
-            "API", "AddOnSupport", "Client", "Cluster", "Encoding", "Etcd", "Etcdctl", "Machine",
-            "PKI", "PodNetwork", "Simulation", "Transcript", "UserFiles", "Userland",
+            "API", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Encoding", "Etcd", "Etcdctl", "Machine",
+ "PKI", "Phrases", "PodNetwork", "Scenes", "Simulation", "Transcript", "UserFiles", "Userland",
         ], tests: ["TestSupport"], testdata: ["testdata"])
     + component(
         "REPL", in: "Workbench",
         imports: [
             "API", "APIServer", "CReadline", "Cluster", "Editors", "Encoding", "Etcdctl", "Grading",
-            "Kubectl", "Labs", "Machine", "Session", "Simulation", "Tutor", "UserFiles", "Userland",
+            "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation", "Tutor", "UserFiles", "Userland",
         ], tests: ["TestSupport"])
     // The labs travel as resources when this package is a dependency of another.
     + component(
         "Commands", in: "Workbench",
         imports: [
-            "API", "Authoring", "CMalloc", "Cluster", "Encoding", "Grading", "Labs", "PodNetwork",
+            "API", "Authoring", "CMalloc", "Cluster", "Encoding", "Grading", "Labs", "Phrases", "PodNetwork",
             "REPL", "Session", "Simulation", "Transcript", "Tutor", "UserFiles", arguments,
         ], tests: nil,
         resources: [.copy("../../../labs"), .copy("../../../transcripts"), .copy("../../../page")])
     + component(
         "Classroom", in: "Workbench",
-        imports: ["API", "Encoding", "Labs", "PKI", "REPL", "Simulation", "UserFiles", websocket]
+        imports: ["API", "Encoding", "Labs", "PKI", "Phrases", "REPL", "Simulation", "UserFiles", websocket]
             + nio, tests: ["TestSupport"], testdata: ["testdata"])
     + component(
         "Benchmarks", in: "Workbench",
@@ -300,7 +312,7 @@ let workbench: [Target] =
             imports: [
                 "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
                 "Etcdctl", "Gateway", "Grading",
-                "Labs", "ManifestFuzz", "PKI", "PodNetwork", "RaftSimulation", "RequestFuzz",
+                "Labs", "ManifestFuzz", "PKI", "Phrases", "PodNetwork", "RaftSimulation", "RequestFuzz",
                 "Session",
                 "Simulation", "UserFiles", arguments,
             ]),
@@ -327,7 +339,7 @@ let package = Package(
         .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
         .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
     ],
-    targets: (machinery + controlPlane + node + addOns + tools + teaching + workbench).filter {
+    targets: (machinery + controlPlane + node + addOns + tools + explaining + teaching + workbench).filter {
         !$0.isTest || chosenTests?.contains($0.name) ?? true
     },
     swiftLanguageModes: [.v6]

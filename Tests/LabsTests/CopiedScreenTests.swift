@@ -1,3 +1,4 @@
+import Phrases
 @testable import ScreenImport
 import Session
 import Testing

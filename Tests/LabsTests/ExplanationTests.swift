@@ -1,3 +1,4 @@
+import Phrases
 @testable import Tutor
 import Session
 import Testing

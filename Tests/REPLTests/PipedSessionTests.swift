@@ -1,3 +1,4 @@
+import Phrases
 import Tutor
 import Labs
 import REPL

@@ -186,7 +186,9 @@ package final class APIServerProcess: APITransport {
         guard let work = TypedWork.current, !work.isInServer else { return await respond(&context) }
         context.trace = traces.begin(context, run: work.run)
         let response = await work.inServer { await respond(&context) }
-        TypedWork.report(.request(context.effect(status: response.status, of: work)))
+        let effect = context.effect(status: response.status, of: work)
+        TypedWork.report(.request(effect))
+        TypedWork.note(.request(effect, trace: context.trace))
         return response
     }
 

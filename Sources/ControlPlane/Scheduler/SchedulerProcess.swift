@@ -256,7 +256,7 @@ package final class SchedulerProcess: Sendable {
         let report = CycleReport(
             examined, rejections: rejections,
             decision: decision)
-        simulation.history.attach(report.lines)
+        simulation.history.attach(report)
         return decision
     }
 

@@ -42,6 +42,9 @@ package enum Defaults {
 
     /// **Unit**: entries of the `History`; starting a pod takes about twenty.
     static let historyEntries = 12_000
+
+    /// **Unit**: events that the `Trail` keeps.
+    static let trailEntries = 800
     /// How many different effects are kept between two commands.
     static let effectsPerCommand = 20_000
     /// **Unit**: lines that one reconcile may record.

@@ -15,6 +15,12 @@ extension History {
     /// Builds lines of text when they are asked for.
     package typealias Lines = @Sendable () -> [String]
 
+    /// What a component has compared in one reconcile, as data of its own.
+    package protocol Report: Sendable {
+        /// The same as text; lines that begin with a blank belong to the one above.
+        func lines() -> [String]
+    }
+
     /// One step in the history.
     package struct Entry: Sendable {
         /// Ids grow in the order in which entries are added.
@@ -90,7 +96,7 @@ extension History {
         package let component: String
         package let subject: Subject
         package internal(set) var findings: [String] = []
-        package internal(set) var details: Lines?
+        package internal(set) var report: (any Report)?
         /// What must happen before the component can go on; nil if it is done.
         package internal(set) var awaited: String?
     }

@@ -42,8 +42,10 @@ package final class History: Sendable {
         }
     }
 
-    /// Adds lines that are too costly to build unless somebody reads them.
-    package func attach(_ details: @escaping Lines) { amend { $0.details = details } }
+    /// Adds a report whose lines are too costly to build unless somebody reads them.
+    package func attach(_ report: any Report) {
+        amend { $0.report = report }
+    }
 
     /// Records what the current task's reconcile waits for: `2 pods to become ready`.
     package func waits(for text: @autoclosure () -> String) {
@@ -79,10 +81,11 @@ extension Simulation {
     /// Runs `body` as the command `line`, typed on `host`: the cause of all that it, and the tasks
     /// that it starts, write.
     package func command<Result>(
-        _ line: String, on host: String = "", _ body: () async -> Result
+        _ line: String, on host: String = "", at terminal: String = "", _ body: () async -> Result
     ) async -> Result {
         let id = history.append(.command(line), because: nil, at: now)
-        return await TypedWork.$current.withValue(TypedWork(command: id, on: host, log: effects)) {
+        let work = TypedWork(command: id, on: host, at: terminal, log: effects, trail: trail)
+ return await TypedWork.$current.withValue(work) {
             await Cause.$current.withValue(.command(id)) { await body() }
         }
     }

@@ -23,6 +23,7 @@ package final class Simulation: Sendable {
     package let trace: Trace
     package let history: History
     package let effects: EffectLog
+    package let trail: Trail
     package let reconciles: ReconcileGate
     let executor = SimulationExecutor()
     private struct State {
@@ -62,6 +63,7 @@ package final class Simulation: Sendable {
         trace = Trace(executor: executor)
         history = History(executor: executor)
         effects = EffectLog(executor: executor)
+        trail = Trail(history, executor: executor)
         reconciles = ReconcileGate(executor: executor)
         state = Confined(executor, State(now: start, work: InstantWork(limit: jobsPerInstant)))
     }

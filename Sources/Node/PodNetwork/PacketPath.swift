@@ -1,3 +1,4 @@
+import Simulation
 import Encoding
 
 /// Follows the first packet of a connection from host to host, through rules and routing tables.
@@ -11,6 +12,12 @@ struct PacketPath {
     /// With the addresses that the packet has by now.
     private(set) var packet: Packet
     private(set) var captured = CapturePoints()
+    /// Why the packet has not arrived, where that is more than an address that nobody has.
+    var obstacle: Journey.End?
+    private var rewrites: [Journey.Rewrite] = []
+    /// The last machine that the packet has come to.
+    private var place: NetworkNamespace
+    private let original: Packet
     private let source: NetworkNamespace
     private var network: SimulatedNetwork { source.network }
 
@@ -25,9 +32,37 @@ struct PacketPath {
         from source: NetworkNamespace, port: Int, to remote: Endpoint,
         _ transport: PacketRules.Transport
     ) {
-        self.source = source
+        (self.source, place) = (source, source)
         let address = remote.address.isLoopback ? .loopback : source.addresses.first ?? .loopback
         packet = Packet(source: Endpoint(address, port), destination: remote, transport: transport)
+        original = packet
+    }
+
+    /// Writes the packet's way into the `Trail`; `receiver` is nil if it has reached none.
+    func noteJourney(to receiver: NetworkNamespace?) {
+        TypedWork.note(
+            .packet(
+                Journey(
+                    source: original.source, sourceHost: source.hostName, isFromPod: source.host != nil, isRelayed: TypedWork.isRelaying,
+                    transport: original.transport, dialled: original.destination, rewrites: rewrites,
+                    end: receiver.map(end) ?? obstacle ?? .unknownAddress(host: place.hostName))))
+    }
+
+    private func end(in receiver: NetworkNamespace) -> Journey.End {
+        let (host, target) = (receiver.hostName, packet.destination)
+        if packet.transport == .udp, receiver.datagramHandler(at: target) != nil {
+            return .accepted(host: host, process: nil)
+        }
+        if packet.transport == .tcp, let listener = receiver.listener(at: target) {
+            return .accepted(host: host, process: listener.owner?.name)
+        }
+        return .nobodyListens(host: host, listening: receiver.listening(packet.transport))
+    }
+
+    /// Notes `obstacle`, and gives the error of a packet that vanishes.
+    private mutating func lost(_ obstacle: Journey.End) -> SocketError {
+        self.obstacle = obstacle
+        return .timedOut
     }
 
     /// Returns the namespace that receives the packet. **Throws** as Linux does if none does.
@@ -36,10 +71,11 @@ struct PacketPath {
         var host = source.host ?? source
         if host !== source, let neighbour = try leavePod(for: host) { return neighbour }
         for _ in 0..<Defaults.hopsMax {
-            guard let hop = try cross(host) else { return try checkWayBack(from: host) }
+            place = host
+ guard let hop = try cross(host) else { return try checkWayBack(from: host) }
             note(hop.link.name, of: host, isIncoming: false)
-            guard hop.next.isUp, hop.next.links.first?.isUp == true else { throw .timedOut }
-            if hop.next.host == nil, network.isCut(between: host, and: hop.next) { throw .timedOut }
+            guard hop.next.isUp, hop.next.links.first?.isUp == true else { throw lost(.hostDown(host: hop.next.hostName)) }
+            if hop.next.host == nil, network.isCut(between: host, and: hop.next) { throw lost(.cut(host: host.name, from: hop.next.name)) }
             note("eth0", of: hop.next, isIncoming: true)
             if hop.next.host != nil { return try checkWayBack(from: hop.next) }
             host = hop.next
@@ -71,19 +107,25 @@ struct PacketPath {
     /// Runs the host's rules and routes; nil if the packet is for the host itself.
     private mutating func cross(_ host: NetworkNamespace) throws(SocketError) -> Hop? {
         var walk = RuleWalk(packet, on: host)
-        try walk.pass(host === source ? .output : .prerouting)
-        if host.owns(walk.packet.destination.address) {
-            try walk.pass(.input)
-            try walk.balance()
-        } else if host !== source {
-            try walk.pass(.forward)
-        }
         var hop: Hop?
+        defer {
+            if walk.packet.destination != rewrites.last?.target ?? original.destination, original.source.port != 0 {
+                rewrites.append(.init(host: host.name, chain: walk.rewritingChain, target: walk.packet.destination))
+            }
+        }
+        try filter(&walk, on: host) { [source] walk throws(SocketError) in
+            try walk.pass(host === source ? .output : .prerouting)
+            if host.owns(walk.packet.destination.address) {
+                try walk.pass(.input)
+                try walk.balance()
+            } else if host !== source {
+                try walk.pass(.forward)
+            }
+        }
         if !host.owns(walk.packet.destination.address) {
             hop = try self.hop(from: host, to: walk.packet.destination.address)
-            try walk.pass(
-                .postrouting,
-                leavingFrom: hop?.link.addresses.first?.address ?? host.addresses.first ?? .any)
+            let address = hop?.link.addresses.first?.address ?? host.addresses.first ?? .any
+            try filter(&walk, on: host) { walk throws(SocketError) in try walk.pass(.postrouting, leavingFrom: address) }
         }
         if packet.source.port != 0,
             (walk.packet.source, walk.packet.destination) != (packet.source, packet.destination)
@@ -93,6 +135,17 @@ struct PacketPath {
         packet = walk.packet
         if hop == nil, host === source { note("lo", of: host, isIncoming: true) }
         return hop
+    }
+
+    /// Runs `passes`, and notes the rule that stops the packet.
+    private mutating func filter(
+        _ walk: inout RuleWalk, on host: NetworkNamespace, _ passes: (inout RuleWalk) throws(SocketError) -> Void
+    ) throws(SocketError) {
+        do { try passes(&walk) } catch {
+            let chain = walk.decidingChain
+            obstacle = error == .refused ? .rejected(host: host.name, chain: chain) : .dropped(host: host.name, chain: chain)
+            throw error
+        }
     }
 
     private func hop(from host: NetworkNamespace, to address: IPv4Address) throws(SocketError)
@@ -122,14 +175,12 @@ struct PacketPath {
     }
 
     /// A connection times out if the receiver has no route for its answer.
-    private func checkWayBack(from receiver: NetworkNamespace) throws(SocketError)
+    private mutating func checkWayBack(from receiver: NetworkNamespace) throws(SocketError)
         -> NetworkNamespace
     {
         let (host, address) = (receiver.host ?? receiver, packet.source.address)
         if host.owns(address) { return receiver }
-        guard receiver.route(to: address) != nil, (try? hop(from: host, to: address)) != nil else {
-            throw .timedOut
-        }
+        guard receiver.route(to: address) != nil, (try? hop(from: host, to: address)) != nil else { throw lost(.noWayBack(host: host.name)) }
         return receiver
     }
 

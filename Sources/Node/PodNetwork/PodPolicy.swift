@@ -55,22 +55,23 @@ package struct PodPolicy: Hashable, Sendable {
 }
 
 extension SimulatedNetwork {
-    /// Whether the policies of both ends let a connection pass; `target` is where it really goes.
+    /// The policy of either end that stops a connection; nil if none does. `target` is where it really goes.
     ///
     /// A pod is always reached from its own host, or else no probe would succeed.
-    func isAllowed(
+    func policyObstacle(
         from source: NetworkNamespace, to target: Endpoint, in pod: NetworkNamespace,
         _ transport: PacketRules.Transport
-    ) -> Bool {
-        guard let address = source.addresses.first else { return true }
+    ) -> Journey.End? {
+ guard let address = source.addresses.first else { return nil }
         if source.host != nil, let rules = rules(of: source).policy(address)?.egress,
             !rules.contains(where: { $0.allows(target.address, target.port, transport) })
         {
-            return false
-        }
+ return .egressPolicy(host: source.hostName)
+ }
         guard pod.host != nil, pod.host !== source,
             let rules = rules(of: pod).policy(target.address)?.ingress
-        else { return true }
-        return rules.contains { $0.allows(address, target.port, transport) }
+        else { return nil }
+ let isAllowed = rules.contains { $0.allows(address, target.port, transport) }
+ return isAllowed ? nil : .ingressPolicy(host: pod.hostName)
     }
 }

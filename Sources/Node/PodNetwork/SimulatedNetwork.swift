@@ -183,9 +183,8 @@ package final class SimulatedNetwork: Sendable {
         if namespace === source {
             return Route(namespace: source, endpoint: target, latency: Defaults.loopbackLatency)
         }
-        guard isAllowed(from: source, to: target, in: namespace, path.packet.transport) else {
-            throw .timedOut
-        }
+        path.obstacle = policyObstacle(from: source, to: target, in: namespace, path.packet.transport)
+        if path.obstacle != nil { throw .timedOut }
         let (from, to) = (source.host ?? source, namespace.host ?? namespace)
         return Route(
             namespace: namespace, endpoint: target,
@@ -219,7 +218,8 @@ package final class SimulatedNetwork: Sendable {
         let route: Route
         do { route = try follow(&path, from: source) } catch {
             path.captured.show("S")
-            // It is reported at once, because most clients give up before the kernel does.
+            path.noteJourney(to: nil)
+// It is reported at once, because most clients give up before the kernel does.
             TypedWork.report(.connection(to: remote.description, error.outcome))
             try await waitOut(error)
             throw error
@@ -227,6 +227,7 @@ package final class SimulatedNetwork: Sendable {
         let (captured, client) = (path.captured, path.packet.source)
         captured.show("S")
         try await sleep(route.latency * 2)
+ path.noteJourney(to: route.namespace)
         guard let listener = route.namespace.listener(at: route.endpoint) else {
             captured.show("R.", isReply: true)
             TypedWork.report(.connection(to: remote.description, .refused))
@@ -257,11 +258,13 @@ package final class SimulatedNetwork: Sendable {
             defer { path.captured.show("", datagram) }
             route = try follow(&path, from: source)
         } catch {
-            if error == .timedOut { try await sleep(limit) }
+            path.noteJourney(to: nil)
+ if error == .timedOut { try await sleep(limit) }
             throw error
         }
         try await sleep(route.latency)
-        guard let handler = route.namespace.datagramHandler(at: route.endpoint) else {
+        path.noteJourney(to: route.namespace)
+ guard let handler = route.namespace.datagramHandler(at: route.endpoint) else {
             throw .refused
         }
         guard let answer = await handler(datagram, path.packet.source) else {
@@ -273,7 +276,8 @@ package final class SimulatedNetwork: Sendable {
         return answer
     }
 
-    private func isCut(_ from: String, _ to: String) -> Bool {
+    /// Whether packets from the host `from` to the host `to` vanish.
+    package func isCut(_ from: String, _ to: String) -> Bool {
         !state.value.cuts.isEmpty && state.value.cuts.contains(Cut(from: from, to: to))
     }
 

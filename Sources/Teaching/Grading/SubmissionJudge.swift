@@ -99,11 +99,13 @@ package struct SubmissionJudge {
             return StepVerdict(
                 name: step.name, points: points, reason: reason, line: finding?.line)
         }
-        return Verdict(
-            finding == nil ? .passed : .failed, steps: steps,
+        var verdict = Verdict(
+ finding == nil ? .passed : .failed, steps: steps,
             reason: finding?.oneLine(texts) ?? judgement.note,
             line: finding?.line, marks: judgement.marks)
-    }
+ verdict.understanding = judgement.understanding
+ return verdict
+ }
 
     /// What each step is worth in a text that has not passed. **Order**: `console` is fresh.
     package func partial(

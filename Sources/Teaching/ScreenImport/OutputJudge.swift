@@ -59,7 +59,9 @@ struct OutputJudge {
         }
         var line = ConsoleCommand(terminal: command.prompt.terminal, input: command.input)
         if command.isOwn {
-            _ = run(line)
+ // An answer is no line for a shell: it may have a lone quote.
+ if PromptCommands.word(of: line.input[0]) == PromptCommands.answer { line.input = [""] }
+ _ = run(line)
             return .own
         }
         // In releases 1 and 2, a container's shell did not know these words. It still does not
@@ -96,6 +98,11 @@ struct OutputJudge {
             where !claim.shown.contains(where: { $0.hasPrefix(station) }) {
                 result.output.removeAll { $0.hasPrefix(station) }
             }
+        }
+        // Release 2's `why` told a longer story, and had no verdict. The goals get today's output.
+        if isFromPrompt, result.record.runs.contains(where: { $0.arguments.first == "why" }) {
+            mask.skip(commandAt: result.start)
+            return .same(result)
         }
         if claim.input.trimmed.hasSuffix("&"), !claim.input.contains(">") { hasJobs = true }
         let finding = settle(&result, of: line, with: claim)

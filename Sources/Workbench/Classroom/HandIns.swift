@@ -27,7 +27,8 @@ struct HandIns: Hashable, Sendable {
         let score: Score
 
         var name: String {
-            "\(padded(number, 4))_\(score.points)-of-\(score.most)-points_\(score.steps)-steps.txt"
+            "\(padded(number, 4))_\(score.points)-of-\(score.most)-points_\(score.steps)-steps"
+ + (score.understood > 0 ? "_\(score.understood)-understood.txt" : ".txt")
         }
     }
 
@@ -80,8 +81,8 @@ struct HandIns: Hashable, Sendable {
     private var attempts: [Attempt] {
         attemptFolder.names.compactMap { name -> Attempt? in
             let numbers = name.split { !$0.isNumber }.compactMap { Int($0) }
-            guard numbers.count == 4 else { return nil }
-            let score = Score(points: numbers[1], most: numbers[2], steps: numbers[3])
+            guard (4...5).contains(numbers.count) else { return nil }
+            let score = Score(points: numbers[1], most: numbers[2], steps: numbers[3], understood: numbers.dropFirst(4).first ?? 0)
             let attempt = Attempt(number: numbers[0], score: score)
             return attempt.name == name ? attempt : nil
         }.sorted { $0.number < $1.number }

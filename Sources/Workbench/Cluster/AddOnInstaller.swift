@@ -22,12 +22,25 @@ struct AddOnInstaller: Sendable {
                     cluster.topology, authorityPEM: cluster.pki.authority.certificatePEM),
                 AddOnManifests.yaml(cluster.topology),
             ]
-            + (try cluster.topology.addOns.map {
+            + (try (cluster.topology.addOns + (cluster.topology.profile?.addOns ?? [])).map {
                 try AddOns.named($0).fitting(cluster.topology).manifest()
             })
         for object in try Manifest.documents(texts.joined(separator: "---\n")) {
             try await create(object, client)
         }
+    }
+
+    /// Creates a profile's objects, and lets them reach its age. **Order**: once the cluster is up.
+    func furnish(as profile: Profile) async throws {
+        let client = cluster.client("owner", userAgent: "kubectl/v1.36.4")
+        for object in profile.objects {
+            do { try await create(object, client) } catch let status as Status {
+                throw ClusterError("the profile's \(object.text("kind")) \(object["metadata"]?.text("name") ?? ""): \(status.message)")
+            }
+            // A pod is refused until its namespace has a service account.
+            if object.text("kind") == Namespace.kind { try await cluster.simulation.sleep(for: .seconds(1)) }
+        }
+        try await cluster.simulation.sleep(for: profile.age)
     }
 
     /// Like `install`, for a kept cluster; then waits for its pods. Both get a limited time.

@@ -20,6 +20,11 @@ extension Cluster {
         apiServer?.registry.cached(resource.groupVersionResource, namespace: namespace, name: name)
     }
 
+    /// The objects of a resource as the API server's cache has them, in the order of their keys.
+    package func cachedObjects(_ resource: APIResource, namespace: String = "") -> [Value] {
+        apiServer?.registry.cachedList(resource.groupVersionResource, namespace: namespace) ?? []
+    }
+
     /// The nodes with their pods, and the pods that have no node yet.
     package var nodesPicture: Value {
         let byNode = Dictionary(grouping: cached(Pod.self)) { $0.spec.nodeName ?? "" }

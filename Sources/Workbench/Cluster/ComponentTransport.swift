@@ -41,6 +41,13 @@ package struct ComponentTransport: APITransport {
     func show(_ chain: [[UInt8]]) { state.value.certificateChain = chain }
 
     package func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {
+        do { return try await deliver(request) } catch {
+            if case .unreachable(let reason) = error { TypedWork.note(.noAnswer(reason)) }
+            throw error
+        }
+    }
+
+    private func deliver(_ request: APIRequest) async throws(TransportError) -> APIResponse {
         var request = request
         request.peer = APIRequest.Peer(
             certificateChain: state.value.certificateChain,

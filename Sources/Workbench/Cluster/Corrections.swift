@@ -16,6 +16,8 @@ package enum Correction: Sendable {
     case dnsPlugins
     /// Hosts have GNU's messages and bash's history expansion; BusyBox lacks GNU's options.
     case gnuTools
+    /// `why` shortens its story to one screen, which may leave out a line that an earlier goal needs.
+    case shortStories
 
     /// The programs that hosts lack without `gnuTools`.
     static let addedPrograms = """
@@ -27,7 +29,7 @@ package enum Correction: Sendable {
     fileprivate var release: Int {
         switch self {
         case .defaultSpreading, .adminGroup, .kubeadmManifests, .proxyRepair, .addOnManifests,
-            .dnsPlugins, .gnuTools:
+            .dnsPlugins, .gnuTools, .shortStories:
             3
         }
     }

@@ -50,6 +50,8 @@ package struct Topology: Sendable {
     package var disableAdmissionPlugins: [String] = []
     /// The names of the add-ons that are installed at the start.
     package var addOns: [String] = []
+    /// The profile whose add-ons and objects the cluster starts with.
+    package var profile: Profile?
     /// How the API server decides who may do what, as its flag `--authorization-mode` says.
     package var authorizationModes = ["Node", "RBAC"]
     /// Tokens that the API server takes, as `--token-auth-file` reads them; nil for none.

@@ -1,3 +1,4 @@
+import Phrases
 import Tutor
 import Authoring
 import ArgumentParser

@@ -1,3 +1,4 @@
+import Phrases
 import Encoding
 import Foundation
 import Labs

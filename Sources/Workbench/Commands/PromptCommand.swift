@@ -1,3 +1,5 @@
+import Foundation
+import Cluster
 import ArgumentParser
 import Labs
 
@@ -6,18 +8,36 @@ struct PromptCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "prompt", abstract: "Open the prompt on a fresh cluster (the default).")
 
+    @Option(help: "Start with the machines, add-ons and objects of a profile: document, or a file.")
+    var profile: String?
+
     @OptionGroup var session: SessionOptions
     @OptionGroup var kept: KeptOptions
     @OptionGroup var language: LanguageOptions
     @OptionGroup var terminal: TerminalOptions
 
-    func validate() throws { try kept.validate(with: session) }
+    func validate() throws {
+        try kept.validate(with: session)
+        if profile != nil, session.isKept || session.nodes != nil || session.etcdMembers != nil {
+            throw ValidationError("--profile makes a cluster of its own: it excludes --nodes, --etcd-members, --data-dir and --store")
+        }
+    }
+
+    /// The profile that `word` names: one that comes with the labs, or else a file.
+    private func readProfile(_ word: String) throws(Failure) -> Profile {
+        let folder = (try? language.library()).map { $0.root + "/labs/profiles" } ?? ""
+        let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted().map { $0.replacing(".yaml", with: "") }
+        guard names.contains(word) || FileManager.default.fileExists(atPath: word) else {
+            throw Failure("there is no profile or file \(word); the profiles are: \(names.joined(separator: ", "))")
+        }
+        let text = try UserFile.text(names.contains(word) ? "\(folder)/\(word).yaml" : word)
+        do { return try Profile(parsing: text) } catch { throw Failure("\(word): \(error)") }
+    }
 
     func run() throws {
         let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
-        try MainActor.assumeIsolated {
-            try SessionRunner(options, kept, language, screen).run(lab: nil)
-        }
+        let profile = try profile.map(readProfile)
+        try MainActor.assumeIsolated { try SessionRunner(options, kept, language, screen, profile: profile).run(lab: nil) }
     }
 }
 

@@ -28,11 +28,13 @@ struct SessionRunner {
     private let picture: PageOptions
     /// Without labs there is still a cluster to play with.
     private let library: LabLibrary?
+ private let profile: Profile?
 
     init(
         _ options: SessionOptions, _ kept: KeptOptions, _ language: LanguageOptions,
-        _ screen: TerminalOptions, library: LabLibrary? = nil
-    ) {
+        _ screen: TerminalOptions, library: LabLibrary? = nil, profile: Profile? = nil
+ ) {
+ self.profile = profile
         self.library = library ?? (try? language.library())
         (self.options, self.kept, self.language) = (options, kept, language)
         (appearance, picture) = (screen.appearance, screen.picture)
@@ -100,10 +102,12 @@ struct SessionRunner {
     }
 
     private func recording(for lab: Lab?) -> SessionRecording {
-        SessionRecording(
-            seed: options.chosenSeed ?? lab?.seed ?? Session.Defaults.seed,
-            nodeCount: options.nodeCount, etcdMembers: options.etcdMembers ?? lab?.etcdMembers ?? 1,
+        var recording = SessionRecording(
+            seed: options.chosenSeed ?? lab?.seed ?? Session.Defaults.seed, nodeCount: profile?.topology.nodeCount ?? options.nodeCount,
+            etcdMembers: profile?.topology.etcdMembers ?? options.etcdMembers ?? lab?.etcdMembers ?? 1,
             pace: options.pace ?? (isTerminal ? .real : .instant))
+        recording.profile = profile
+        return recording
     }
 
     /// The attempt to go on with; nil for a new one.

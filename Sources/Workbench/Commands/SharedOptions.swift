@@ -1,3 +1,4 @@
+package import Phrases
 import Tutor
 import Grading
 package import ArgumentParser

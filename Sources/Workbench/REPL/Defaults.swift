@@ -1,5 +1,7 @@
 /// Limits of the prompt and of sessions from a pipe.
 package enum Defaults {
+    /// A line that is typed when a command has run for longer gets advice.
+    static let heldPrompt: Duration = .seconds(2)
     /// How long the cluster may catch up at once while a line is typed. **Unit**: real time.
     package static let catchUpSlice: Duration = .milliseconds(50)
     /// How much processor time a command may take that comes from a pipe, where nobody can press

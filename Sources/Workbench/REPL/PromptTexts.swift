@@ -1,3 +1,4 @@
+import Phrases
 import Labs
 
 /// What the prompt, its pager and its small editor say, in both languages.
@@ -20,6 +21,12 @@ struct PromptTexts: Sendable {
         return choose(
             "the cluster's clock rests after \(minutes) minutes without input; Enter wakes it",
             "\(minutes) 分钟没有输入，集群时钟已暂停；按回车继续")
+    }
+
+    var promptIsHeld: String {
+        choose(
+            "this line waits: a command still runs. Ctrl-C ends it; with & it runs in the background",
+            "这一行在等待：上一条命令仍在运行。Ctrl-C 可结束它；末尾加 & 可让它在后台运行")
     }
 
     // MARK: - Commands from a pipe

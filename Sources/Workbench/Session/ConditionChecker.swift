@@ -1,5 +1,5 @@
 import Cluster
-package import API
+import API
 import Client
 import Machine
 import Simulation
@@ -142,15 +142,5 @@ struct ConditionChecker: Sendable {
         machine.processes.reuse(from: next)
         let isThere = sink.text.split(separator: "\n").contains { $0.contains(text) }
         return isThere ? .holds : .differs("`\(command)` shows no \(text)")
-    }
-}
-
-extension ResourceCatalog {
-    /// The resource that kubectl would understand by `word`: `po`, `pod` or `pods`.
-    package func resource(called word: String) -> APIResource? {
-        resources.first { resource in
-            resource.name == word || resource.singularName == word
-                || resource.shortNames.contains(word) || resource.kind.lowercased() == word
-        }
     }
 }

@@ -8,6 +8,10 @@ package protocol ClusterView {
 
     /// What an object has now; nil if there is no such object, or nothing at the path.
     func value(of reference: FieldReference) -> String?
+
+    /// The same from the API server's cache, one text for each value at the path; nil without the object.
+    /// It takes none of the cluster's time. The name `*` stands for the list of all objects.
+    func cachedValues(of reference: FieldReference) -> [String]?
 }
 
 /// Where commands can be typed: a session, or in tests something that plays one.
@@ -51,6 +55,7 @@ extension Console {
 }
 
 extension ClusterView {
+ package func cachedValues(of reference: FieldReference) -> [String]? { value(of: reference).map { [$0] } }
     /// Binds the references in expected lines to what the cluster has now. A value that is gone
     /// keeps what was bound before.
     package func bindReferences(in lines: [String], _ bindings: inout [String: String]) {

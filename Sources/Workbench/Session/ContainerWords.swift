@@ -5,7 +5,9 @@ import Userland
 ///
 /// Only a line of plain words is taken, since the rest of a longer line would run on the master, too.
 package struct ContainerWords: Sendable {
-    package static let names: Set<String> = ["clock", "step", "terminal", "trace", "why"]
+    package static let names: Set<String> = [
+"clock", "crash", "draw", "heal", "partition", "power", "restart", "step", "terminal", "timeline", "trace", "why",
+]
 
     /// The master's login shell.
     let login: Process
@@ -18,7 +20,7 @@ package struct ContainerWords: Sendable {
     {
         guard control.hasContainerWords, !shell.wantsMore,
             let name = line.split(separator: " ").first.map(String.init), Self.names.contains(name),
-            line.allSatisfy({ $0.isLetter || $0.isNumber || " -_./=:".contains($0) }),
+            line.allSatisfy({ $0.isLetter || $0.isNumber || " -_./=:,".contains($0) }),
             !(shell.value("PATH") ?? "").split(separator: ":").contains(where: {
                 shell.process.files.exists("\($0)/\(name)")
             })

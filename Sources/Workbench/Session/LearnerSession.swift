@@ -148,7 +148,10 @@ package final class LearnerSession {
         case .labFile(let path, let contents):
             note(input, for: name)
             put(contents, at: path)
-        case .lab, .told, .word: note(input, for: name)
+        case .language(let language):
+ note(input, for: name)
+ control.language = language
+ case .lab, .told, .word: note(input, for: name)
         }
     }
 

@@ -1,3 +1,4 @@
+import Diagnosis
 import Cluster
 import Machine
 import Simulation
@@ -33,7 +34,8 @@ struct MasterHost {
             "vi": ViProgram(), "vim": ViProgram(), "nano": ViProgram(), "edit": ViProgram(),
             "clock": ClockProgram(control: control),
             "terminal": TerminalProgram(control: control),
-            "trace": TraceProgram(cluster: cluster), "why": WhyProgram(cluster: cluster),
+            "trace": TraceProgram(cluster: cluster), "why": WhyProgram(reader: ClusterReader(cluster), control: control),
+ "draw": DrawProgram(reader: ClusterReader(cluster), control: control),
             "power": PowerProgram(cluster: cluster),
             "addons": AddOnsProgram(topology: cluster.topology),
             "step": StepProgram(control: control),
@@ -51,7 +53,7 @@ struct MasterHost {
         for (name, program) in own.sorted(by: { $0.key < $1.key }) { catalog[name] = program }
         let login = RemoteLogin(cluster: cluster, programs: own.keys.sorted() + ["scp"])
         (catalog["ssh"], catalog["scp"]) = (SSHProgram(login: login), SCPProgram(login: login))
-        catalog.declare(.looks, ["etcdctl", "timeline", "trace", "why"])
+        catalog.declare(.looks, ["draw", "etcdctl", "timeline", "trace", "why"])
         catalog.declare(.launches, ["ssh"])
         let node = cluster.controlPlane
         do throws(FileError) {

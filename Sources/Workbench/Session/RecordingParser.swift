@@ -1,3 +1,4 @@
+import Phrases
 import Userland
 import Cluster
 import Encoding
@@ -116,6 +117,9 @@ private struct RecordingParser {
                 throw Problem(message: "no earlier release: \(text)")
             }
             recording.firstRelease = first
+        case ("profile", let text):
+            let source = String(decoding: try Self.bytes(text), as: UTF8.self)
+            do { recording.profile = try Profile(parsing: source) } catch { throw Problem(message: "profile: \(error)") }
         case ("pace", let text):
             guard let pace = Pace(rawValue: text) else {
                 throw Problem(message: "no pace: \(text)")
@@ -174,6 +178,9 @@ private struct RecordingParser {
         case "removed": return .file(path: try path(rest), contents: nil)
         case "lab": return .lab(try unescaped(rest))
         case "told": return .told
+        case "language":
+            guard let language = Language(rawValue: rest) else { throw Problem(message: "no language: \(rest)") }
+            return .language(language)
         case "file", "labfile":
             let parts = fields(rest)
             guard parts.count <= 2 else { throw Problem(message: "\(word) PATH BASE64") }

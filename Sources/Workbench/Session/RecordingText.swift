@@ -1,3 +1,5 @@
+import Cluster
+import Phrases
 import Encoding
 import Machine
 import Simulation
@@ -66,7 +68,8 @@ package struct RecordingText: Sendable {
         ]
         if recording.etcdMembers != 1 { lines.append("etcd-members \(recording.etcdMembers)") }
         if let first = recording.firstRelease { lines.append("began-in \(first)") }
-        lines.append("pace \(recording.pace.rawValue)")
+        if let profile = recording.profile { lines.append("profile " + Base64.encode(Array(profile.text.utf8))) }
+ lines.append("pace \(recording.pace.rawValue)")
         lines += recording.spent.map { "spent " + Self.escaped($0) }
         return lines
     }
@@ -115,7 +118,8 @@ package struct RecordingText: Sendable {
         case .lab(let name): "lab " + escaped(name)
         case .labFile(let path, let contents):
             "labfile \(escaped(path)) " + Base64.encode(contents)
-        case .told: "told"
+        case .language(let language): "language " + language.rawValue
+ case .told: "told"
         }
     }
 

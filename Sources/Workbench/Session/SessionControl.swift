@@ -1,3 +1,5 @@
+package import Scenes
+package import Phrases
 package import Simulation
 
 /// How fast the clock of a session goes.
@@ -19,7 +21,9 @@ package final class SessionControl: Sendable {
         var isStepping = false
         var holdsReconciles = false
         var hasContainerWords = true
-    }
+ var language = Language.english
+ var scene: SceneName?
+ }
 
     private let simulation: Simulation
     private let state: Confined<State>
@@ -50,6 +54,18 @@ package final class SessionControl: Sendable {
     package var hasContainerWords: Bool {
         get { state.value.hasContainerWords }
         set { state.value.hasContainerWords = newValue }
+    }
+
+    /// The language of `why` and `draw`. It is set by an entry of the recording, since it changes their output.
+    package internal(set) var language: Language {
+        get { state.value.language }
+        set { state.value.language = newValue }
+    }
+
+    /// What plain `draw` shows: the scene that the open lab names.
+    package var scene: SceneName? {
+        get { state.value.scene }
+        set { state.value.scene = newValue }
     }
 
     /// Whether `step` is running.

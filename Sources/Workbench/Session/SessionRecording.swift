@@ -1,3 +1,5 @@
+package import Cluster
+package import Phrases
 package import Machine
 package import Simulation
 
@@ -15,9 +17,12 @@ package struct SessionRecording: Sendable, Hashable {
     package var nodeCount: Int
     /// How many members etcd has.
     package var etcdMembers: Int
+    /// The profile that the cluster was made from; nil for the default cluster.
+    package var profile: Profile?
     /// The pace at the start: `clock` shows it.
     package var pace: Pace
-    /// Steps whose solution was shown in what has been taken back: `03-downward-env/create`.
+    /// What no `undo` gives back: steps whose solution was shown, such as `03-downward-env/create`, hints
+    /// that were taken, and questions that were missed.
     /// **Order**: sorted.
     package var spent: [String]
     /// **Order**: as they came in.
@@ -84,6 +89,8 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case lab(String)
     /// A file of a lab was put into the master's home.
     case labFile(path: String, contents: [UInt8])
+    /// `why` and `draw` use this language from now on; a session begins in English.
+    case language(Language)
     /// A command has ended, and the lab has checked its output.
     case told
 

@@ -1,3 +1,4 @@
+import Phrases
 import Benchmarks
 import Commands
 import Foundation

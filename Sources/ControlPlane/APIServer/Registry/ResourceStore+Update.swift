@@ -196,10 +196,8 @@ extension ResourceStore {
                 throw .plainInternal(
                     "strconv.ParseUint: parsing \(GoText.quoted(given)): invalid syntax")
             }
-            guard version == UInt64(current.revision) else {
-                trace?.record("storage", "has version \(current.revision), not \(version)")
-                throw modified(name)
-            }
+            trace?.compared(offered: version, stored: current.revision)
+            guard version == UInt64(current.revision) else { throw modified(name) }
         }
         let stored = current.object["metadata"]["uid"].string ?? ""
         if !uid.isEmpty, uid != stored, given.isEmpty {

@@ -30,7 +30,8 @@ package final class RequestTrace: Sendable {
         var steps: [@Sendable () -> Step] = []
         var status: Int?
         var refusedBy: Effect.Station?
-    }
+ var versions: (offered: UInt64, stored: Int64)?
+ }
 
     /// The start of the program that has sent the request (`TypedWork.run`).
     fileprivate let run: Int
@@ -58,6 +59,16 @@ package final class RequestTrace: Sendable {
 
     /// The station at which the request has failed; nil if it has not.
     package var refusedBy: Effect.Station? { state.value.refusedBy }
+
+    /// The resourceVersion that an update was based on, and the one that the store had then.
+    package var versions: (offered: UInt64, stored: Int64)? { state.value.versions }
+
+    /// Notes that the versions of an update were compared. The store may do so again after a new read.
+    func compared(offered: UInt64, stored: Int64) {
+        let isKnown = state.value.versions.map { $0 == (offered, stored) } ?? false
+        state.value.versions = (offered, stored)
+        if offered != stored, !isKnown { record("storage", "has version \(stored), not \(offered)") }
+    }
 
     /// `isAllowed` is the decision of authorization; nil if the request did not get that far.
     func end(status: Int, isAllowed: Bool?) {

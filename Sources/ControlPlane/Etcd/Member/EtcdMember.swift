@@ -83,9 +83,12 @@ package final class EtcdMember: ProcessBacked {
     package var standing: MemberStanding? { state.value.process?.group?.standing }
 
     /// The end of its Raft log; empty while no process runs.
-    package func lastEntries(_ count: Int) -> [(index: UInt64, term: UInt64)] {
+    package func lastEntries(_ count: Int) -> [LogLine] {
         state.value.process?.group?.lastEntries(count) ?? []
     }
+
+    /// The ids of the members that vote, as far as this one knows; empty while no process runs.
+    package var voters: [UInt64] { state.value.process?.group?.voters ?? [] }
 
     /// Delivers a message from a peer; it is dropped if no process is running.
     package func receive(_ message: PeerMessage) { state.value.process?.group?.receive(message) }

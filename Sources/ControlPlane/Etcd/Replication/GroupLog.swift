@@ -95,9 +95,11 @@ final class GroupLog: Sendable {
             appliedIndex: node.log.appliedIndex.rawValue)
     }
 
-    func lastEntries(_ count: Int) -> [(index: UInt64, term: UInt64)] {
-        state.value.node.log.entries.suffix(count).map { ($0.index.rawValue, $0.term.rawValue) }
+    func lastEntries(_ count: Int) -> [LogLine] {
+        state.value.node.log.entries.suffix(count).map(LogLine.init)
     }
+
+    var voters: [UInt64] { state.value.node.membership.voters.map(\.rawValue) }
 
     // MARK: - What comes in
 

@@ -1,7 +1,8 @@
 import API
+import Simulation
 
-/// What one scheduling cycle found for each node, as `why` shows it.
-struct CycleReport: Sendable {
+/// What one scheduling cycle found for each node, for `why` and `draw`.
+package struct CycleReport: History.Report {
     /// A report is kept for each pod, so it names only so many nodes besides the chosen one.
     private static let limit = 50
 
@@ -10,6 +11,15 @@ struct CycleReport: Sendable {
     private let rejections: [Rejection?]
     private var decision: SchedulingCycle.Decision
     private let total: Int
+
+    /// What the cycle made of one node.
+    package enum Outcome: Sendable {
+        case rejected(Rejection)
+        /// It passed the filters, and no scores were compared.
+        case fits
+        /// `plugins` are those that gave it points.
+        case scored(Int, plugins: [(name: String, score: Int)])
+    }
 
     init(_ examined: [NodeInfo], rejections: [Rejection?], decision: SchedulingCycle.Decision) {
         nodes = examined.prefix(Self.limit).map { $0.name }
@@ -24,23 +34,46 @@ struct CycleReport: Sendable {
                 + scores.dropFirst(Self.limit).filter { $0.node == chosen })
     }
 
-    /// A line for each node, and indented lines with the numbers behind it.
-    func lines() -> [String] {
-        zip(nodes, rejections).flatMap { node, rejection in
-            guard let rejection else { return scores(of: node) }
-            return ["\(node): " + rejection.reasons.joined(separator: ", ")]
-                + rejection.details.map { "  " + $0 }
-        } + (total > nodes.count ? ["and \(total - nodes.count) more nodes"] : [])
+    /// The node that the pod gets; nil if none fits.
+    package var chosen: String? {
+        if case .node(let chosen, _) = decision { chosen } else { nil }
     }
 
-    private func scores(of node: String) -> [String] {
-        guard case .node(let chosen, let all) = decision,
-            let own = all.first(where: { $0.node == node })
-        else { return ["\(node): fits"] }
-        guard all.count > 1 else { return ["\(node): fits, chosen without scoring"] }
-        let isTie = all.count { $0.score == own.score } > 1
-        let verdict = node != chosen ? "" : isTie ? ", chosen at random among equals" : ", chosen"
-        let parts = own.plugins.filter { $0.score != 0 }.map { "\($0.name)=\($0.score)" }
-        return ["\(node): score \(own.score)\(verdict)", "  " + parts.joined(separator: " ")]
+    /// Whether another node has the same score as the chosen one.
+    package var isTie: Bool {
+        let best = scores.first { $0.node == chosen }?.score
+        return scores.count { $0.score == best } > 1
+    }
+
+    private var scores: [SchedulingCycle.NodeScore] {
+        if case .node(_, let scores) = decision { scores } else { [] }
+    }
+
+    /// **Order**: as the nodes were examined.
+    package var outcomes: [(node: String, outcome: Outcome)] {
+        zip(nodes, rejections).map { node, rejection in
+            if let rejection { return (node, .rejected(rejection)) }
+            guard scores.count > 1, let own = scores.first(where: { $0.node == node }) else {
+                return (node, .fits)
+            }
+            return (node, .scored(own.score, plugins: own.plugins.filter { $0.score != 0 }))
+        }
+    }
+
+    /// A line for each node, and indented lines with the numbers behind it.
+    package func lines() -> [String] {
+        outcomes.flatMap { node, outcome -> [String] in
+            switch outcome {
+            case .rejected(let rejection):
+                return ["\(node): " + rejection.reasons.joined(separator: ", ")]
+                    + rejection.details.map { "  " + $0 }
+            case .fits:
+                return ["\(node): fits" + (node == chosen ? ", chosen without scoring" : "")]
+            case .scored(let score, let plugins):
+                let verdict = node != chosen ? "" : isTie ? ", chosen at random among equals" : ", chosen"
+                let parts = plugins.map { "\($0.name)=\($0.score)" }
+                return ["\(node): score \(score)\(verdict)", "  " + parts.joined(separator: " ")]
+            }
+        } + (total > nodes.count ? ["and \(total - nodes.count) more nodes"] : [])
     }
 }

@@ -158,3 +158,13 @@ extension ResourceCatalog {
         text.utf8.split(separator: UInt8(ascii: separator)).map { String(Substring($0)) }
     }
 }
+
+extension ResourceCatalog {
+    /// The resource that kubectl would understand by `word`: `po`, `pod` or `pods`.
+    package func resource(called word: String) -> APIResource? {
+        resources.first { resource in
+            resource.name == word || resource.singularName == word
+                || resource.shortNames.contains(word) || resource.kind.lowercased() == word
+        }
+    }
+}

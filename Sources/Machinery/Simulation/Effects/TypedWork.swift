@@ -14,7 +14,9 @@ package struct TypedWork: Sendable {
     @TaskLocal package static var current: TypedWork?
 
     private let log: EffectLog
+    private let trail: Trail
     private let command: Int
+    private let terminal: String
     private var host: String
     private var program = ""
     /// Tells this start of a program from all others.
@@ -23,6 +25,8 @@ package struct TypedWork: Sendable {
     package private(set) var proxy: String?
     /// Whether the API server is carrying it out. The calls that the server makes are its own.
     package private(set) var isInServer = false
+    /// Whether a proxy carries it on: its connection is in the trail, but is no effect of the command.
+    private var isRelayed = false
     /// Whether the program reads the machine or the cluster by itself.
     private var looksAround = false
     private var knowledge = Knowledge(isInformed: false)
@@ -35,8 +39,9 @@ package struct TypedWork: Sendable {
         init(isInformed: Bool) { self.isInformed = Atomic(isInformed) }
     }
 
-    init(command: Int, on host: String, log: EffectLog) {
-        (self.command, self.host, self.log) = (command, host, log)
+    init(command: Int, on host: String, at terminal: String, log: EffectLog, trail: Trail) {
+        (self.command, self.host, self.terminal) = (command, host, terminal)
+        (self.log, self.trail) = (log, trail)
         log.begin(command: command, on: host)
     }
 
@@ -44,12 +49,25 @@ package struct TypedWork: Sendable {
 
     /// Adds an effect of the current task, if that works for a typed command.
     package static func report(_ action: @autoclosure () -> Effect.Action) {
-        guard let work = current, !work.isInServer else { return }
+        guard let work = current, !work.isInServer, !work.isRelayed else { return }
         work.add(action())
     }
 
     func add(_ action: Effect.Action) {
         log.add(Effect(command: command, host: host, program: program, action))
+    }
+
+    /// Whether the current task is a proxy's, which carries on a connection of a typed command.
+    package static var isRelaying: Bool { current?.isRelayed ?? false }
+
+    /// Adds an event of the current task to the `Trail`, if that works for a typed command.
+    package static func note(_ event: @autoclosure () -> Trail.Event) {
+        guard let work = current, !work.isInServer else { return }
+        work.trail.add { mark in
+            Trail.Entry(
+                command: work.command, run: work.run, terminal: work.terminal, host: work.host,
+                program: work.program, historyMark: mark, event: event())
+        }
     }
 
     /// Says that the current program has checked a server's certificate.
@@ -109,6 +127,13 @@ package struct TypedWork: Sendable {
         var work = client
         if let proxy { work?.proxy = proxy }
         await $current.withValue(work) { await body() }
+    }
+
+    /// Runs `body`, in which a proxy opens a connection of its own for the one that `client` has opened.
+    package static func relaying<Result>(_ client: TypedWork?, _ body: () async -> Result) async -> Result {
+        var work = client
+        work?.isRelayed = true
+        return await $current.withValue(work) { await body() }
     }
 
     /// Runs the API server's part of the work.

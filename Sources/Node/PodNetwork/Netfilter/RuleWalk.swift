@@ -15,6 +15,11 @@ struct RuleWalk {
     /// Chains that jump to each other in a circle use this up, and the packet is dropped.
     private var jumpsLeft = Defaults.jumpsMax
 
+    /// The chain whose rule or policy has last decided on the packet; nil for IPVS.
+    private(set) var decidingChain: String?
+    /// The chain whose rule has replaced the destination.
+    private(set) var rewritingChain: String?
+
     private enum Outcome { case undecided, accepted, returned }
 
     init(_ packet: Packet, on host: NetworkNamespace) {
@@ -28,7 +33,10 @@ struct RuleWalk {
         guard let tables else { return }
         outgoing = address
         for (table, base) in tables.bases(at: hook) {
-            if try run(base.chain, of: table) != .accepted, base.dropsByDefault { throw .timedOut }
+            if try run(base.chain, of: table) != .accepted, base.dropsByDefault {
+ decidingChain = base.chain
+ throw .timedOut
+ }
         }
     }
 
@@ -40,6 +48,7 @@ struct RuleWalk {
             })
         else { return }
         let now = host.network.simulation.now
+ (decidingChain, rewritingChain) = (nil, nil)
         guard let server = rules.virtualServices[index].choose(for: packet.source.address, at: now)
         else { throw .refused }
         packet.destination = server
@@ -49,7 +58,8 @@ struct RuleWalk {
         jumpsLeft -= 1
         guard jumpsLeft > 0 else { throw .timedOut }
         for rule in table[chain] where rule.matches.allSatisfy({ holds($0, table) }) {
-            switch try take(rule.action, table) {
+            decidingChain = chain
+ switch try take(rule.action, table) {
             case .undecided: continue
             case .accepted: return .accepted
             case .returned: return .undecided
@@ -102,9 +112,10 @@ struct RuleWalk {
             packet.mark ^= bits
             return .undecided
         case .accept: break
-        case .dnat(let endpoint): packet.destination = endpoint
+        case .dnat(let endpoint): (packet.destination, rewritingChain) = (endpoint, decidingChain)
         case .redirect(let port):
             packet.destination = Endpoint(host.addresses.first ?? .loopback, port)
+ rewritingChain = decidingChain
         case .masquerade(let randomPort):
             if outgoing != .any { packet.source.address = outgoing }
             if randomPort { packet.source.port = rules.random.int(in: 1024..<65_536) }

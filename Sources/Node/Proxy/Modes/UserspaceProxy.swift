@@ -101,9 +101,8 @@ final class UserspaceProxy: Sendable {
         defer { client.close() }
         for _ in 0..<Defaults.userspaceAttempts {
             guard let endpoint = choose(name, for: client.remote) else { return }
-            if let server = try? await host.connect(to: endpoint) {
-                return await client.splice(with: server)
-            }
+            let server = await TypedWork.relaying(client.opener) { try? await host.connect(to: endpoint) }
+            if let server { return await client.splice(with: server) }
         }
     }
 }

@@ -6,6 +6,12 @@ package import Simulation
 package protocol ShellSeat: Terminal, AnyObject {
     /// The shell in front; the one that it was started from comes back when it ends.
     var shell: ShellSession? { get set }
+    /// Which of a session's terminals it is; empty for the first.
+    var name: String { get }
+}
+
+extension ShellSeat {
+    package var name: String { "" }
 }
 
 extension ShellSession {

@@ -180,7 +180,8 @@ package final class ShellSession: Sendable {
         let task = simulation.spawn("shell line") {
             // The first line stands for a command of several.
             let first = String((self.input.value.pending + line).prefix { $0 != "\n" })
-            _ = await simulation.command(first, on: self.process.machine.hostname) {
+            let seat = (terminal as? any ShellSeat)?.name ?? ""
+ _ = await simulation.command(first, on: self.process.machine.hostname, at: seat) {
                 await self.run(line: line)
             }
         }

@@ -1,3 +1,4 @@
+import Phrases
 import Labs
 
 /// Several terminals side by side on one screen, each below a line with its name.

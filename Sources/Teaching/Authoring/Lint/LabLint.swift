@@ -1,3 +1,4 @@
+import Phrases
 package import Labs
 import Tutor
 package import Cluster
@@ -18,6 +19,7 @@ import Session
 /// 7. Goals are reached by the solution and by nothing before it; no text gives a fact away, and none
 ///    of them is a literal that differs from cluster to cluster.
 /// 8. What must have a certain name is named in the prose, in each language.
+/// 9. Each question's answer holds at every seed, and each scene can be drawn when its step is done.
 package struct LabLint {
     /// A seed to play at, counted from the lab's own, and how slowly.
     private struct Performance {
@@ -56,7 +58,7 @@ package struct LabLint {
         var findings = textFindings(lab)
         let rehearsals = try rehearse(lab)
         for rehearsal in rehearsals {
-            findings += SolutionLint(lab, rehearsal, texts).findings
+            findings += SolutionLint(lab, rehearsal, texts).findings + rehearsal.questionFindings
             findings += LadderLint(lab, texts).findings(rehearsal)
             findings += StartLint(lab, rehearsal, texts).findings
             findings += GoalLint(lab, texts).findings(rehearsal)
@@ -70,7 +72,7 @@ package struct LabLint {
     /// What can be told without a cluster.
     func textFindings(_ lab: Lab) -> [LintFinding] {
         var findings = LadderLint(lab, texts).countFindings + NameLint(lab, texts).findings
-        findings += GoalLint(lab, texts).textFindings
+        findings += GoalLint(lab, texts).textFindings + QuestionLint(lab, texts).textFindings
         do {
             let other = try self.lab(lab.name, in: .chinese)
             if other.file != lab.file {
@@ -84,7 +86,7 @@ package struct LabLint {
     private func lab(_ word: String, in language: Language) throws(LabError) -> Lab {
         var library = library
         library.language = language
-        return try library.lab(word)
+        return try library.lab(word).withOptionalSteps
     }
 
     /// Another way through the lab has its own outputs, and nothing else of its own.
@@ -103,7 +105,7 @@ package struct LabLint {
             lab.seed &+= performance.seedOffset
             let console = try LabWorkbench(library: nil, texts: texts).console(for: lab)
             console.session.advance(until: { false }, limit: performance.start)
-            var rehearser = Rehearser(lab, on: console, looks: index == 0) {
+            var rehearser = Rehearser(lab, on: console, questions: QuestionLint(lab, texts), looks: index == 0) {
                 if performance.pause > .zero {
                     console.session.advance(until: { false }, limit: performance.pause)
                 }

@@ -1,3 +1,4 @@
+import Phrases
 package import Labs
 import Session
 import API
@@ -60,7 +61,8 @@ package enum GradeFormat: String, Sendable, CaseIterable {
         }
         // The other formats have all of it.
         let text = notes.joined(separator: "; ")
-        return text.count > noteWidth ? text.prefix(noteWidth - 3) + "..." : text
+        let short = text.count > noteWidth ? text.prefix(noteWidth - 3) + "..." : text
+        return [short, row.verdict.understanding.map(texts.summary) ?? ""].filter { !$0.isEmpty }.joined(separator: "; ")
     }
 
     /// **Unit**: characters; a row is to fit the window.
@@ -74,9 +76,8 @@ package enum GradeFormat: String, Sendable, CaseIterable {
     // MARK: - CSV
 
     private static let csvHeader = [
-        "learner", "lab", "file", "outcome", "points", "of", "steps", "lost", "line", "reason",
-        "copies",
-    ]
+        "learner", "lab", "file", "outcome", "points", "of", "steps", "lost", "line", "reason", "copies", "understood", "questions", "hints",
+]
 
     /// RFC 4180: lines end in CR LF; cells with commas, quotes or line breaks are quoted.
     private static func csvText(_ report: GradeReport) -> String {
@@ -90,8 +91,8 @@ package enum GradeFormat: String, Sendable, CaseIterable {
                 row.lost.joined(separator: ";"), verdict.line.map { String($0) } ?? "",
                 verdict.reason ?? "",
                 row.copies.map { "\($0.learner)=\($0.share)%" }.joined(separator: ";"),
-            ]
-        }
+ ] + verdict.understandingFields.map { $1.int.map(String.init) ?? "" }
+ }
         return ([csvHeader] + rows).map { $0.map(csvCell).joined(separator: ",") + "\r\n" }.joined()
     }
 
@@ -140,7 +141,7 @@ package enum GradeFormat: String, Sendable, CaseIterable {
                     ("reason", .optional(verdict.reason)),
                     ("steps", .array(verdict.steps.map(\.json))),
                     ("copies", .array(copies)),
-                ]))
+ ] + verdict.understandingFields))
         }
         let whole = Value.object(
             Object([
@@ -203,6 +204,7 @@ package enum GradeFormat: String, Sendable, CaseIterable {
         for copy in row.copies {
             text += "    <system-out>copy of \(xml(copy.learner)) (\(copy.share)%)</system-out>\n"
         }
+        if let score = row.verdict.understanding.map(Texts(.english).summary), !score.isEmpty { text += "    <system-out>\(score)</system-out>\n" }
         return text + "  </testsuite>\n"
     }
 

@@ -1,3 +1,4 @@
+import Encoding
 package import Session
 import Machine
 import Simulation
@@ -16,28 +17,34 @@ package enum PromptCommands {
 
     /// Those that are words in a container's shell, too, where no program has such a name.
     package static let everywhere: Set<String> = [
-        "check", "hint", "lab", "labs", "next", "progress", "reset", "skip", "solution", "task",
-        "undo",
-    ]
+        "check", "help", "hint", "images", "lab", "labs", "next", "progress", "reset", "save", "skip", "solution", "task", "undo",
+]
 
     /// A word in every shell. It is no program, and leaves no trace in the recording.
     package static let submit = "submit"
+    /// Takes the rest of its line as it stands, so that no quote or `$` in an answer means anything.
+    package static let answer = "answer"
+    /// The words that no shell ever sees.
+    package static let withoutProgram = [answer, "optional", submit]
 
     /// The request that a line is, if the shell that `reader` names is not to see it: a word in a
-    /// container, or `submit`. Nil for other lines.
+    /// container, or one of `withoutProgram`. Nil for other lines.
     package static func request(in line: String, for reader: SessionTerminal.Reader)
         -> PromptRequest?
     {
         let words = line.split(separator: " ").map(String.init)
+        if words.first == answer, reader != .program {
+            return PromptRequest(word: answer, arguments: [String(line.trimmed.dropFirst(answer.count)).trimmed])
+        }
         guard let word = words.first, words.count <= 2, reader != .program,
-            word == submit || everywhere.contains(word) && reader == .shellElsewhere
+withoutProgram.contains(word) || everywhere.contains(word) && reader == .shellElsewhere
         else { return nil }
         return PromptRequest(word: word, arguments: Array(words.dropFirst()))
     }
 
     /// Whether `line` begins with one of these words.
     package static func isWord(_ line: String) -> Bool {
-        word(of: line).map { names.contains($0) || $0 == submit } ?? false
+        word(of: line).map { names.contains($0) || withoutProgram.contains($0) } ?? false
     }
 
     /// Whether `line`, which a text shows behind `prompt`, is one of these words or of `others`.
@@ -76,7 +83,7 @@ extension Transcript.Command {
             && output.allSatisfy { $0.hasPrefix("##") || $0.isEmpty }
         return isOwnInShell
             || PromptCommands.areTyped(
-                in: input.first, at: prompt, besides: ["clock", "timeline"])
+                in: input.first, at: prompt, besides: ["clock", "draw", "timeline"])
     }
 
 }

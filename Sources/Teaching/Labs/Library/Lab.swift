@@ -1,3 +1,4 @@
+package import Scenes
 package import Session
 package import Transcript
 
@@ -19,6 +20,12 @@ package struct Lab: Sendable {
     package var etcdMembers = 1
     /// The prose and the steps in the order of the file.
     package var blocks: [Block]
+    /// **Order**: as they are asked.
+    package var questions: [LabQuestion] = []
+    /// The prose and the steps that a learner may go on with after the lab's end. They have no points.
+    package var optionalBlocks: [Block] = []
+    /// Whether this is the `optionalPart` of a lab.
+    package var isOptional = false
     package var transcript: Transcript
     /// The lab's manifests by file name: laid into the master's home when the lab starts.
     package var files: [String: [UInt8]]
@@ -37,7 +44,9 @@ package struct Lab: Sendable {
         package var name: String
         /// The line that says what to do; empty in a lab of format 1.
         package var task = ""
-        package var waits: [Wait] = []
+        /// What plain `draw` shows from this step on.
+ package var scene: SceneName?
+ package var waits: [Wait] = []
         /// What must be so once the step is done.
         package var checks: [StateCondition] = []
         /// What the learner must have seen, where the step names it (`Lab.facts(of:)`).
@@ -106,6 +115,24 @@ package struct Lab: Sendable {
             return nil
         }
         return step
+    }
+
+    /// The scene of the step at `index`, or of the last one before it that names one.
+    package func scene(at index: Int) -> SceneName? { steps.prefix(index + 1).compactMap(\.scene).last }
+
+    /// The optional steps as a lab of their own; nil if there are none.
+    package var optionalPart: Lab? {
+        var part = self
+        (part.blocks, part.optionalBlocks, part.questions) = (optionalBlocks, [], [])
+        (part.points, part.isOptional) = (0, true)
+        return part.steps.isEmpty ? nil : part
+    }
+
+    /// The lab with its optional steps as its last ones.
+    package var withOptionalSteps: Lab {
+        var whole = self
+        (whole.blocks, whole.optionalBlocks) = (blocks + optionalBlocks, [])
+        return whole
     }
 
     /// What each step is worth: its `points:`, or an even share of what those leave of the lab's.

@@ -1,3 +1,4 @@
+package import Phrases
 import Encoding
 import Foundation
 import Transcript

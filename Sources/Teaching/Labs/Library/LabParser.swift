@@ -19,13 +19,18 @@ package import Transcript
 /// hint: The manifest is in downward.yaml.
 /// ```
 /// ````
-/// What a step may say is in `StepParser`.
+/// What a step may say is in `StepParser`, and what a question may in `QuestionParser`. The steps below
+/// a line `=== optional` come after the lab's end.
 package struct LabParser {
     private var file: String
     private var head: [String: String] = [:]
     private var blocks: [Lab.Block] = []
     private var prose: [String] = []
     private var step: StepParser?
+    private var question: (parser: QuestionParser, line: Int)?
+    private var questions: [LabQuestion] = []
+    /// How many of `blocks` stand above `=== optional`; nil without that line.
+    private var requiredCount: Int?
 
     private static let keys = ["title", "section", "seed", "points", "etcd-members", "format"]
     /// The newest format of labs.
@@ -75,6 +80,18 @@ package struct LabParser {
     private mutating func takeBody(_ line: String, _ number: Int) throws(LabError) {
         if step != nil {
             if line.trimmed == "```" { closeStep() } else { try step?.take(line, number) }
+        } else if question != nil {
+            if line.trimmed == "```" { try closeQuestion() } else { try question?.parser.take(line, number) }
+        } else if let kind = LabQuestion.Kind.allCases.first(where: { line.hasPrefix("```\($0) ") }), try format > 2 {
+            let name = String(line.drop { $0 != " " }).trimmed
+            guard name.wholeMatch(of: /[\w-]+/) != nil, requiredCount == nil else {
+                throw error(number, "a question has one name, and stands above the optional steps")
+            }
+            let place = blocks.count { if case .step = $0 { true } else { false } }
+            question = (QuestionParser(kind, name: name, place: place, line: number, file: file), number)
+        } else if line.trimmed == "=== optional", requiredCount == nil, try format > 2 {
+            closeProse()
+            requiredCount = blocks.count
         } else if line.hasPrefix("```step") {
             let name = String(line.dropFirst(7)).trimmed
             guard !name.isEmpty, !name.contains(" ") else {
@@ -92,6 +109,14 @@ package struct LabParser {
         step = nil
     }
 
+    private mutating func closeQuestion() throws(LabError) {
+        guard let new = try question.take()?.parser.finish() else { return }
+        guard !questions.contains(where: { $0.name == new.name || $0.place == new.place }) else {
+            throw error(new.line, "each question has a name of its own, and at most one stands before a step")
+        }
+        questions.append(new)
+    }
+
     private mutating func closeProse() {
         let text = prose.joined(separator: "\n").trimmed
         if !text.isEmpty { blocks.append(.prose(text)) }
@@ -102,7 +127,8 @@ package struct LabParser {
         name: String, transcript: Transcript, files: [String: [UInt8]], isLoose: Bool
     ) throws(LabError) -> Lab {
         if let step = step?.step { throw error(step.line, "the step \(step.name) has no end") }
-        closeProse()
+ if let question { throw error(question.line, "the question has no end") }
+ closeProse()
         guard let title = head["title"], !title.isEmpty else { throw error(1, "there is no title") }
         guard let seed = UInt64(head["seed"] ?? "1") else {
             throw error(1, "seed is not a number: \(head["seed"] ?? "")")
@@ -122,12 +148,14 @@ package struct LabParser {
         }
         var lab = Lab(
             number: number, name: name, title: title, section: head["section"] ?? "", seed: seed,
-            points: points, blocks: blocks, transcript: transcript, files: files)
+            points: points, blocks: Array(blocks.prefix(requiredCount ?? .max)), transcript: transcript, files: files)
         lab.file = file
         lab.format = try format
         lab.etcdMembers = members
-        try check(lab)
-        try checkPoints(lab)
+        (lab.questions, lab.optionalBlocks) = (questions, Array(blocks.dropFirst(lab.blocks.count)))
+ try check(lab.withOptionalSteps)
+ try checkPoints(lab)
+ try checkAdditions(lab)
         return lab
     }
 
@@ -177,6 +205,20 @@ package struct LabParser {
         let sections = lab.transcript.sections.map(\.name).filter { !$0.contains("/") }
         guard sections == seen.filter({ sections.contains($0) }) else {
             throw error(1, "the transcript's sections are not the steps in their order")
+        }
+    }
+
+    /// Questions name steps that exist, and optional steps are exercises without points.
+    private func checkAdditions(_ lab: Lab) throws(LabError) {
+        let names = lab.withOptionalSteps.steps.map(\.name)
+        for question in lab.questions {
+            if question.judgedAfter > lab.steps.count { throw error(question.line, "a prediction stands before the step that decides it") }
+            if let step = question.proofs.compactMap(\.step).first(where: { !names.contains($0) }) {
+                throw error(question.line, "proof after \(step): there is no such step")
+            }
+        }
+        for step in lab.optionalPart?.steps ?? [] where step.points != nil || lab.transcript.section(step.name) != nil {
+            throw error(step.line, "an optional step has no points, and `solution:` in place of a section of the transcript")
         }
     }
 

@@ -1,3 +1,5 @@
+import Phrases
+import Scenes
 import Encoding
 import Session
 import Transcript
@@ -37,7 +39,7 @@ struct StepParser {
     }
 
     private static let lines =
-        "do:, points:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:"
+        "do:, points:, scene:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:"
 
     mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if isInSolution, line.hasPrefix("  ") {
@@ -67,6 +69,11 @@ struct StepParser {
         } else if let rest = text.after("do:") {
             guard step.task.isEmpty else { throw error(number, "do is there twice") }
             step.task = rest.trimmed
+        } else if let rest = text.after("scene:") {
+            try requireFormat3("scene:", number)
+            do { step.scene = try SceneName(rest.parts(between: " ", omittingEmpty: true)) } catch {
+                throw self.error(number, error.reason.text(in: .english))
+            }
         } else if let rest = text.after("hint") {
             step.hints.append(try hint(rest, number))
         } else if let rest = text.after("points:") {

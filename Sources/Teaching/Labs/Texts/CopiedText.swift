@@ -1,3 +1,4 @@
+import Phrases
 import Encoding
 import Session
 import Transcript

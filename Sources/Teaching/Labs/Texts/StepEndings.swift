@@ -1,3 +1,5 @@
+import Phrases
+
 /// Finds the lines with which the prompt ends a lab's steps, in any language.
 package struct StepEndings {
     /// For each such line, how many steps are done then.

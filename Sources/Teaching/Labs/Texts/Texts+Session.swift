@@ -194,6 +194,8 @@ extension Texts {
         task              show again what to do now
         check             what is missing from the open step
         hint              a hint for the open step; again, a clearer one
+        answer VALUE      answer the open question; answer alone shows it
+        optional          after a lab's end: its further steps, without points
         solution          what to type in the open step; it earns no points then
         skip              do the open step for me; it earns no points then
         undo              take back the last command, cluster included; again, the one before
@@ -203,7 +205,9 @@ extension Texts {
         submit [N]        in a class: hand in your best attempt; elsewhere: how to hand in
         save FILE         write a proof of this session into the workspace folder
         clock             the cluster's time; clock pace instant|real|step; clock advance 1h
-        why KIND/NAME     the events, reconciles and writes that led to an object's state
+        why KIND/NAME     what led to an object's state, and the cause of its trouble
+        why               why your last request or connection has failed
+        draw [SCENE]      a picture of the live cluster; draw --list names the scenes
         step [N]          after clock pace step: run the next reconcile and show it
         ssh MACHINE       log in to a node
         power             the machines; power off|on MACHINE switches one
@@ -227,6 +231,8 @@ extension Texts {
         task              再次显示当前任务
         check             当前步骤还缺少什么
         hint              当前步骤的提示；再次输入得到更具体的提示
+        answer VALUE      回答当前的问题；只输入 answer 则再次显示问题
+        optional          实验结束后：开始不计分的选做步骤
         solution          显示当前步骤的参考解答；该步骤不再计分
         skip              代为完成当前步骤；该步骤不计分
         undo              撤销上一条命令（包括集群状态）；可重复使用
@@ -236,7 +242,9 @@ extension Texts {
         submit [N]        在课堂中：提交最好的一次尝试；其他情况：说明如何提交
         save FILE         把本次会话的证明写入工作目录
         clock             集群时间；clock pace instant|real|step；clock advance 1h
-        why KIND/NAME     导致对象当前状态的事件、调谐和写入
+        why KIND/NAME     对象当前状态的来龙去脉，以及故障的原因
+        why               上一个失败的请求或连接为何失败
+        draw [SCENE]      画出集群当前的样子；draw --list 列出所有的图
         step [N]          在 clock pace step 之后：执行并显示下一次调谐
         ssh MACHINE       登录节点
         power             列出机器；power off|on MACHINE 关闭或开启一台

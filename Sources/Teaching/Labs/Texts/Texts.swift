@@ -1,11 +1,6 @@
+package import Phrases
 import Session
 import Transcript
-
-/// The languages of labs and of what Kubarium says itself.
-package enum Language: String, Sendable, CaseIterable {
-    case english = "en"
-    case chinese = "zh"
-}
 
 /// Kubarium's own sentences. What the cluster says is never translated.
 package struct Texts: Sendable {

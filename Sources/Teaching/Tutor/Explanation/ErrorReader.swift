@@ -104,7 +104,8 @@ struct ErrorReader {
                 !line.hasPrefix("Error")
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
-            if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
+            if PromptCommands.withoutProgram.contains(word) { return .wordNotAlone(word) }
+ if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
             if isInside, ContainerWords.names.contains(word) { return .wordNotAlone(word) }
             if isInside, word == "bash" { return .notInImage(word) }
             return .unknownCommand(word, near: nearest(word, Self.programs))

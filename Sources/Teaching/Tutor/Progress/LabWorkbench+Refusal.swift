@@ -10,7 +10,7 @@ extension LabWorkbench {
             return Finding(line: 2, message: texts.otherSeed(lab.seed), next: nil)
         }
         let nodes = topology.nodes.count
-        guard recording.nodeCount == nodes else {
+        guard recording.nodeCount == nodes, recording.profile == nil else {
             return Finding(line: 3, message: texts.otherCluster(nodes), next: nil)
         }
         guard recording.etcdMembers == lab.etcdMembers else {

@@ -5,7 +5,8 @@ import API
 ///
 /// As a file it is JSON, the same on every machine:
 /// ```
-/// {"kubarium": 1, "labs": {"03-downward-env": {"create": "done", "source": "shown"}}}
+/// {"kubarium": 1, "labs": {"03-downward-env": {"create": "done", "source": "shown"}},
+///  "understood": {"03-downward-env": ["divisor"]}}
 /// ```
 package struct ProgressBook: Sendable, Hashable {
     /// How a step was done.
@@ -18,16 +19,25 @@ package struct ProgressBook: Sendable, Hashable {
     /// By the lab's name, then by the step's.
     package var labs: [String: [String: Mark]] = [:]
 
-    package init() {}
+    /// The questions whose first answer was right, by the lab's name.
+ private var understood: [String: Set<String>] = [:]
 
-    package var isEmpty: Bool { labs.isEmpty }
+ package init() {}
+
+    package var isEmpty: Bool { labs.isEmpty && understood.isEmpty }
 
     package mutating func note(_ mark: Mark, _ step: String, of lab: String) {
         if labs[lab]?[step] != .done { labs[lab, default: [:]][step] = mark }
     }
 
+    package mutating func noteUnderstood(_ question: String, of lab: String) { understood[lab, default: []].insert(question) }
+
+    /// How many of the lab's questions were answered right at the first try.
+    package func understood(in lab: Lab) -> Int { lab.questions.count { understood[lab.name]?.contains($0.name) == true } }
+
     /// Takes in what another book has; of two marks the better one stays.
     package mutating func merge(_ other: ProgressBook) {
+ understood.merge(other.understood) { $0.union($1) }
         for (lab, steps) in other.labs {
             for (step, mark) in steps { note(mark, step, of: lab) }
         }
@@ -62,6 +72,9 @@ package struct ProgressBook: Sendable, Hashable {
         var book = Object()
         book["kubarium"] = .int(1)
         book["labs"] = .object(all)
+        if !understood.isEmpty {
+            book["understood"] = .object(Object(understood.sorted { $0.key < $1.key }.map { ($0, Value(texts: $1.sorted())) }))
+        }
         return String(decoding: JSONWriter.pretty(.object(book)), as: UTF8.self)
     }
 
@@ -75,7 +88,10 @@ package struct ProgressBook: Sendable, Hashable {
         guard let value = try? JSONParser.parse(text), value["kubarium"].int == 1,
             case .object(let all) = value["labs"]
         else { throw Damage(description: "this is not a progress file of Kubarium") }
-        for (lab, steps) in all {
+        for (lab, names) in value["understood"].object ?? Object() {
+ understood[lab] = Set((names.array ?? []).compactMap(\.string))
+ }
+ for (lab, steps) in all {
             guard case .object(let marks) = steps else {
                 throw Damage(description: "labs.\(lab) is not an object")
             }

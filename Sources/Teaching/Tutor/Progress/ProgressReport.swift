@@ -33,10 +33,11 @@ package struct ProgressReport {
         let steps = texts.steps(done, of: lab.steps.count).padding(to: 12)
         let points = texts.points(book.points(of: lab), of: lab.points)
         return "\(mark) \(lab.name.padding(to: nameWidth)) \(steps) \(points)"
-    }
+ + (done == 0 || lab.questions.isEmpty ? "" : "  " + texts.understood(book.understood(in: lab), of: lab.questions.count))
+ }
 
     private func line(of step: Lab.Step, _ points: Int, _ lab: Lab, _ spent: [String]) -> String {
-        let isSpent = spent.contains("\(lab.name)/\(step.name)")
+        let isSpent = spent.contains(Spent.solution(step.name).key(in: lab))
         let (state, earned): (String, Int) =
             switch book.mark(step, of: lab) {
             case .done: (texts.stepIsDone, points)

@@ -1,3 +1,5 @@
+import Phrases
+import Scenes
 package import Labs
 package import Session
 package import Simulation
@@ -8,8 +10,11 @@ package import Transcript
 package final class LabProgress: Sendable {
     private struct State {
         var scorecard: Scorecard?
-        var book = ProgressBook()
-        /// Steps whose solution was shown: `03-downward-env/create`.
+        var quiz = Quiz([])
+ /// Follows the lab's optional steps, once the learner has opened them.
+ var optional: LabProgress?
+ var book = ProgressBook()
+        /// The keys of what is `Spent`.
         var spent: Set<String>
         var requests: [PromptRequest] = []
         /// The places of the hints that were given in the open step.
@@ -20,11 +25,13 @@ package final class LabProgress: Sendable {
         /// Whether the last step was finished since somebody asked.
         var hasJustEnded = false
     }
-    private let state: Confined<State>
+    private let simulation: Simulation
+ private let state: Confined<State>
 
     /// `spent`: steps that bring no points any more, as in a recording.
     package init(_ simulation: Simulation, spent: [String] = []) {
-        state = Confined(simulation, State(spent: Set(spent)))
+        self.simulation = simulation
+ state = Confined(simulation, State(spent: Set(spent)))
     }
 
     package var lab: Lab? { state.value.scorecard?.lab }
@@ -39,8 +46,10 @@ package final class LabProgress: Sendable {
         set { state.value.spent = Set(newValue) }
     }
 
-    package func open(_ lab: Lab) {
+    package func open(_ lab: Lab, in view: any ClusterView) {
         state.value.scorecard = Scorecard(lab)
+        (state.value.quiz, state.value.optional) = (Quiz(lab.questions), nil)
+        changeQuiz { $0.ask(before: 0, in: view) }
         state.value.givenHints = []
         state.value.reached = 0
     }
@@ -48,8 +57,68 @@ package final class LabProgress: Sendable {
     /// The open step's solution is known from now on: it brings no points any more.
     func spend() {
         guard let lab, let step else { return }
-        state.value.spent.insert("\(lab.name)/\(step.name)")
+        state.value.spent.insert(Spent.solution(step.name).key(in: lab))
     }
+
+    /// What `task`, `check`, `hint` and the commands are about: the optional steps, once they are open.
+    package var active: LabProgress { state.value.optional ?? self }
+
+    /// Opens the optional steps of a lab that is done; gives the lines to show.
+    func openOptional(_ texts: Texts, in view: any ClusterView) -> String {
+        guard let lab else { return "## \(texts.noLab)\n" }
+        guard let part = lab.optionalPart else { return "## \(texts.noOptional)\n" }
+        guard step == nil else { return "## \(texts.optionalLater)\n" }
+        if state.value.optional == nil {
+            let optional = LabProgress(simulation)
+            optional.open(part, in: view)
+            state.value.optional = optional
+        }
+        return active.taskText(texts, in: view)
+    }
+
+    /// What plain `draw` shows now.
+    var scene: SceneName? { state.value.optional?.scene ?? lab?.scene(at: stepIndex) }
+
+    // MARK: - Questions
+
+    /// The number of the question that a plain answer goes to.
+    var currentQuestion: Int? { state.value.quiz.current.map { $0 + 1 } }
+
+    /// The questions understood and the hints taken in this session of the open lab.
+    package var understanding: Understanding? {
+        lab.map { lab in
+            let hints = lab.spendable.count { item in
+                if case .hint = item { state.value.spent.contains(item.key(in: lab)) } else { false }
+            }
+            return Understanding(understood: book.understood(in: lab), questions: lab.questions.count, hints: hints)
+        }
+    }
+
+    /// Takes what follows the word `answer`; gives the lines to show.
+    func answer(_ typed: String, _ texts: Texts, in view: any ClusterView) -> String {
+        guard let lab else { return "## \(texts.noLab)\n" }
+        let before = book.understood(in: lab)
+        let lines = changeQuiz { $0.take(typed, texts, in: view) }
+        let now = book.understood(in: lab)
+        return Self.marked(lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
+    }
+
+    /// Changes the quiz, and enters its results. A question that was missed once stays so after `undo`.
+    private func changeQuiz<Result>(_ change: (inout Quiz) -> Result) -> Result {
+        var quiz = state.value.quiz
+        let result = change(&quiz)
+        state.value.quiz = quiz
+        guard let lab else { return result }
+        state.value.spent.formUnion(quiz.missed.map { Spent.question($0).key(in: lab) })
+        for name in quiz.right where !state.value.spent.contains(Spent.question(name).key(in: lab)) {
+            state.value.book.noteUnderstood(name, of: lab.name)
+        }
+        return result
+    }
+
+    private static func marked(_ lines: [String]) -> String { lines.map { "## \($0)\n" }.joined() }
+
+    // MARK: - Steps
 
     /// What is expected next in the open step, counted in its section of the transcript.
     var commandIndex: Int { state.value.scorecard?.commandIndex ?? 0 }
@@ -84,6 +153,7 @@ package final class LabProgress: Sendable {
                 expected: scorecard.nextCommand ?? $0, typed: $0, output: result.output,
                 labFiles: scorecard.lab.textFiles, file: files)
         }
+        if !result.record.writes.isEmpty { changeQuiz { $0.closePrediction(before: scorecard.stepIndex) } }
         let event = scorecard.take(command, result, written: written, in: view)
         state.value.scorecard = scorecard
         switch event {
@@ -106,12 +176,13 @@ package final class LabProgress: Sendable {
         state.value.scorecard = scorecard
         var text = ""
         for (index, step) in zip(first..., lab.steps[first..<scorecard.stepIndex]) {
-            let isSpent = state.value.spent.contains("\(lab.name)/\(step.name)")
+            let isSpent = state.value.spent.contains(Spent.solution(step.name).key(in: lab))
             state.value.book.note(isSpent ? .shown : .done, step.name, of: lab.name)
             (state.value.givenHints, state.value.reached) = ([], nil)
-            text += texts.stepDone(step.name, index + 1, of: lab.steps.count) + "\n"
-            text += Self.quoted(lab.prose(before: index + 1))
-            text += Self.task(of: lab.step(at: index + 1), texts)
+            text += (lab.isOptional ? texts.optionalStepDone(step.name) : texts.stepDone(step.name, index + 1, of: lab.steps.count)) + "\n"
+            text += Self.marked(changeQuiz { $0.reveal(after: index, texts, in: view) })
+            changeQuiz { $0.ask(before: index + 1, in: view) }
+            text += Self.quoted(lab.prose(before: index + 1)) + task(at: index + 1, texts)
             if index + 1 == lab.steps.count {
                 text += doneText(lab, texts)
                 state.value.hasJustEnded = true
@@ -125,6 +196,7 @@ package final class LabProgress: Sendable {
     private func news(of goals: OpenGoals, _ texts: Texts) -> String {
         defer { state.value.reached = goals.reached }
         guard let before = state.value.reached, goals.reached > before else { return "" }
+        changeQuiz { [stepIndex] in $0.closePrediction(before: stepIndex) }
         return "## \(texts.goalsReached(goals.reached, of: goals.count))\n"
     }
 
@@ -134,7 +206,10 @@ package final class LabProgress: Sendable {
     }
 
     private func doneText(_ lab: Lab, _ texts: Texts) -> String {
-        texts.labDone(lab, points: book.points(of: lab)) + "\n"
+        if lab.isOptional { return "## \(texts.optionalDone)\n" }
+        let open = state.value.quiz.open.map { $0 + 1 }
+        let score = [understanding.map(texts.summary) ?? "", open.isEmpty ? "" : texts.stillOpen(open)]
+        return texts.labDone(lab, points: book.points(of: lab)) + "\n" + Self.marked(score.filter { !$0.isEmpty })
     }
 
     /// Whether the lab has been finished since this was asked last.
@@ -168,12 +243,14 @@ package final class LabProgress: Sendable {
             ? text : text + "## \(texts.goalsReached(reached, of: goals.count))\n"
     }
 
-    /// The line that says what to do in the open step.
-    func task(_ texts: Texts) -> String { Self.task(of: step, texts) }
+    /// The open step's question and picture, and the line that says what to do.
+    func task(_ texts: Texts) -> String { task(at: stepIndex, texts) }
 
-    private static func task(of step: Lab.Step?, _ texts: Texts) -> String {
-        guard let task = step?.task, !task.isEmpty else { return "" }
-        return Self.quoted(texts.task(task))
+    private func task(at index: Int, _ texts: Texts) -> String {
+        let step = lab?.step(at: index)
+        let picture = step?.scene.map { [texts.picture($0.description)] } ?? []
+        let task = step.flatMap { $0.task.isEmpty ? nil : Self.quoted(texts.task($0.task)) } ?? ""
+        return Self.marked(picture + state.value.quiz.text(before: index, texts)) + task
     }
 
     /// What `check` shows: what is done, what differs, what to type next; `news` has just been said.
@@ -219,6 +296,7 @@ package final class LabProgress: Sendable {
             ?? fitting.last
         guard let next else { return "## \(texts.noHint)\n" }
         state.value.givenHints.insert(next)
+ state.value.spent.insert(Spent.hint(step: step.name, next).key(in: lab))
         return "## " + texts.hint(hints[next].text) + "\n"
     }
 

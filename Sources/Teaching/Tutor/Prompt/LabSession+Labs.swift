@@ -103,14 +103,14 @@ extension LabSession {
     /// What to do now: title, place in the lab, the text of the open step.
     package func showTask() {
         guard progress.lab != nil else { return say("## \(texts.noLab)\n") }
-        say(progress.taskText(texts, in: SessionConsole(session)))
+        say(progress.active.taskText(texts, in: SessionConsole(session)))
     }
 
     /// What to say when a lab is done: how to hand it in, and where to go from here.
     var endOfLab: String {
         guard !isReplaying, let lab = progress.lab else { return "" }
         let next = readableLabs.first { $0.number > lab.number }
-        return [howToHandIn(lab), next.map(texts.nextLab), aside.map { _ in texts.exitBringsBack }]
+        return [howToHandIn(lab), lab.optionalPart.map { texts.offerOptional($0.steps.count) }, next.map(texts.nextLab), aside.map { _ in texts.exitBringsBack }]
             .compactMap { $0.map { "## \($0)\n" } }.joined()
     }
 

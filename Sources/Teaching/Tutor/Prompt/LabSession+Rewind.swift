@@ -59,11 +59,11 @@ extension LabSession {
     /// Goes back to the start of the open step, or of the lab.
     func reset(toLab: Bool) {
         // A finished lab has no open step to go back to.
-        let toLab = toLab || progress.step == nil
+        let toLab = toLab || progress.active.step == nil
         guard let start = toLab ? state.labStart : state.stepStart, let lab = progress.lab else {
             return say("## \(texts.noLab)\n")
         }
-        let place = toLab ? texts.backAtLab(lab.name) : texts.backAtStep(lab.steps[start.step].name)
+        let place = toLab ? texts.backAtLab(lab.name) : texts.backAtStep(start.step ?? "")
         rewind(to: start.index, start.instant, saying: place)
     }
 
@@ -98,7 +98,7 @@ extension LabSession {
         var attempt = state.attempt
         if !isUndo { (attempt.number, attempt.goesOn) = (nil, true) }
         let rewind = Rewind(
-            index: index, instant: instant, entries: Array(log[..<index]) + outside,
+            index: index, instant: instant, entries: Array(log[..<index]) + outside + (isUndo ? Self.answers(in: log[index...], at: instant) : []),
             spent: progress.spent, message: "## " + texts.tookBack(count, what) + "\n",
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
@@ -122,6 +122,7 @@ extension LabSession {
         session.onTerminal = nil
         replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
         state.attempt.provedSteps = progress.lab.map(progress.book.doneSteps) ?? 0
+ state.attempt.provedAnswers = progress.understanding?.understood ?? 0
         say(rewind.message)
         rewindWorkspace(rewind.files)
         save()
@@ -150,6 +151,13 @@ extension LabSession {
         if !left.isEmpty { say("## \(texts.workspaceKeeps(Mirror.list(left)))\n") }
         takeFilesIn()
         if files.undone == nil, progress.stepIndex == 0 { layOutLabFiles(missingToo: true) }
+    }
+
+    /// `undo` takes back a command, not the answers that came after it. One whose question is not open
+    /// any more has no effect.
+    private static func answers(in entries: ArraySlice<InputLogEntry>, at instant: SimulatedInstant) -> [InputLogEntry] {
+        entries.filter { if case .word(let line) = $0.input { line.hasPrefix(PromptCommands.answer + " #") } else { false } }
+            .map { InputLogEntry(instant: instant, input: $0.input) }
     }
 
     /// The last of the entries for each path that came from outside: no word of ours takes back what

@@ -61,7 +61,8 @@ extension LabSession {
         let hasBegun = !commands.isEmpty || state.attempt.goesOn || state.attempt.number != nil
         guard !state.storage.isKept, lab != nil || seat != nil, hasBegun else { return }
         let steps = lab.map(progress.book.doneSteps) ?? 0
-        let isFurther = steps > state.attempt.provedSteps
+        let answers = progress.understanding?.understood ?? 0
+ let isFurther = steps > state.attempt.provedSteps || steps > 0 && answers > state.attempt.provedAnswers
         let text = isFurther ? proof.rendered : nil
         if let text, let lab { handInStep(text, of: lab) }
         if let attempts = store?.attempts(at: lab) {
@@ -76,7 +77,7 @@ extension LabSession {
             }
             try saveSession(to: attempts)
         }
-        state.attempt.provedSteps = steps
+        (state.attempt.provedSteps, state.attempt.provedAnswers) = (steps, answers)
     }
 
     @discardableResult

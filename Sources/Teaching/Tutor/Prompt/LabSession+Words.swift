@@ -24,10 +24,14 @@ extension LabSession {
         case ("check", nil):
             let terminal = session.terminal(session.control.terminal)
             sayWithStamp(
-                progress.report(
+                progress.active.report(
                     texts, after: news, files: { terminal.text(ofFile: $0) }, in: console))
         case ("hint", nil), ("check", "hint"):
-            say(progress.nextHint(texts, in: console))
+            say(progress.active.nextHint(texts, in: console))
+        case (PromptCommands.answer, let typed?): answer(typed)
+        case ("optional", nil):
+            say(progress.openOptional(texts, in: console))
+            noteStart()
         case ("progress", nil): say(progressText)
         case ("solution", nil): showSolution()
         case ("skip", nil): skip()
@@ -38,6 +42,14 @@ extension LabSession {
         case ("save", let file?): if !isReplaying { save(file) }
         default: say("## " + texts.usage(Self.usage[request.word] ?? request.word) + "\n")
         }
+    }
+
+    /// After the lab's last stamp, a right answer needs one more.
+    private func answer(_ typed: String) {
+        let before = progress.understanding
+        say(progress.answer(typed, texts, in: SessionConsole(session)))
+        guard let lab = progress.lab, progress.step == nil, progress.understanding != before, let stamp = nextStamp(lab), stamp.hasPrefix(Stamp.mark) else { return }
+        say(stamp)
     }
 
     /// `images add NAME --like IMAGE`: offers a known image under another name.

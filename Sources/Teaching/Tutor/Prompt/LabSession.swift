@@ -1,3 +1,4 @@
+import Encoding
 import Settings
 package import Labs
 package import Cluster
@@ -206,13 +207,21 @@ package final class LabSession {
         shutDownDropped()
         guard case .line(let line) = input else { return feed(input, to: terminal) }
         takeFilesIn()
-        guard let standing = session.existingTerminal(terminal), let prompt = standing.prompt,
+ if session.control.language != texts.language { feed(.language(texts.language), to: "") }
+ guard let standing = session.existingTerminal(terminal), let prompt = standing.prompt,
             prompt != "> ", let request = PromptCommands.request(in: line, for: standing.reader)
         else { return feed(input, to: terminal) }
         onShown(.echo(prompt + line + "\n", isPlayed: false))
         if request.word == PromptCommands.submit { return submit(request.arguments.first) }
-        feed(.word(line), to: terminal)
+        feed(.word(request.word == PromptCommands.answer ? numbered(request) : line), to: terminal)
         save()
+    }
+
+    /// An answer as the recording has it: with its question's number, so that it can outlast an `undo`.
+    private func numbered(_ answer: PromptRequest) -> String {
+        let value = answer.arguments.joined()
+        guard let number = progress.currentQuestion, !value.isEmpty, !value.hasPrefix("#") else { return "\(answer.word) \(value)".trimmed }
+        return "\(answer.word) #\(number) \(value)"
     }
 
     private func shutDownDropped() {
@@ -254,7 +263,7 @@ package final class LabSession {
             if let request = PromptCommands.request(in: line, for: .shellElsewhere) {
                 grant(request, after: "")
             }
-        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file: break
+        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language: break
         }
     }
 
@@ -268,7 +277,7 @@ package final class LabSession {
 
     /// Opens a lab: its files are in the master's home then.
     func begin(_ lab: Lab) {
-        progress.open(lab)
+        progress.open(lab, in: SessionConsole(session))
         state.stamper = Stamper()
         if lab.etcdMembers != state.plan.etcdMembers { say("## \(texts.otherEtcd(lab))\n") }
         state.labStart = nil
@@ -276,16 +285,13 @@ package final class LabSession {
         if !isReplaying { layOutLabFiles(missingToo: true) }
     }
 
-    private func noteStart() {
+    func noteStart() {
         guard let lab = progress.lab else { return }
-        let now = SessionState.Start(
-            index: session.inputLog.count, instant: session.simulation.now, lab: lab.name,
-            step: progress.stepIndex)
+        session.control.scene = progress.scene
+        let now = SessionState.Start(index: session.inputLog.count, instant: session.simulation.now, lab: lab.name, step: progress.active.step?.name)
         if state.labStart == nil { state.labStart = now }
         let old = state.stepStart
-        if old?.lab != now.lab || old?.step != now.step || state.labStart?.index == now.index {
-            state.stepStart = now
-        }
+        if old?.lab != now.lab || old?.step != now.step || state.labStart?.index == now.index { state.stepStart = now }
     }
 
     // MARK: - Commands that are over
@@ -307,7 +313,7 @@ package final class LabSession {
         state.outputs.append(shown)
         let console = SessionConsole(session)
         let (written, step) = (takeWritten(), progress.stepIndex)
-        let news = progress.take(
+        let news = progress.active.take(
             command, result, texts, files: { terminal.text(ofFile: $0) }, written: written,
             in: console)
         sayWithStamp(news)
@@ -337,11 +343,11 @@ package final class LabSession {
     /// Whether the states of the open step have come true since the last command. Asked while nobody
     /// types, so that it can be said at once.
     package var isStepReached: Bool {
-        guard progress.waitsForStates,
+        guard progress.active.waitsForStates,
             let terminal = session.existingTerminal(session.control.terminal), terminal.isWaiting,
             !state.follower.isDue(at: terminal)
         else { return false }
-        return progress.isReached(in: SessionConsole(session, isPeeking: true))
+        return progress.active.isReached(in: SessionConsole(session, isPeeking: true))
     }
 
     /// Tells the lab to look at the cluster.
@@ -372,12 +378,16 @@ package final class LabSession {
     func sayWithStamp(_ news: String) {
         let done = progress.stepIndex
         guard let lab = progress.lab, done > state.stamper.steps else { return say(news) }
-        let stamp = state.stamper.next(
-            lab, in: session, plan: state.plan, progress: progress, texts)
-        // A seat hands in by itself, and a kept cluster cannot be replayed.
-        guard let stamp, seat == nil, !state.storage.isKept else { return say(news) }
-        let line = texts.stepDone(lab.steps[done - 1].name, done, of: lab.steps.count) + "\n"
+        guard let stamp = nextStamp(lab) else { return say(news) }
+let line = texts.stepDone(lab.steps[done - 1].name, done, of: lab.steps.count) + "\n"
         say(news.replacing(line, with: line + stamp))
+    }
+
+    /// The stamp for all that has come in since the last one; nil where none is shown.
+    func nextStamp(_ lab: Lab) -> String? {
+        let stamp = state.stamper.next(lab, in: session, plan: state.plan, progress: progress, texts)
+        // A seat hands in by itself, and a kept cluster cannot be replayed.
+        return seat == nil && !state.storage.isKept ? stamp : nil
     }
 
     /// Shows lines of our own, unless they are being said again by a replay.

@@ -1,3 +1,4 @@
+import Phrases
 import Labs
 
 /// Wraps Kubarium's own lines, which begin with `## `, to the width of the screen.

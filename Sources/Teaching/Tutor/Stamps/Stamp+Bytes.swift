@@ -1,3 +1,4 @@
+import Phrases
 import Labs
 import Encoding
 import Session
@@ -15,8 +16,8 @@ extension Stamp {
     private static let groupLength = 16
 
     private enum Kind: Int {
-        case told, line, word, open, endOfFile, interrupt, lab, editor, noEditor, suspend
-    }
+        case told, line, word, open, endOfFile, interrupt, lab, editor, noEditor, suspend, english, chinese
+ }
 
     /// The stamp's line, which continues the chain at `link`, and moves `link` behind itself.
     func text(after link: inout Link) -> String {
@@ -43,7 +44,7 @@ extension Stamp {
                 writer.add(edit.removed)
                 writer.add(edit.inserted)
                 for line in edit.lines { writer.add(line) }
-            case .told, .open, .endOfFile, .interrupt, .suspend, .lab, .editor(nil): break
+            case .told, .open, .endOfFile, .interrupt, .suspend, .lab, .language, .editor(nil): break
             }
         }
         link.checksum = Self.checksum(Writer.bytes(of: link.checksum) + writer.bytes)
@@ -92,7 +93,8 @@ extension Stamp {
         case .interrupt: .interrupt
         case .suspend: .suspend
         case .lab: .lab
-        case .editor(let edit): edit == nil ? .noEditor : .editor
+ case .language(let language): language == .english ? .english : .chinese
+ case .editor(let edit): edit == nil ? .noEditor : .editor
         }
     }
 
@@ -194,7 +196,9 @@ extension Stamp {
             case .interrupt: return .interrupt
             case .suspend: return .suspend
             case .lab: return .lab
-            case .noEditor: return .editor(nil)
+            case .english: return .language(.english)
+ case .chinese: return .language(.chinese)
+ case .noEditor: return .editor(nil)
             case .editor:
                 var edit = Edit(removed: try numbers(), inserted: try numbers(), lines: [])
                 for _ in edit.inserted { edit.lines.append(try text()) }

@@ -1,3 +1,4 @@
+package import Phrases
 import Labs
 import Encoding
 package import Session
@@ -17,7 +18,7 @@ package struct Stamp: Equatable, Sendable {
     package var steps: Int
     /// The pace at the start of the session.
     package var pace: Pace
-    /// The places of the steps whose solution was seen.
+    /// The places in `Lab.spendable` of what is spent.
     package var spent: [Int]
     package var entries: [Entry]
 
@@ -33,6 +34,7 @@ package struct Stamp: Equatable, Sendable {
         case told, open, endOfFile, interrupt, suspend, lab
         case line(Text)
         case word(Text)
+ case language(Language)
         /// Nil if the editor has failed.
         case editor(Edit?)
     }
@@ -80,7 +82,7 @@ package struct Stamp: Equatable, Sendable {
     static func isOnTick(_ input: SessionInput) -> Bool {
         switch input {
         case .line, .word, .endOfFile, .interrupt, .suspend, .told: true
-        case .open, .editor, .editorFile, .outside, .file, .lab, .labFile: false
+        case .open, .editor, .editorFile, .outside, .file, .lab, .labFile, .language: false
         }
     }
 

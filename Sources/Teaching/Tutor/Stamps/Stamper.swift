@@ -29,9 +29,8 @@ struct Stamper {
             isBroken = true
             return "## \(texts.noStampAfterUpdate(lab))\n"
         }
-        let spent = lab.steps.indices.filter {
-            progress.spent.contains("\(lab.name)/\(lab.steps[$0].name)")
-        }
+        let keys = Set(progress.spent)
+ let spent = lab.spendable.enumerated().filter { keys.contains($1.key(in: lab)) }.map(\.offset)
         var stamp = Stamp(steps: steps, pace: plan.pace, spent: spent, entries: [])
         for entry in session.inputLog[entries...] where !isBroken {
             guard let input = input(entry.input, session.editor) else { continue }
@@ -54,6 +53,7 @@ struct Stamper {
         case .interrupt: return .interrupt
         case .suspend: return .suspend
         case .lab: return .lab
+ case .language(let language): return .language(language)
         // Kubarium's words are spelled out: `lab 3` may stand on another screen, and `solution` must
         // count even if it is cut out.
         case .line(let line):

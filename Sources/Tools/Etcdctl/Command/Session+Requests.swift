@@ -95,8 +95,9 @@ extension Session {
     private func report(
         _ method: String, _ key: Key?, _ endpoint: EtcdEndpoint, _ outcome: Effect.Outcome
     ) {
-        TypedWork.report(
-            .etcd(
+        TypedWork.note(.etcd(endpoint: endpoint.hostAndPort, outcome))
+ TypedWork.report(
+ .etcd(
                 method: method, key: key?.description ?? "", endpoint: endpoint.hostAndPort, outcome
             ))
     }

@@ -1,5 +1,5 @@
 import CNI
-import ContainerRuntime
+package import ContainerRuntime
 import Docker
 import Kubelet
 package import Machine
@@ -18,7 +18,7 @@ package final class ClusterNode: Sendable {
     /// The host, for programs that run on it.
     package let machine: SimulatedMachine
     let services: ServiceManager
-    let runtime: NodeRuntime
+    package let runtime: NodeRuntime
     let podDirectories: PodDirectories
     private let state: Confined<State>
 
@@ -65,6 +65,8 @@ package final class ClusterNode: Sendable {
         get { state.value.kubelet }
         set { state.value.kubelet = newValue }
     }
+
+    package var isKubeletRunning: Bool { kubelet != nil }
 
     /// Made when `docker` first runs.
     var docker: DockerEngine {

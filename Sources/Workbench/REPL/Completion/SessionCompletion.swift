@@ -1,3 +1,5 @@
+import Scenes
+import Labs
 import API
 import APIServer
 import Cluster
@@ -23,7 +25,7 @@ package struct SessionCompletion: CompletionContext {
         (self.session, self.shell, self.labs) = (session, shell, labs)
     }
 
-    package var commands: [String] { shell.commandNames }
+    package var commands: [String] { shell.commandNames + PromptCommands.withoutProgram }
     package var variables: [String] { shell.variableNames }
     package var home: String { shell.value("HOME") ?? shell.process.machine.user.home }
     package var workingDirectory: String { shell.process.workingDirectory }
@@ -48,6 +50,7 @@ package struct SessionCompletion: CompletionContext {
         case "partition": ["--one-way"] + etcdMembers
         case "crash", "restart": etcdMembers
         case "timeline": ["--svg"]
+ case "draw": SceneName.Kind.allCases.map(\.rawValue)
         case "reset": ["lab"]
         case "lab": labs
         case "ssh": session.cluster.machines.map(\.plan.name)

@@ -1,3 +1,4 @@
+import Phrases
 import Machine
 import Userland
 import Editors

@@ -1,3 +1,4 @@
+import Diagnosis
 package import API
 import Cluster
 import Machine
@@ -7,13 +8,12 @@ import Simulation
 ///
 /// This is `why` in the other direction, from a cause to its effects.
 package struct CommandEffects {
-    /// **Unit**: entries that are followed, and lines that are kept for one stage.
-    private static let (entriesMax, linesMax) = (600, 40)
+    /// **Unit**: lines that are kept for one stage.
+    private static let linesMax = 40
 
     private var nextID = 0
     private var command: (text: String, instant: SimulatedInstant)?
-    private var ids: Set<Int> = []
-    private var versions: Set<String> = []
+    private var consequences: Consequences?
     private var picture = Value.null
 
     /// One that has read nothing yet.
@@ -28,21 +28,13 @@ package struct CommandEffects {
             return picture
         }
         new["command"] = .string(String(command.text.prefix(200)))
-        let entries = ids.sorted().compactMap { history[$0] }
-        let writes = Dictionary(grouping: entries, by: \.cause)
-        for entry in entries {
-            guard let reconcile = entry.reconcile else { continue }
-            let stage =
-                ["scheduler", "kubelet"].first(where: reconcile.component.contains) ?? "controllers"
-            let wrote = (writes[.reconcile(entry.id)] ?? []).compactMap(\.write).filter {
-                $0.subject.kind != "Event"
-            }.map { "\($0.verb) \($0.subject)" }
-            guard !wrote.isEmpty || stage != "controllers" else { continue }
+        for (group, reconcile, writes) in consequences?.reconciles(in: history) ?? [] {
+            let (stage, wrote) = (group.rawValue, writes.map { "\($0.verb) \($0.subject)" })
             var lines = new["stages"]?.texts(stage) ?? []
             guard lines.count < Self.linesMax else { continue }
             let texts =
                 reconcile.findings
-                + (reconcile.details?().filter { !$0.hasPrefix(" ") }.prefix(5) ?? []) + wrote
+                + (reconcile.report?.lines().filter { !$0.hasPrefix(" ") }.prefix(5) ?? []) + wrote
                 + [reconcile.awaited].compactMap { $0.map { "waits for " + $0 } }
             for line in texts.map({ "\(reconcile.component): \($0.prefix(200))" })
             where !lines.contains(line) { lines.append(line) }
@@ -53,17 +45,7 @@ package struct CommandEffects {
     }
 
     private mutating func follow(_ entry: History.Entry) {
-        if case .command(let text) = entry.action {
-            return (command, ids, versions) = ((text, entry.instant), [entry.id], [])
-        }
-        let isEffect =
-            switch entry.cause {
-            case .command(let id), .reconcile(let id): ids.contains(id)
-            case .event(_, let version): versions.contains(version)
-            case .list, nil: false
-            }
-        guard isEffect, ids.count < Self.entriesMax else { return }
-        ids.insert(entry.id)
-        if let write = entry.write { versions.insert(String(write.revision)) }
+        guard case .command(let text) = entry.action else { return consequences?.follow(entry) ?? () }
+        (command, consequences) = ((text, entry.instant), Consequences(of: entry.id))
     }
 }

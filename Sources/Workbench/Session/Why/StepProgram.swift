@@ -1,3 +1,4 @@
+import Diagnosis
 import Machine
 import Simulation
 
@@ -47,7 +48,7 @@ struct StepProgram: Program {
                 let reconcile = entry.reconcile
             else { continue }
             let writes = added.filter { $0.cause == .reconcile(entry.id) }
-            if writes.isEmpty, reconcile.findings.isEmpty, reconcile.details == nil { continue }
+            if writes.isEmpty, reconcile.findings.isEmpty, reconcile.report == nil { continue }
             let text = HistoryText(
                 chain: CausalChain(history), secondsFromUTC: process.machine.secondsFromUTC)
             return text.paragraphs([entry] + writes).joined()

@@ -1,102 +1,62 @@
-import API
 import Cluster
+import Diagnosis
 import Machine
+import Phrases
 import Simulation
+import Userland
 
-/// `why KIND/NAME`: shows the commands, watch events, reconciles and writes behind an object.
-struct WhyProgram: Program {
-    private static let usage = "usage: why KIND/NAME [-n NAMESPACE] [--all], as in: why pod/web"
-    /// **Unit**: paragraphs that are shown from the start and from the end of a long chain.
-    private static let (head, tail) = (4, 6)
+/// `why KIND/NAME`: the commands, watch events, reconciles and writes behind an object, and a verdict.
+/// Plain `why` explains the last request or connection that has failed.
+struct WhyProgram: Applet {
+    static let usage = "[KIND/NAME] [-n NAMESPACE] [--all], as in: why pod/web"
+    /// With the command, the verdict and the next prompt, this fills 24 rows. **Unit**: lines.
+    private static let storyHeight = 17
 
-    let cluster: Cluster
+    let reader: ClusterReader
+    let control: SessionControl
 
-    private struct Question {
-        var kind: String
-        var name: String
-        var namespace: String?
-        var wantsAll = false
-
-        init?(_ arguments: ArraySlice<String>) {
-            var (rest, words): (_, [Substring]) = (arguments, [])
-            while let word = rest.popFirst() {
-                switch word {
-                case "--all": wantsAll = true
-                case "-n", "--namespace": namespace = rest.popFirst()
-                case _ where word.hasPrefix("--namespace="): namespace = String(word.dropFirst(12))
-                case _ where word.hasPrefix("-"): return nil
-                default: words += word.split(separator: "/")
-                }
-            }
-            guard words.count == 2 else { return nil }
-            let word = words[0].prefix { $0 != "." }.lowercased()
-            kind = ResourceCatalog.shared.resource(called: word)?.kind.lowercased() ?? word
-            name = String(words[1])
+    func main(_ call: Call) async throws -> Int32 {
+        let options = try Options(call.arguments, table: "n,namespace= all")
+        let story = HistoryText(chain: CausalChain(reader.history), secondsFromUTC: call.process.machine.secondsFromUTC)
+        if options.operands.isEmpty, !options.has("n") { return try await explainLastFailure(story, call) }
+        guard let name = ObjectName(options.operands, namespace: options["n"]) else {
+            throw AppletFailure("", status: 2, showsUsage: true)
         }
-
-        /// Without `-n`, a name may be in any namespace; the one written last is meant.
-        func isAbout(_ subject: History.Subject) -> Bool {
-            subject.name == name && subject.kind.lowercased() == kind
-                && (namespace == nil || subject.namespace == namespace || subject.namespace.isEmpty)
+        let examiner = Examiner(reader)
+        guard let subject = name.subject(in: reader) else {
+            if let outage = examiner.outage { return try await say(outage.lines(in: control.language), call) }
+            return try await call.fail(
+                Phrase(
+                    "why: there is no \(name), and no recent write to it is recorded. ", "why：\(name) 不存在，最近也没有对它的写入。"
+                ).text(in: control.language) + "\n"
+                    + Phrase("Check the name with: ", "请这样核对名称：").text(in: control.language) + "kubectl get \(name.kind) -A")
         }
+        // A pipe is no screen: what reads it looks for a line, and must get them all.
+        let isShort = !options.has("all") && call.process.streams.isOutputTerminal && reader.cluster.topology.has(.shortStories)
+        let isElsewhere = !options.has("n") && !["", "default"].contains(subject.namespace)
+        let heading = isElsewhere ? ["\(subject) in namespace \(subject.namespace):"] : []
+        let entries = CausalChain(reader.history).entries(leadingTo: subject)
+        return try await say(
+            heading + story.lines(entries, height: isShort ? Self.storyHeight - heading.count : .max)
+                + examiner.conclusion(about: subject).lines(in: control.language), call)
     }
 
-    func run(_ process: Process) async -> Int32 {
-        guard let question = Question(process.arguments.dropFirst()) else {
-            try? await process.error.write(Self.usage + "\n")
-            return 2
-        }
-        let history = process.simulation.history
-        guard
-            let subject = history.entries.lazy.compactMap(\.write?.subject).last(
-                where: question.isAbout)
+    private func explainLastFailure(_ story: HistoryText, _ call: Call) async throws -> Int32 {
+        let examiner = Examiner(reader)
+        guard let exchange = Exchange.all(in: call.simulation).last(where: { $0.failure != nil }),
+            let conclusion = examiner.conclusion(about: exchange)
         else {
-            try? await process.error.write(
-                "why: no recent write to \(question.kind)/\(question.name) is recorded.\n"
-                    + "Check the name with: kubectl get \(question.kind) -A\n")
-            return 1
+            let none = Phrase(
+                "No request or connection of yours has failed. For an object: why KIND/NAME",
+                "你的请求和连接都没有失败。要了解某个对象，请输入：why KIND/NAME")
+            return try await say(examiner.outage?.lines(in: control.language) ?? [none.text(in: control.language)], call)
         }
-        let chain = CausalChain(history)
-        var paragraphs = HistoryText(chain: chain, secondsFromUTC: process.machine.secondsFromUTC)
-            .paragraphs(chain.entries(leadingTo: subject))
-        let hidden = paragraphs.count - Self.head - Self.tail
-        if hidden > 1, !question.wantsAll {
-            paragraphs[Self.head..<Self.head + hidden] = [
-                HistoryText.rows("...", ["\(hidden) more steps; --all shows them"])
-            ]
-        }
-        var waits = chain.waiting(on: subject).compactMap(\.reconcile).map {
-            "\($0.component) waits for \($0.awaited ?? "")"
-        }
-        if waits.isEmpty, let resource = ResourceCatalog.shared.resource(called: question.kind),
-            let object = cluster.cachedObject(
-                resource, namespace: subject.namespace, name: subject.name)
-        {
-            waits = Self.obstacles(of: object, kind: subject.kind)
-        }
-        paragraphs.append(
-            HistoryText.rows(
-                "now", waits.isEmpty ? ["no component is working on \(subject)"] : waits))
-        if question.namespace == nil, !["", "default"].contains(subject.namespace) {
-            paragraphs.insert(["\(subject) in namespace \(subject.namespace):"], at: 0)
-        }
-        try? await process.output.write(paragraphs.joined().map { $0 + "\n" }.joined())
-        return 0
+        let typed = reader.history[exchange.command].map { story.lines([$0], height: Self.storyHeight) } ?? []
+        return try await say(typed + conclusion.lines(in: control.language), call)
     }
 
-    /// What the object itself says that it waits for, where no running component reconciles it.
-    private static func obstacles(of object: Value, kind: String) -> [String] {
-        if object["metadata"]["deletionTimestamp"] != nil {
-            return (object["metadata"]?.texts("finalizers") ?? []).map {
-                "its deletion waits for the removal of the finalizer \($0)"
-            }
-        }
-        guard kind == Pod.kind, let spec = object["spec"], spec.text("nodeName").isEmpty else {
-            return []
-        }
-        let gates = spec.list("schedulingGates").map {
-            "it waits for the removal of the scheduling gate \($0.text("name"))"
-        }
-        return gates.isEmpty ? ["it waits for the scheduler \(spec.text("schedulerName"))"] : gates
+    private func say(_ lines: [String], _ call: Call) async throws -> Int32 {
+        try await call.print(lines)
+        return 0
     }
 }

@@ -49,7 +49,7 @@ struct NameResolver {
         }
         for candidate in candidates(name) {
             let answer = try await ask(candidate, .a)
-            for case .a(let bits) in answer.answers.map(\.data) { return IPv4Address(bits: bits) }
+            if let address = answer.firstAddress { return address }
         }
         throw .noSuchName
     }
@@ -116,7 +116,7 @@ struct NameResolver {
                     ? try await askByStream(query.bytes, of: remote)
                     : try await process.network.ask(query.bytes, of: remote, limit: limit)
                 guard let answer = try? DNSMessage(bytes: bytes) else { continue }
-                report(name, answer.outcome)
+                report(name, answer.outcome, answer.firstAddress)
                 return answer
             } catch {
                 report(name, .failed)
@@ -126,8 +126,9 @@ struct NameResolver {
         throw .noAnswer
     }
 
-    private func report(_ name: String, _ outcome: Effect.Outcome) {
+    private func report(_ name: String, _ outcome: Effect.Outcome, _ address: IPv4Address? = nil) {
         TypedWork.report(.lookup(name: DNSName(name).lowercased.description, outcome))
+        TypedWork.note(.lookup(name: name, address: address?.description, outcome))
     }
 
     /// By TCP a message follows its length. Source: RFC 1035 §4.2.2.
@@ -151,6 +152,10 @@ struct NameResolver {
 }
 
 extension DNSMessage {
+    fileprivate var firstAddress: IPv4Address? {
+        for case .a(let bits) in answers.map(\.data) { return IPv4Address(bits: bits) }
+        return nil
+    }
     fileprivate var outcome: Effect.Outcome {
         guard responseCode == .noError || responseCode == .nameError else { return .failed }
         return answers.isEmpty ? .notFound : .ok

@@ -180,7 +180,8 @@ struct CurlTransfer {
             try CertificateVerifier(roots: roots).verifyServer(
                 chain: session.peerCertificateChain, hostname: url.host, now: call.simulation.now)
         } catch {
-            if case .nameMismatch = error { throw CurlFailure(60, "SSL: \(error.opensslText)") }
+            TypedWork.note(.distrust(error.opensslText))
+ if case .nameMismatch = error { throw CurlFailure(60, "SSL: \(error.opensslText)") }
             throw CurlFailure(60, "SSL certificate problem: \(error.opensslText)")
         }
     }

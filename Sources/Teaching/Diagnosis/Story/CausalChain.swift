@@ -1,13 +1,13 @@
-import Simulation
+package import Simulation
 
 /// Finds in a cluster's history the entries that led to an object's present state.
-struct CausalChain {
+package struct CausalChain {
     private let history: History
     private let entries: [History.Entry]
     /// **Shape**: resourceVersion to the id of its write.
     private var writes: [String: Int] = [:]
 
-    init(_ history: History) {
+    package init(_ history: History) {
         (self.history, entries) = (history, history.entries)
         for entry in entries {
             if case .write(let write) = entry.action { writes[String(write.revision)] = entry.id }
@@ -15,7 +15,7 @@ struct CausalChain {
     }
 
     /// The entry that caused `entry`; nil if none is recorded, or it is no longer kept.
-    func parent(of entry: History.Entry) -> History.Entry? {
+    package func parent(of entry: History.Entry) -> History.Entry? {
         switch entry.cause {
         case .command(let id), .reconcile(let id): history[id]
         case .event(_, let version): writes[version].flatMap { history[$0] }
@@ -24,7 +24,7 @@ struct CausalChain {
     }
 
     /// The writes to `subject` since its creation, the open reconciles, and their causes, in order.
-    func entries(leadingTo subject: History.Subject) -> [History.Entry] {
+    package func entries(leadingTo subject: History.Subject) -> [History.Entry] {
         var found: [Int: History.Entry] = [:]
         for last in life(of: subject).filter({ $0.write != nil }) + waiting(on: subject) {
             var next: History.Entry? = last
@@ -47,7 +47,7 @@ struct CausalChain {
     }
 
     /// The entries about `subject`, without those of earlier objects of the same name.
-    private func life(of subject: History.Subject) -> ArraySlice<History.Entry> {
+    package func life(of subject: History.Subject) -> ArraySlice<History.Entry> {
         let own = entries.filter { $0.action.subject == subject }
         return own[(own.lastIndex { $0.write?.verb == .created } ?? 0)...]
     }
@@ -55,7 +55,7 @@ struct CausalChain {
 
 extension History.Entry {
 
-    var reconcile: History.Reconcile? {
+    package var reconcile: History.Reconcile? {
         if case .reconcile(let reconcile) = action { reconcile } else { nil }
     }
 }

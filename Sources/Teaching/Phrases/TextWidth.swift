@@ -1,5 +1,5 @@
 import Encoding
-import Transcript
+
 
 /// How many columns of a screen text takes.
 package enum TextWidth {
@@ -8,6 +8,11 @@ package enum TextWidth {
     }
 
     package static func columns(_ character: Character) -> Int { character.columns }
+
+    /// `text`, or as much of it as fits `width` with `...` behind it.
+    package static func shortened(_ text: String, to width: Int) -> String {
+        columns(text) <= width ? text : wrap(text, to: width - 3)[0] + "..."
+    }
 
     /// A table's row whose last cell is wrapped to `width`; if little room is left, it goes below.
     package static func row(_ head: String, _ cell: String, width: Int) -> String {

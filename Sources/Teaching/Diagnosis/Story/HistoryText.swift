@@ -1,4 +1,4 @@
-import Simulation
+package import Simulation
 
 /// Writes entries of the history as paragraphs: a command or a reconcile, with what it wrote.
 ///
@@ -8,17 +8,47 @@ import Simulation
 ///   found  pods: 1 wanted, 0 active, 0 ready
 ///   wrote  pod/web-68d995574f-x7k2p created (revision 514)
 /// ```
-struct HistoryText {
-    let chain: CausalChain
-    let secondsFromUTC: Int
+package struct HistoryText {
+    private let chain: CausalChain
+    private let secondsFromUTC: Int
+
+    package init(chain: CausalChain, secondsFromUTC: Int) { (self.chain, self.secondsFromUTC) = (chain, secondsFromUTC) }
+
+    /// How much of a paragraph is written.
+    package enum Depth: Sendable {
+        case everything
+        /// Without the changed fields, and without the values behind a finding.
+        case outline
+        /// Of a reconcile, only what it found.
+        case findings
+    }
 
     /// **Unit**: columns.
     private static let width = 80
     /// **Unit**: changed fields that are listed for one write.
     private static let changesMax = 6
 
+    /// The story of `entries` in at most `height` lines. If even their findings alone are too many, the
+    /// middle is left out.
+    package func lines(_ entries: [History.Entry], height: Int) -> [String] {
+        let whole = paragraphs(entries).joined()
+        if whole.count <= height { return Array(whole) }
+        let note = { (text: String) in Self.rows("...", [text + "; --all shows everything"]) }
+        let outline = paragraphs(entries, depth: .outline).joined()
+        if outline.count < height { return outline + note("without details") }
+        var rest = paragraphs(entries, depth: .findings).map { $0.prefix(height / 3) }[...]
+        var (head, tail): ([String], [String]) = ([], [])
+        // The beginning says who started it, and the end what is so now; they take turns.
+        var isHeadsTurn = true
+        while let next = isHeadsTurn ? rest.first : rest.last, head.count + tail.count + next.count < height {
+            if isHeadsTurn { head += rest.removeFirst() } else { tail = rest.removeLast() + tail }
+            isHeadsTurn.toggle()
+        }
+        return rest.isEmpty ? head + tail + note("without details") : head + note("\(rest.count) more steps") + tail
+    }
+
     /// One paragraph for each command, each reconcile, and each write that belongs to neither.
-    func paragraphs(_ entries: [History.Entry]) -> [[String]] {
+    package func paragraphs(_ entries: [History.Entry], depth: Depth = .everything) -> [[String]] {
         var paragraphs: [[String]] = []
         var places: [Int: Int] = [:]
         for entry in entries {
@@ -31,22 +61,25 @@ struct HistoryText {
                 paragraphs.append(Self.row(time, "you typed: \(line)"))
             case .reconcile(let reconcile):
                 places[entry.id] = paragraphs.count
+                let found = reconcile.findings + (reconcile.report?.lines() ?? [])
                 paragraphs.append(
                     Self.row(time, "\(reconcile.component) reconciles \(reconcile.subject)")
-                        + Self.rows("  heard", [trigger(of: entry)].compactMap(\.self))
-                        + Self.rows("  found", reconcile.findings + (reconcile.details?() ?? [])))
+                        + Self.rows("  heard", depth == .findings ? [] : [trigger(of: entry)].compactMap(\.self))
+                        + Self.rows("  found", found.filter { depth == .everything || !$0.hasPrefix(" ") }))
             case .write(let write):
-                if let place = chain.parent(of: entry).flatMap({ places[$0.id] }) {
-                    paragraphs[place] += Self.rows(of: write)
-                } else {
-                    paragraphs.append(Self.row(time, write.user) + Self.rows(of: write))
+                let rows = Self.rows(of: write, hasChanges: depth == .everything)
+                guard let parent = chain.parent(of: entry), let place = places[parent.id] else {
+                    paragraphs.append(Self.row(time, write.user) + rows)
+                    continue
                 }
+                if depth != .findings || write.verb == .deleted { paragraphs[place] += rows }
             }
         }
         return paragraphs
     }
 
-    private func trigger(of entry: History.Entry) -> String? {
+    /// What has made a component reconcile: a watch event or a list.
+ package func trigger(of entry: History.Entry) -> String? {
         switch entry.cause {
         case .event(let type, let version):
             let subject = chain.parent(of: entry)?.action.subject?.description ?? "an object"
@@ -56,8 +89,8 @@ struct HistoryText {
         }
     }
 
-    private static func rows(of write: History.Write) -> [String] {
-        var changes = write.changes()
+    private static func rows(of write: History.Write, hasChanges: Bool) -> [String] {
+ var changes = hasChanges ? write.changes() : []
         if changes.count > changesMax {
             changes = changes.prefix(changesMax) + ["and \(changes.count - changesMax) more"]
         }
@@ -66,7 +99,7 @@ struct HistoryText {
     }
 
     /// `texts` below each other, with `label` before the first.
-    static func rows(_ label: String, _ texts: [String]) -> [String] {
+    package static func rows(_ label: String, _ texts: [String]) -> [String] {
         texts.enumerated().flatMap { row($0.offset == 0 ? label : "", $0.element) }
     }
 

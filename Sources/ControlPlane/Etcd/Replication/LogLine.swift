@@ -1,0 +1,31 @@
+import Raft
+
+/// One entry of a member's Raft log, as people read it.
+package struct LogLine: Hashable, Sendable {
+    package let index: UInt64
+    package let term: UInt64
+    /// The first key that the entry writes or deletes; nil for any other entry.
+    package let key: String?
+    /// The value that it puts, if that is a short text.
+    package let value: String?
+    package let isDeletion: Bool
+
+    /// **Unit**: bytes.
+    private static let longestValue = 40
+
+    init(_ entry: Entry<LoggedCommand>) {
+        (index, term) = (entry.index.rawValue, entry.term.rawValue)
+        var operations: [TransactionRequest.Operation] = []
+        if case .command(let logged) = entry.payload, case .transaction(let request) = logged.command.action {
+            operations = request.success
+        }
+        switch operations.first {
+        case .put(let put):
+            let isShort = put.value.byteCount <= Self.longestValue
+            (key, isDeletion) = (put.key.description, false)
+            value = isShort ? String(validating: put.value.bytes, as: UTF8.self) : nil
+        case .deleteRange(let deletion): (key, value, isDeletion) = (Key(deletion.range.keyAndEnd.key).description, nil, true)
+        case .range, .transaction, nil: (key, value, isDeletion) = (nil, nil, false)
+        }
+    }
+}

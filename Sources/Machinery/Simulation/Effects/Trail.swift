@@ -1,0 +1,53 @@
+/// What typed commands have lately sent over the network, with the details that `why` and `draw` show.
+///
+/// Goals read the `EffectLog`, which has each effect once and is emptied after each command. The
+/// trail keeps the latest `Defaults.trailEntries` events in their order.
+package final class Trail: Sendable {
+    /// One event, and who caused it.
+    package struct Entry: Sendable {
+        /// The command's id in the `History`.
+        package let command: Int
+        /// Tells one start of a program from all others.
+        package let run: Int
+        /// The name of the terminal at which the command was typed; empty for the first.
+        package let terminal: String
+        /// The host name of the machine or pod on which the program ran.
+        package let host: String
+        package let program: String
+        /// Entries of the `History` with a lower id happened before it.
+        package let historyMark: Int
+        package let event: Event
+    }
+
+    /// What a program has sent, and what came of it.
+    package enum Event: Sendable {
+        /// `trace` is the API server's `RequestTrace`.
+        case request(Effect.Request, trace: (any Sendable)?)
+        /// kubectl has not reached the API server, with Go's words for the reason.
+        case noAnswer(String)
+        /// The network's `Journey` of a connection's first packet, or of a datagram.
+        case packet(any Sendable)
+        /// `address` is nil unless the answer had one.
+        case lookup(name: String, address: String?, Effect.Outcome)
+        /// The program has refused a server's certificate, with its own words for the reason.
+        case distrust(String)
+        case etcd(endpoint: String, Effect.Outcome)
+    }
+
+    private let history: History
+    private let kept: Confined<[Entry]>
+
+    init(_ history: History, executor: SimulationExecutor) {
+        (self.history, kept) = (history, Confined(executor, []))
+    }
+
+    /// **Order**: oldest first.
+    package var entries: [Entry] { kept.value }
+
+    func add(_ entry: (_ historyMark: Int) -> Entry) {
+        if kept.value.count >= Defaults.trailEntries {
+            kept.value.removeFirst(Defaults.trailEntries / 4)
+        }
+        kept.value.append(entry(history.nextID))
+    }
+}

@@ -1,0 +1,69 @@
+/// The way of a connection's first packet, or of a datagram, and where it ended.
+///
+/// The network writes one into the `Trail` for each that a typed command sends.
+package struct Journey: Sendable {
+    /// The sender's address, before any rule has changed it.
+    package let source: Endpoint
+    /// The machine on which the sender runs.
+    package let sourceHost: String
+    package let isFromPod: Bool
+    /// Whether a proxy has opened it for the connection before.
+    package let isRelayed: Bool
+    package let transport: PacketRules.Transport
+    /// The destination as the sender wrote it.
+    package let dialled: Endpoint
+    /// The changes of the destination, in their order.
+    package var rewrites: [Rewrite]
+    package var end: End
+
+    /// The destination after all rules.
+    package var target: Endpoint { rewrites.last?.target ?? dialled }
+
+    /// A machine's kernel has replaced the destination.
+    package struct Rewrite: Sendable {
+        package let host: String
+        /// The chain that has the rule; nil for IPVS.
+        package let chain: String?
+        package let target: Endpoint
+    }
+
+    /// Where the packet stopped. Each `host` is a machine's name.
+    package enum End: Hashable, Sendable {
+        /// `process` is nil where no program of the machine owns the port.
+        case accepted(host: String, process: String?)
+        /// `listening` are the ports that are open at the target instead.
+        case nobodyListens(host: String, listening: [Endpoint])
+        case rejected(host: String, chain: String?)
+        case dropped(host: String, chain: String?)
+        /// Nobody on the networks of `host` has the destination's address.
+        case unknownAddress(host: String)
+        /// The next machine is off, or its interface is down.
+        case hostDown(host: String)
+        case cut(host: String, from: String)
+        case noWayBack(host: String)
+        case egressPolicy(host: String)
+        case ingressPolicy(host: String)
+
+        /// The machine at which it happened.
+        package var host: String {
+            switch self {
+            case .accepted(let host, _), .nobodyListens(let host, _), .rejected(let host, _),
+                .dropped(let host, _), .unknownAddress(let host), .hostDown(let host), .cut(let host, _),
+                .noWayBack(let host), .egressPolicy(let host), .ingressPolicy(let host):
+                host
+            }
+        }
+    }
+
+    package var hasArrived: Bool { if case .accepted = end { true } else { false } }
+}
+
+extension NetworkNamespace {
+    /// The name of the machine that it is on.
+    var hostName: String { (host ?? self).name }
+
+    /// The addresses and ports on which programs wait for connections or datagrams.
+    package func listening(_ transport: PacketRules.Transport) -> [Endpoint] {
+        sockets.filter { $0.remote == nil && $0.transport == transport }.map(\.local)
+    }
+}

@@ -1,0 +1,116 @@
+import API
+import Cluster
+import Phrases
+package import Simulation
+
+/// Follows an object, or a failed request or connection, down to the cause of its trouble.
+///
+/// ```
+/// Ingress ─▶ Service ─▶ pod ◀─ ReplicaSet ◀─ Deployment        connection ─▶ Service, policy, rule
+///                        ├─▶ node ─▶ kubelet, power            request ────▶ role, quota, etcd
+///                        └─▶ claim ─▶ volumes, class
+/// ```
+/// Each extension examines one family of kinds. The arrows never lead back, so every walk ends.
+package struct Examiner: Sendable {
+    let reader: ClusterReader
+
+    package init(_ reader: ClusterReader) { self.reader = reader }
+
+    var cluster: Cluster { reader.cluster }
+
+    /// The verdict on an object, which may be gone.
+    package func conclusion(about subject: History.Subject) -> Conclusion {
+        if let outage { return outage }
+        guard let item = reader.item(subject) else {
+            return Conclusion(fine: Phrase("\(subject) has been deleted.", "\(subject) 已被删除。"))
+        }
+        return examine(item)
+    }
+
+    func examine(_ item: Item) -> Conclusion {
+        if item.metadata.isBeingDeleted { return examine(deleted: item) }
+        return switch item.kind {
+        case .pod: examine(pod: item)
+        case .node: examine(node: item)
+        case .deployment: examine(deployment: item)
+        case .replicaSet, .replicationController, .statefulSet, .daemonSet: examine(set: item)
+        case .job: examine(job: item)
+        case .cronJob: examine(cronJob: item)
+        case .service: examine(service: item)
+        case .ingress: examine(ingress: item)
+        case .claim: examine(claim: item)
+        case .volume: examine(volume: item)
+        default: examine(other: item)
+        }
+    }
+
+    /// Conditions of these types say that all is well while they are true.
+    private static let goodConditions = ["AbleToScale", "Available", "Established", "Ready", "ScalingActive"]
+
+    private func examine(other item: Item) -> Conclusion {
+        let failed = Self.goodConditions.lazy.compactMap(item.condition).first { $0.text("status") == "False" }
+        guard let failed else {
+            return Conclusion(fine: Phrase("no component is working on \(item.title)", "没有组件在处理 \(item.title)"))
+        }
+        return Conclusion(Phrase(failed.text("message")), see: "kubectl describe \(item.argument)")
+            .explaining(Phrase("\(item.title) has \(failed.text("type"))=False.", "\(item.title) 的状况为 \(failed.text("type"))=False。"))
+    }
+
+    /// For an object that has not reached its goal and shows no fault.
+    func underWay(_ item: Item) -> Conclusion {
+        let waits = CausalChain(reader.history).waiting(on: item.subject).compactMap(\.reconcile).last
+        let note = waits.map { " (\($0.component) waits for \($0.awaited ?? ""))" } ?? ""
+        var conclusion = Conclusion(Phrase("Nothing has failed: \(item.title) needs more time\(note).", "没有出错：\(item.title) 还需要一些时间。"))
+        conclusion.isUnderWay = true
+        return conclusion
+    }
+
+    // MARK: - Deletions
+
+    private func examine(deleted item: Item) -> Conclusion {
+        let symptom = Phrase("\(item.title) is being deleted.", "\(item.title) 正在删除。")
+        let finalizers = item.metadata.value.texts("finalizers")
+        if item.kind == .pod, finalizers.isEmpty {
+            return (nodeFault(of: item) ?? underWay(item)).explaining(symptom)
+        }
+        let users = item.kind == .claim ? reader.items(.pod, in: item.namespace) : []
+        if let user = users.first(where: { $0.claimNames.contains(item.name) && !Pod($0.value).isTerminal }) {
+            return Conclusion(
+                Phrase("\(user.title) still uses \(item.title), so the claim stays.", "\(user.title) 仍在使用 \(item.title)，所以它被保留。")
+            ).explaining(symptom)
+        }
+        if item.kind == .volume, let claim = boundClaim(of: item) {
+            return Conclusion(
+                Phrase("\(claim.title) is still bound to \(item.title), so the volume stays.", "\(claim.title) 仍绑定着 \(item.title)，所以它被保留。")
+            ).explaining(symptom)
+        }
+        if item.kind == .namespace || finalizers.contains("foregroundDeletion") {
+            // Owners may form a circle, so only an object that waits for no other is followed.
+            let remaining = contents(of: item).first { !$0.metadata.value.texts("finalizers").contains("foregroundDeletion") }
+            let reason = stopped(.controllerManager) ?? remaining.flatMap { $0.metadata.isBeingDeleted ? examine($0) : nil }
+            return (reason ?? underWay(item)).explaining(symptom)
+        }
+        guard let finalizer = finalizers.first else { return underWay(item).explaining(symptom) }
+        return Conclusion(
+            Phrase(
+                "\(item.title) waits for the removal of its finalizer \(finalizer).",
+                "\(item.title) 在等待它的 finalizer \(finalizer) 被移除。"),
+            see: "kubectl get \(item.argument) -o yaml"
+        ).explaining(symptom)
+    }
+
+    /// What a namespace has, or what descends from an owner.
+    private func contents(of item: Item) -> [Item] {
+        let namespace = item.kind == .namespace ? item.name : item.namespace
+        var all = ResourceCatalog.shared.resources.filter(\.isNamespaced).flatMap { reader.items($0, in: namespace) }
+        if item.kind == .namespace { return all }
+        var found = [item]
+        var next = 0
+        while next < found.count {
+            found += all.filter { $0.isOwned(by: found[next]) }
+            all.removeAll { $0.isOwned(by: found[next]) }
+            next += 1
+        }
+        return Array(found.dropFirst())
+    }
+}

@@ -1,0 +1,104 @@
+package import API
+package import Cluster
+import ContainerRuntime
+import Encoding
+package import Machine
+package import Scheduler
+package import Simulation
+
+/// Reads a cluster as it is at this instant.
+///
+/// It sends no request and takes none of the cluster's time, so looking changes nothing that a later
+/// command shows. Objects come from the API server's cache: there are none while no server runs.
+package struct ClusterReader: Sendable {
+    package let cluster: Cluster
+
+    package init(_ cluster: Cluster) { self.cluster = cluster }
+
+    package var history: History { cluster.simulation.history }
+
+    // MARK: - Objects
+
+    /// All objects of `kind`; with a `namespace`, only those in it. **Order**: by namespace and name.
+    package func items(_ kind: Item.Kind, in namespace: String = "") -> [Item] {
+        ResourceCatalog.shared.resource(called: kind.rawValue.lowercased()).map { items($0, in: namespace) } ?? []
+    }
+
+    package func items(_ resource: APIResource, in namespace: String = "") -> [Item] {
+        cluster.cachedObjects(resource, namespace: resource.isNamespaced ? namespace : "")
+            .map { Item($0, kind: resource.kind) }
+    }
+
+    package func item(_ kind: Item.Kind, _ name: String, in namespace: String = "") -> Item? {
+        item(History.Subject(kind: kind.rawValue, namespace: namespace, name: name))
+    }
+
+    /// A custom resource is taken from its last write.
+    package func item(_ subject: History.Subject) -> Item? {
+        guard let resource = ResourceCatalog.shared.resource(called: subject.kind.lowercased()) else {
+            let last = history.entries.last { $0.write?.subject == subject }?.write
+            return (last?.new as? Value).map { Item($0, kind: subject.kind) }
+        }
+        return cluster.cachedObject(resource, namespace: resource.isNamespaced ? subject.namespace : "", name: subject.name)
+            .map { Item($0, kind: resource.kind) }
+    }
+
+    package func items(_ kind: Item.Kind, ownedBy owner: Item) -> [Item] {
+        items(kind, in: owner.namespace).filter { $0.isOwned(by: owner) }
+    }
+
+    /// The pods that a Service selects, without those that have ended or are being deleted.
+    package func pods(behind service: Item) -> [Item] {
+        let selector = service.selector
+        if selector.isEmpty { return [] }
+        return items(.pod, in: service.namespace).filter { $0.has(labels: selector) && Pod($0.value).isActive }
+    }
+
+    /// The entries of a Service's EndpointSlices.
+    package func endpoints(of service: Item) -> [Value] {
+        items(.endpointSlice, in: service.namespace)
+            .filter { $0.metadata.label("kubernetes.io/service-name") == service.name }
+            .flatMap { $0.value.list("endpoints") }
+    }
+
+    /// The pod that has `address` for itself.
+    package func pod(at address: String) -> Item? {
+        items(.pod).first { $0.status.text("podIP") == address && $0.spec["hostNetwork"] != true && !Pod($0.value).isTerminal }
+    }
+
+    /// The newest Event about `item` that has one of `reasons`.
+    func event(about item: Item, _ reasons: String...) -> Value? {
+        items(.event, in: item.namespace.isEmpty ? "default" : item.namespace).filter {
+            $0.value["involvedObject"]?.text("uid") == item.metadata.uid && reasons.contains($0.value.text("reason"))
+        }.max { Int($0.metadata.resourceVersion) ?? 0 < Int($1.metadata.resourceVersion) ?? 0 }?.value
+    }
+
+    /// What the scheduler found when it last looked at `pod`; nil if the history has lost that.
+    package func schedulingReport(of pod: Item) -> CycleReport? {
+        CausalChain(history).life(of: pod.subject).reversed().lazy.compactMap { $0.reconcile?.report as? CycleReport }.first
+    }
+
+    // MARK: - Containers
+
+    /// The first process of the container `name` of `pod`, if that runs.
+    package func process(of name: String, in pod: Item) -> Process? {
+        guard let runtime = cluster.node(pod.spec.text("nodeName"))?.runtime,
+            let container = containers(of: pod).last(where: { $0.name == name && $0.state == .running })
+        else { return nil }
+        return runtime.mainProcess(of: container.id)?.process
+    }
+
+    /// The runtime's containers of `pod`. A mirror pod has another uid than the pod that the kubelet runs.
+    func containers(of pod: Item) -> [CRI.ContainerStatus] {
+        let uid = pod.metadata.annotation("kubernetes.io/config.mirror") ?? pod.metadata.uid
+        return cluster.node(pod.spec.text("nodeName"))?.runtime.containers(ofPod: uid) ?? []
+    }
+
+    /// The last line in the log of the newest of `containers` that has ended; nil if it wrote nothing.
+    func lastWords(of containers: [CRI.ContainerStatus], on node: ClusterNode?) -> String? {
+        guard let ended = containers.filter({ $0.state == .exited }).max(by: { $0.createdAt < $1.createdAt }) else { return nil }
+        let lines = node?.runtime.log(ended.id)?.entries().map { String(decoding: $0.bytes, as: UTF8.self).trimmed }
+        // klog's header would leave no room for the message.
+        return lines?.last { !$0.isEmpty }?.replacing(/^[IWEF]\d{4} [^\]]*\]\s/, with: "")
+    }
+}

@@ -1,0 +1,110 @@
+package import APIServer
+package import PodNetwork
+package import Simulation
+
+/// All that one start of a program has sent over the network: one `curl`, one `kubectl get`.
+package struct Exchange: Sendable {
+    /// Never empty. **Order**: as they happened.
+    private let entries: [Trail.Entry]
+
+    /// A request with its way through the API server.
+    package struct Request: Sendable {
+        package let effect: Effect.Request
+        package let trace: RequestTrace?
+        /// Entries of the `History` with a lower id happened before its answer.
+        package let historyMark: Int
+
+        package var isWrite: Bool { effect.method != "GET" && effect.method != "HEAD" }
+
+        /// The server's message for a refusal.
+        package var error: String { trace?.steps.last { $0.stage == "error" }?.text ?? "" }
+    }
+
+    /// The exchanges in the trail. **Order**: by command, and then by their last events.
+    package static func all(in simulation: Simulation) -> [Exchange] {
+        Dictionary(grouping: simulation.trail.entries.enumerated(), by: \.element.run).values
+            .sorted { ($0[0].element.command, $0[$0.count - 1].offset) < ($1[0].element.command, $1[$1.count - 1].offset) }
+            .map { Exchange(entries: $0.map(\.element)) }
+    }
+
+    package var command: Int { entries[0].command }
+    package var terminal: String { entries[0].terminal }
+    package var host: String { entries[0].host }
+    package var program: String { entries[0].program }
+    /// Entries of the `History` with a lower id happened before its end.
+    package var historyMark: Int { entries[entries.count - 1].historyMark }
+
+    package var requests: [Request] {
+        entries.compactMap { entry in
+            guard case .request(let effect, let trace) = entry.event else { return nil }
+            return Request(effect: effect, trace: trace as? RequestTrace, historyMark: entry.historyMark)
+        }
+    }
+
+    /// The request that the program was started for: a write before a read, and a refused one first.
+    /// kubectl's questions about the server's resources come last.
+    package var request: Request? {
+        let all = requests
+        return all.last { $0.isWrite && $0.effect.status >= 400 } ?? all.last(where: \.isWrite)
+            ?? all.last { !$0.effect.resource.isEmpty } ?? all.last
+    }
+
+    private var journeys: [Journey] {
+        entries.compactMap { if case .packet(let journey) = $0.event { journey as? Journey } else { nil } }
+    }
+
+    private static let dnsPort = 53
+
+    /// The last connection, and after it those that a proxy has opened for it.
+    package var connections: [Journey] {
+        let all = journeys.filter { $0.dialled.port != Self.dnsPort }
+        let own = all.lastIndex { !$0.isRelayed }
+        return own.map { Array(all[$0...]) } ?? all
+    }
+
+    /// The way of its last question to a name server, without those that the server has passed on.
+    package var question: Journey? {
+        let all = journeys.filter { $0.dialled.port == Self.dnsPort }
+        return all.last { $0.source.address == all[0].source.address }
+    }
+
+    /// The names that it has asked for, each once, with their best answers.
+    package var lookups: [(name: String, address: String?, outcome: Effect.Outcome)] {
+        var found: [(name: String, address: String?, outcome: Effect.Outcome)] = []
+        for case .lookup(let name, let address, let outcome) in entries.map(\.event) {
+            guard let known = found.firstIndex(where: { $0.name == name }) else {
+                found.append((name, address, outcome))
+                continue
+            }
+            if found[known].address == nil, outcome == .ok { found[known] = (name, address, outcome) }
+        }
+        return found
+    }
+
+    /// Why the program has refused a server's certificate; nil if it has not.
+    package var distrust: String? {
+        if case .distrust(let reason) = entries[entries.count - 1].event { reason } else { nil }
+    }
+
+    /// What went wrong in the end.
+    package enum Failure: Sendable {
+        case request(Request)
+        case noAnswer(String)
+        case connection(Journey)
+        case lookup
+        case distrust(String)
+        case etcd(endpoint: String)
+    }
+
+    /// Nil if the program got what it asked for, even after attempts that failed.
+    package var failure: Failure? {
+        switch entries[entries.count - 1].event {
+        case .noAnswer(let reason): return .noAnswer(reason)
+        case .distrust(let reason): return .distrust(reason)
+        case .request: return request.flatMap { $0.effect.status >= 400 ? .request($0) : nil }
+        case .lookup: return lookups.contains { $0.outcome == .ok } ? nil : .lookup
+        case .packet: return journeys.last.flatMap { $0.hasArrived ? nil : .connection($0) }
+        case .etcd(let endpoint, let outcome): return outcome == .ok || outcome == .notFound ? nil : .etcd(endpoint: endpoint)
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package import API
+package import Simulation
+
+/// An object of any kind, with the fields that explanations and drawings read from all of them.
+package struct Item: Sendable {
+    package let value: Value
+    /// As the API spells it: `ReplicaSet`.
+    package let kindName: String
+
+    /// The kinds that are explained or drawn in a way of their own.
+    package enum Kind: String, Sendable {
+        case pod = "Pod", node = "Node", namespace = "Namespace", event = "Event"
+        case deployment = "Deployment", replicaSet = "ReplicaSet", replicationController = "ReplicationController"
+        case statefulSet = "StatefulSet", daemonSet = "DaemonSet", job = "Job", cronJob = "CronJob"
+        case service = "Service", endpointSlice = "EndpointSlice", networkPolicy = "NetworkPolicy"
+        case ingress = "Ingress", ingressClass = "IngressClass", secret = "Secret"
+        case claim = "PersistentVolumeClaim", volume = "PersistentVolume", storageClass = "StorageClass"
+        case role = "Role", clusterRole = "ClusterRole"
+        case roleBinding = "RoleBinding", clusterRoleBinding = "ClusterRoleBinding"
+    }
+
+    package init(_ value: Value, kind: String) { (self.value, kindName) = (value, kind) }
+
+    package var kind: Kind? { Kind(rawValue: kindName) }
+    package var metadata: ObjectMeta { ObjectMeta(value["metadata"] ?? [:]) }
+    package var name: String { metadata.name }
+    package var namespace: String { metadata.namespace }
+    package var spec: Value { value["spec"] ?? [:] }
+    package var status: Value { value["status"] ?? [:] }
+    package var subject: History.Subject { History.Subject(kind: kindName, namespace: namespace, name: name) }
+
+    /// `pod/web`, and `pvc/data` for the long names that kubectl shortens.
+    package var title: String {
+        switch kind {
+        case .claim: "pvc/\(name)"
+        case .volume: "pv/\(name)"
+        default: subject.description
+        }
+    }
+
+    /// What names it on kubectl's command line.
+    var argument: String { title + (["", "default"].contains(namespace) ? "" : " -n \(namespace)") }
+
+    /// A count of its status; the API leaves out a zero.
+    package func count(_ field: String) -> Int { status[field].int ?? 0 }
+
+    package func condition(_ type: String) -> Value? { status["conditions"]?.item(where: "type", is: type) }
+
+    package func holds(_ type: String) -> Bool { condition(type)?.text("status") == "True" }
+
+    package func isOwned(by owner: Item) -> Bool {
+        metadata.value.list("ownerReferences").contains { $0.text("uid") == owner.metadata.uid }
+    }
+
+    /// Whether it has every label of `selector`.
+    package func has(labels selector: [String: String]) -> Bool {
+        selector.allSatisfy { metadata.label($0.key) == $0.value }
+    }
+
+    // MARK: - Of one kind
+
+    /// A Deployment's or ReplicaSet's revision.
+    package var revision: Int { metadata.annotation("deployment.kubernetes.io/revision").flatMap { Int($0) } ?? 0 }
+
+    /// The claims that a pod mounts.
+    package var claimNames: [String] {
+        spec.list("volumes").compactMap { $0["persistentVolumeClaim"]["claimName"].string }
+    }
+
+    /// A pod's init containers and containers.
+    package var containers: [Value] { spec.list("initContainers") + spec.list("containers") }
+
+    /// A Service's selector.
+    package var selector: [String: String] { spec["selector"].stringMap ?? [:] }
+
+    /// An Ingress's hosts and paths, each with the Service and the port behind it.
+    package var backends: [(route: String, service: String, port: String)] {
+        let paths = spec.list("rules").flatMap { rule in
+            (rule["http"]?.list("paths") ?? []).map { (rule.text("host") + $0.text("path"), $0["backend"]) }
+        }
+        return (paths + [("*", spec["defaultBackend"])]).compactMap { route, backend in
+            backend["service"].map { service in
+                let port = service["port"]["number"].int.map(String.init) ?? service["port"]?.text("name")
+                return (route, service.text("name"), port ?? "")
+            }
+        }
+    }
+}
+
+extension [String: String] {
+    /// `app=web,tier=shop`
+    package var selectorText: String { map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ",") }
+}

@@ -1,0 +1,36 @@
+import API
+package import Simulation
+
+/// An object as a user names it: `deploy/web`, or `deployment web`.
+package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
+    /// In small letters, as in `replicaset`.
+    package let kind: String
+    package let name: String
+    private let namespace: String?
+
+    /// Nil unless `words` are a kind and a name. With a `usual` kind, a name is enough.
+    package init?(_ words: [String], namespace: String?, usual: Item.Kind? = nil) {
+        var parts = words.flatMap { $0.split(separator: "/") }.map(String.init)
+        if let usual, parts.count == 1 { parts.insert(usual.rawValue, at: 0) }
+        guard parts.count == 2 else { return nil }
+        let word = parts[0].prefix { $0 != "." }.lowercased()
+        kind = ResourceCatalog.shared.resource(called: word)?.kind.lowercased() ?? word
+        (name, self.namespace) = (parts[1], namespace)
+    }
+
+    package var description: String { "\(kind)/\(name)" }
+
+    /// The object, which may have been deleted lately. Without a namespace, one that exists is meant
+    /// before one that is gone, and one in `default` before any other.
+    package func subject(in reader: ClusterReader) -> History.Subject? {
+        let present = ResourceCatalog.shared.resource(called: kind).map { reader.items($0) } ?? []
+        let existing = present.map(\.subject).filter(fits)
+        return existing.first { $0.namespace == "default" } ?? existing.first
+            ?? reader.history.entries.lazy.compactMap(\.write?.subject).last(where: fits)
+    }
+
+    private func fits(_ subject: History.Subject) -> Bool {
+        subject.name == name && subject.kind.lowercased() == kind
+            && (namespace == nil || subject.namespace == namespace || subject.namespace.isEmpty)
+    }
+}

@@ -1,0 +1,46 @@
+package import Simulation
+
+/// Follows a typed command forward through the history: its writes, the reconciles that those caused,
+/// and so on. `CausalChain` goes the other way.
+package struct Consequences {
+    /// **Order**: as they happened.
+    package private(set) var ids: [Int]
+    private var known: Set<Int>
+    private var versions: Set<String> = []
+
+    /// **Unit**: entries that are followed.
+    private static let entriesMax = 600
+
+    /// The consequences of the command with this id, before any entry has been read.
+    package init(of command: Int) { (ids, known) = ([command], [command]) }
+
+    /// Takes the history's next entry.
+    package mutating func follow(_ entry: History.Entry) {
+        let isEffect =
+            switch entry.cause {
+            case .command(let id), .reconcile(let id): known.contains(id)
+            case .event(_, let version): versions.contains(version)
+            case .list, nil: false
+            }
+        guard isEffect, ids.count < Self.entriesMax else { return }
+        ids.append(entry.id)
+        known.insert(entry.id)
+        if let write = entry.write { versions.insert(String(write.revision)) }
+    }
+
+    /// The components that watch the API server, as drawings group them.
+    package enum Stage: String, CaseIterable, Sendable { case controllers, scheduler, kubelet }
+
+    /// The reconciles among them, each with what it wrote, Events aside. Those of controllers that
+    /// wrote nothing are left out.
+    package func reconciles(in history: History) -> [(stage: Stage, reconcile: History.Reconcile, wrote: [History.Write])] {
+        let entries = ids.compactMap { history[$0] }
+        let writes = Dictionary(grouping: entries, by: \.cause)
+        return entries.compactMap { entry in
+            guard let reconcile = entry.reconcile else { return nil }
+            let stage = [Stage.scheduler, .kubelet].first { reconcile.component.contains($0.rawValue) } ?? .controllers
+            let wrote = (writes[.reconcile(entry.id)] ?? []).compactMap(\.write).filter { $0.subject.kind != "Event" }
+            return wrote.isEmpty && stage == .controllers ? nil : (stage, reconcile, wrote)
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package import Session
+
+/// The answers of one question on one cluster, which judges what a learner types in any usual spelling.
+///
+/// ```
+/// 300s           300, 5m, 5 minutes, 五分钟
+/// server6-node2  node2, on node/server6-node2, "SERVER6-NODE2"
+/// no             n, No. It stays, 不会
+/// b              B, b), or words that only this option has
+/// ```
+/// What names no answer of the right sort, or several, is `unclear` and costs nothing.
+package struct AnswerKey: Sendable {
+    /// What an answer is worth.
+    package enum Judgement: Hashable, Sendable {
+        case right
+        /// With the place of the question's mistake that it is, if any.
+        case wrong(mistake: Int?)
+        case unclear
+    }
+
+    /// What sort of answer is wanted.
+    package enum Form: Sendable { case option, yesOrNo, number, words }
+
+    private let question: LabQuestion
+    package private(set) var right: [String]
+    /// In the order of the question's mistakes.
+    package private(set) var wrong: [[String]]
+
+    /// The key with the values that `view` has now.
+    package init(_ question: LabQuestion, in view: any ClusterView) {
+        self.question = question
+        right = question.answers.flatMap { $0.texts(in: view) }
+        wrong = question.mistakes.map { $0.values.flatMap { $0.texts(in: view) } }
+    }
+
+    /// The same, and also what was right in an `earlier` key: the cluster goes on while a learner thinks.
+    func joined(with earlier: AnswerKey) -> AnswerKey {
+        var key = self
+        (key.right, key.wrong) = (earlier.right + right, zip(earlier.wrong, wrong).map(+))
+        return key
+    }
+
+    /// A prediction's object may not exist yet; then its mistakes tell.
+    package var form: Form {
+        if !question.options.isEmpty { return .option }
+        guard let model = (right + wrong.joined()).first else { return .words }
+        return ["yes", "no"].contains(model) ? .yesOrNo : Amount(model) == nil ? .words : .number
+    }
+
+    /// What `given` is worth.
+    package func judge(_ given: String) -> Judgement {
+        let words = AnswerWords(given)
+        let fits: (String) -> Bool
+        switch form {
+        case .option:
+            guard let letter = option(named: words) else { return .unclear }
+            fits = { $0 == letter }
+        case .yesOrNo:
+            guard let isYes = words.isYes else { return .unclear }
+            fits = { $0 == (isYes ? "yes" : "no") }
+        case .number:
+            guard let amount = words.amount else { return .unclear }
+            fits = { Amount($0).map(amount.equals) ?? false }
+        case .words:
+            let named = (right + wrong.joined()).filter { words.isOnly(AnswerWords($0), besides: AnswerWords(question.text)) }
+            let mentions = (right + wrong.joined()).contains { words.contains(AnswerWords($0)) }
+            if words.isEmpty || named.isEmpty && (mentions || words.isSentence) { return .unclear }
+            fits = named.contains
+        }
+        return right.contains(where: fits) ? .right : .wrong(mistake: wrong.firstIndex { $0.contains(where: fits) })
+    }
+
+    private func option(named words: AnswerWords) -> String? {
+        let letters = LabQuestion.letters.prefix(question.options.count)
+        if let letter = words.letter { return letters.contains(letter) ? letter : nil }
+        let options = Array(zip(letters, question.options.map(AnswerWords.init)))
+        let same = options.filter { $1.isSame(as: words) }
+        let fitting = same.isEmpty ? options.filter { $1.hasAll(of: words) } : same
+        return fitting.count == 1 ? fitting[0].0 : nil
+    }
+}

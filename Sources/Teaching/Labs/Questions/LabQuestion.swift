@@ -1,0 +1,69 @@
+package import Session
+package import Transcript
+
+/// A question that tests a lab's idea. It never blocks a step, and has a score of its own.
+package struct LabQuestion: Hashable, Sendable {
+    /// When the answer is judged. The raw value opens its fence in the lab's file.
+    package enum Kind: String, CaseIterable, Sendable {
+        /// At once.
+        case question
+        /// When the step after it is done. It must be given before that step's action.
+        case prediction
+    }
+
+    /// An answer as the lab writes it.
+    package enum Value: Hashable, Sendable {
+        /// A word, a number, or the letter of an option.
+        case text(String)
+        /// What the learner's cluster has there.
+        case field(FieldReference)
+        /// How many values the learner's cluster has there.
+        case count(FieldReference)
+
+        /// What it stands for now; nothing if the object is missing.
+        package func texts(in view: any ClusterView) -> [String] {
+            switch self {
+            case .text(let text): [text]
+            case .field(let reference): view.cachedValues(of: reference)?.filter { !$0.isEmpty } ?? []
+            case .count(let reference): view.cachedValues(of: reference).map { [String($0.count)] } ?? []
+            }
+        }
+
+        package var isLiteral: Bool { if case .text = self { true } else { false } }
+    }
+
+    /// A likely wrong answer, and the misunderstanding behind it.
+    package struct Mistake: Hashable, Sendable {
+        package let values: [Value]
+        package let reply: String
+    }
+
+    /// A state by which lint proves the answer.
+    package struct Proof: Hashable, Sendable {
+        package let state: StateCondition
+        /// The step after which it holds; nil for the moment at which the answer is judged.
+        package let step: String?
+    }
+
+    package let kind: Kind
+    package let name: String
+    /// The place of the step before which it is asked; the number of steps for one at the lab's end.
+    package let place: Int
+    /// The line of its head in the lab file, counted from 1.
+    package let line: Int
+    package var text = ""
+    /// Empty if the learner types a value.
+    package var options: [String] = []
+    /// Any of them is right.
+    package var answers: [Value] = []
+    package var mistakes: [Mistake] = []
+    /// Why the answer is right.
+    package var reason = ""
+    package var proofs: [Proof] = []
+
+    /// The letters that name the options.
+    package static let letters = ["a", "b", "c", "d", "e", "f"]
+
+    /// How many steps are done when the answer can be judged.
+    package var judgedAfter: Int { kind == .prediction ? place + 1 : place }
+}

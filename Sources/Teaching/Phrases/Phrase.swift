@@ -1,0 +1,48 @@
+/// The languages of labs and of what Kubarium says itself.
+package enum Language: String, Sendable, CaseIterable, Codable {
+    case english = "en"
+    case chinese = "zh"
+}
+
+/// A text in both languages. A literal is the same in both: a name, a number, the cluster's own words.
+package struct Phrase: Hashable, Sendable, ExpressibleByStringInterpolation {
+    private let english: String
+    private let chinese: String
+
+    package init(_ english: String, _ chinese: String) { (self.english, self.chinese) = (english, chinese) }
+
+    package init(_ text: String) { self.init(text, text) }
+
+    package init(stringLiteral text: String) { self.init(text) }
+
+    /// The text without control characters, which a name or a log line could bring to a terminal.
+    package func text(in language: Language) -> String {
+        String(
+            String.UnicodeScalarView(
+                (language == .chinese ? chinese : english).unicodeScalars.map { scalar in
+                    switch scalar.properties.generalCategory {
+                    case .control, .format, .lineSeparator, .paragraphSeparator: " "
+                    default: scalar
+                    }
+                }))
+    }
+
+    package var isEmpty: Bool { english.isEmpty }
+
+    package static func + (left: Phrase, right: Phrase) -> Phrase {
+        Phrase(left.english + right.english, left.chinese + right.chinese)
+    }
+
+    /// The parts of a list, with semicolons between them.
+    package static func list(_ parts: [Phrase]) -> Phrase {
+        Phrase(parts.map(\.english).joined(separator: "; "), parts.map(\.chinese).joined(separator: "；"))
+    }
+
+    /// What stands for the items that a list leaves out.
+    package static func more(_ count: Int) -> Phrase { Phrase("and \(count) more", "另有 \(count) 个") }
+
+    /// The first `limit` of `parts`, and a last part that counts the others.
+    package static func first(_ limit: Int, of parts: [Phrase]) -> [Phrase] {
+        parts.count > limit ? parts.prefix(limit) + [more(parts.count - limit)] : parts
+    }
+}

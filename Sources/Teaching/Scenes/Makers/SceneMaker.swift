@@ -1,0 +1,108 @@
+import API
+import Cluster
+package import Diagnosis
+import Kinds
+import Phrases
+import Simulation
+
+/// Makes scenes from a cluster's objects, its machines, and what typed commands have done.
+///
+/// Each extension makes one scene. A scene shows what is there, not what a manifest promises: a
+/// variable comes from the running process, and a packet's way from the network's own record.
+package struct SceneMaker {
+    let reader: ClusterReader
+
+    package init(_ reader: ClusterReader) { self.reader = reader }
+
+    var cluster: Cluster { reader.cluster }
+    var examiner: Examiner { Examiner(reader) }
+    var exchanges: [Exchange] { Exchange.all(in: cluster.simulation) }
+
+    /// **Throws** a sentence if there is nothing to draw.
+    package func scene(_ name: SceneName) throws(SceneRefusal) -> Scene {
+        switch name.kind {
+        case .raft: return raftScene()
+        case .packet: return try packetScene()
+        case .request: return try requestScene()
+        case .owners:
+            guard name.object != nil else {
+                try requireServer()
+                return ownersScene(in: name.namespace ?? "default", around: nil)
+            }
+            let focus = try item(subject(of: name) { _ in true })
+            return ownersScene(in: focus.namespace, around: focus)
+        case .versions:
+            if name.object == nil, let subject = contested(in: name.namespace) { return versionsScene(of: subject) }
+            return versionsScene(of: try subject(of: name) { _ in true })
+        case .loop: return try loopScene(of: subject(of: name, orLast: isReconciled))
+        case .pod: return podScene(try item(subject(of: name, orLast: isPod)))
+        case .scheduler: return schedulerScene(for: try item(subject(of: name, orLast: isPod)))
+        }
+    }
+
+    private func isPod(_ subject: History.Subject) -> Bool { subject.kind == Pod.kind && reader.item(subject) != nil }
+
+    private func requireServer() throws(SceneRefusal) {
+        guard cluster.apiServer == nil else { return }
+        throw SceneRefusal(Phrase("the API server does not run, so there are no objects to draw; ask: why", "API 服务器没有运行，没有对象可画；请输入：why"))
+    }
+
+    /// The object that `name` has, or else the last that `fits`.
+    private func subject(of name: SceneName, orLast fits: (History.Subject) -> Bool) throws(SceneRefusal) -> History.Subject {
+        try requireServer()
+        guard let object = name.object else { return try lastWritten(in: name.namespace, where: fits) }
+        guard let subject = object.subject(in: reader) else { throw Self.absent(object.description) }
+        return subject
+    }
+
+    private static func absent(_ title: String) -> SceneRefusal {
+        SceneRefusal(Phrase("there is no \(title); create it first, or name another", "\(title) 不存在；请先创建它，或指定别的对象"))
+    }
+
+    private func item(_ subject: History.Subject) throws(SceneRefusal) -> Item {
+        guard let item = reader.item(subject) else { throw Self.absent(subject.description) }
+        return item
+    }
+
+    /// The newest of the objects that commands have written and the pods that were created.
+    private func lastWritten(in namespace: String?, where fits: (History.Subject) -> Bool) throws(SceneRefusal) -> History.Subject {
+        let entries = reader.history.entries.reversed().lazy.filter { entry in
+            guard let write = entry.write, !["Event", "Lease"].contains(write.subject.kind) else { return false }
+            let isTyped = if case .command = entry.cause { true } else { false }
+            let place = write.subject.namespace
+            return namespace.map { $0 == place } ?? (isTyped || !place.isEmpty && !place.hasPrefix("kube-"))
+                && (isTyped || write.verb == .created && write.subject.kind == Pod.kind)
+        }
+        var tried: Set<History.Subject> = []
+        for subject in entries.compactMap(\.write?.subject) where tried.insert(subject).inserted && fits(subject) { return subject }
+        throw SceneRefusal(Phrase("there is nothing to draw yet; create an object, or name one", "还没有可画的内容；请先创建或指定一个对象"))
+    }
+
+    // MARK: - Parts that several scenes have
+
+    /// The first line of the command with this id, as a caption.
+    func typed(_ command: Int) -> Phrase {
+        guard case .command(let line)? = reader.history[command]?.action else { return "" }
+        return Phrase("$ " + TextWidth.shortened(line, to: 72))
+    }
+
+    /// A pod in one line: its name and its state.
+    static func line(of pod: Item, withNode: Bool = false) -> Figure {
+        let (typed, node) = (Pod(pod.value), pod.spec.text("nodeName"))
+        let status = typed.printedStatus
+        let state: Phrase = status != "Running" ? " \(status)" : typed.isReady ? "" : Phrase(" not ready", " 未就绪")
+        let tone: Tone = pod.metadata.isBeingDeleted || status == "Completed" ? .faint : typed.isReady ? .good : .bad
+        return .text(Phrase(pod.name) + state + (withNode && !node.isEmpty ? Phrase(" on \(node)", "，位于 \(node)") : ""), tone)
+    }
+
+    /// The first `limit` of `figures`, and a line that counts the others.
+    static func first(_ limit: Int, of figures: [Figure]) -> [Figure] {
+        figures.count > limit ? figures.prefix(limit) + [.text(.more(figures.count - limit), .faint)] : figures
+    }
+
+    /// The same for links.
+    static func first(_ limit: Int, of links: [Figure.Link]) -> [Figure] {
+        if links.isEmpty { return [] }
+        return [.links(Array(links.prefix(limit)))] + (links.count > limit ? [.text(.more(links.count - limit), .faint)] : [])
+    }
+}

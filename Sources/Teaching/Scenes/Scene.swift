@@ -1,0 +1,81 @@
+package import Phrases
+
+/// A picture of the cluster as data. It has texts and their relations, and neither positions nor rules
+/// of Kubernetes, so that a terminal, an SVG file and a screen reader can all show it.
+package struct Scene: Sendable {
+    package let title: Phrase
+    /// **Order**: from top to bottom.
+    package let figures: [Figure]
+}
+
+/// What a part of a picture says about its subject. A painter shows it by more than a colour.
+package enum Tone: String, Sendable {
+    case plain, good, bad
+    /// A remark, or something that plays no part now.
+    case faint
+}
+
+/// One part of a scene, which takes the whole width of what it is in.
+package indirect enum Figure: Sendable {
+    case text(Phrase, Tone = .plain)
+    /// Boxes side by side; `isCut` if nothing passes between them.
+    case boxes([Box], isCut: Bool = false)
+    /// From the figure above to the one below, or back if `isUp`. A bad one does not arrive.
+    case arrow(Phrase, Tone = .plain, isUp: Bool = false)
+    case links([Link])
+    case gauges([Gauge])
+    /// The first row has the headings.
+    case table([[Phrase]])
+    /// Two parties, the store between them, and their messages in the order of time.
+    case lanes(left: Phrase, middle: Phrase, right: Phrase, [Message])
+
+    static func box(_ id: String, _ title: Phrase, _ tone: Tone = .plain, _ content: [Figure]) -> Figure {
+        .boxes([Box(id: id, title: title, tone: tone, content: content)])
+    }
+
+    /// A thing: an object, a container, a component, a machine.
+    package struct Box: Sendable {
+        /// The same for one thing in every scene, such as `pod/web`.
+        package let id: String
+        package let title: Phrase
+        package var tone = Tone.plain
+        package var content: [Figure] = []
+    }
+
+    /// One thing leads to another: a field to a variable, a claim to a volume.
+    package struct Link: Sendable {
+        package let from: Phrase
+        package let to: Phrase
+        package let tone: Tone
+
+        init(_ from: Phrase, _ to: Phrase, _ tone: Tone = .plain) { (self.from, self.to, self.tone) = (from, to, tone) }
+    }
+
+    /// How much of a whole is taken.
+    package struct Gauge: Sendable {
+        package let label: Phrase
+        package let part: Int
+        package let whole: Int
+        /// The same in words, with units.
+        package let reading: Phrase
+    }
+
+    /// A read or a write between one of the two parties and the store.
+    package struct Message: Sendable {
+        /// Which way it goes.
+        package enum Course: String, Sendable {
+            case read, write
+            /// A write that the store sends back.
+            case bounce
+        }
+
+        package let isLeft: Bool
+        package let course: Course
+        /// What has sent it: the typed command.
+        package let caption: Phrase
+        /// What travels.
+        package let label: Phrase
+        /// What the store has afterwards, or why it refuses.
+        package let result: Phrase
+    }
+}

@@ -1,0 +1,93 @@
+import AddOnSupport
+import API
+import Encoding
+import Simulation
+
+/// A cluster as data: its machines, its add-ons, and the objects that it starts with.
+///
+/// ```yaml
+/// kind: Profile
+/// machines: [boss, worker-a, worker-b]     # the first is the control plane
+/// etcdMembers: 3
+/// addOns: [metrics-server]
+/// age: 19h                                 # how long the objects have been there
+/// ---
+/// apiVersion: v1                           # any number of objects
+/// kind: ConfigMap
+/// ```
+package struct Profile: Hashable, Sendable {
+    /// The file's text. A recording keeps it, so that a replay needs no file.
+    package let text: String
+    private var machines = Topology.document.nodes.map(\.name)
+    private var etcdMembers = 1
+    private(set) var addOns: [String] = []
+    private(set) var age = Duration.zero
+    /// Each has its namespace, if its kind has one.
+    private(set) var objects: [Value] = []
+
+    /// The cluster runs for a profile's age before the first prompt.
+    private static let greatestAge = Duration.hours(48)
+    /// **Unit**: bytes.
+    private static let greatestSize = 1 << 20
+
+    /// **Throws** a sentence that names what is wrong.
+    package init(parsing text: String) throws(ClusterError) {
+        guard text.utf8.count <= Self.greatestSize else { throw ClusterError("a profile may have 1 MiB") }
+        self.text = text
+        let documents: [Value]
+        do { documents = try Manifest.documents(text) } catch { throw ClusterError("\(error)") }
+        guard let head = documents.first, head.text("kind") == "Profile", let fields = head.object else {
+            throw ClusterError("the first document must have `kind: Profile`")
+        }
+        for (name, value) in fields where name != "kind" { try take(name, value) }
+        if let refusal = Topology.refusal(nodeCount: machines.count, etcdMembers: etcdMembers) {
+            throw ClusterError(refusal)
+        }
+        let names = topology.machines.map(\.name) + topology.etcdHosts.map(\.name)
+        guard Set(names).count == names.count else {
+            throw ClusterError("machines: two machines have the same name; one more is called \(topology.machines.last?.name ?? "")")
+        }
+        for object in documents.dropFirst() { objects.append(try Self.placed(object)) }
+    }
+
+    private mutating func take(_ name: String, _ value: Value) throws(ClusterError) {
+        let words = value.array?.compactMap(\.string)
+        switch name {
+        case "machines":
+            guard let words, !words.isEmpty, words.count == value.array?.count,
+                words.allSatisfy({ $0.wholeMatch(of: /[a-z]([-a-z0-9]{0,38}[a-z0-9])?/) != nil && $0 != "localhost" })
+            else { throw ClusterError("machines is a list of host names: up to 40 small letters, digits and dashes") }
+            machines = words
+        case "etcdMembers": etcdMembers = value.int ?? 0
+        case "addOns":
+            guard let words, words.count == value.array?.count else { throw ClusterError("addOns is a list of names") }
+            for word in words { addOns.append(try AddOns.named(word).name) }
+        case "age":
+            guard let length = value.string.flatMap(GoDuration.parse), (.zero...Self.greatestAge).contains(length) else {
+                throw ClusterError("age is a length of time up to 48h, such as 90m")
+            }
+            age = length
+        default:
+            throw ClusterError("unknown field \(name); there are: machines, etcdMembers, addOns, age")
+        }
+    }
+
+    private static func placed(_ object: Value) throws(ClusterError) -> Value {
+        let kind = GroupVersionKind(apiVersion: object.text("apiVersion"), kind: object.text("kind"))
+        guard let resource = ResourceCatalog.shared.resource(of: kind) else {
+            throw ClusterError("\(object.text("apiVersion")) \(kind.kind) is no kind of Kubernetes itself; a profile takes only those")
+        }
+        guard object["metadata"]["name"].string?.isEmpty == false else { throw ClusterError("a \(kind.kind) has no metadata.name") }
+        var object = object
+        if resource.isNamespaced, object["metadata"]["namespace"] == nil { object["metadata"]["namespace"] = "default" }
+        return object
+    }
+
+    /// The cluster that it describes.
+    package var topology: Topology {
+        var topology = Topology(nodeCount: machines.count, etcdMembers: etcdMembers)
+        for (index, name) in machines.enumerated() { topology.nodes[index].name = name }
+        topology.profile = self
+        return topology
+    }
+}
