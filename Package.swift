@@ -206,12 +206,14 @@ let tools: [Target] =
 
 /// What the modules that judge and teach work with.
 let inSession: [Target.Dependency] = [
-    "API", "Cluster", "Encoding", "Machine", "Phrases", "Session", "Simulation", "Transcript", "UserFiles",
+    "API", "Cluster", "Encoding", "Machine", "Phrases", "Session", "Simulation", "Transcript",
+    "UserFiles",
 ]
 
 /// What the modules that read a running cluster work with.
 let atCluster: [Target.Dependency] = [
-    "API", "APIServer", "Cluster", "ContainerRuntime", "Encoding", "Etcd", "Kinds", "Machine", "Phrases",
+    "API", "APIServer", "Cluster", "ContainerRuntime", "Encoding", "Etcd", "Kinds", "Machine",
+    "Phrases",
     "PodNetwork", "Scheduler", "Simulation",
 ]
 
@@ -232,7 +234,8 @@ let teaching: [Target] =
     + component(
         "Tutor", in: "Teaching",
         imports: inSession + [
-            "ContainerRuntime", "GoCommandLine", "Kubectl", "Labs", "Scenes", "Settings", "Userland",
+            "ContainerRuntime", "GoCommandLine", "Kubectl", "Labs", "Scenes", "Settings",
+            "Userland",
         ],
         tests: nil)
     + component("ScreenImport", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
@@ -240,7 +243,8 @@ let teaching: [Target] =
         "Grading", in: "Teaching", imports: inSession + ["Labs", "ScreenImport", "Tutor"],
         tests: nil)
     + component(
-        "Authoring", in: "Teaching", imports: inSession + ["Grading", "Labs", "Scenes", "Tutor"], tests: nil)
+        "Authoring", in: "Teaching", imports: inSession + ["Grading", "Labs", "Scenes", "Tutor"],
+        tests: nil)
 
 let workbench: [Target] =
     component("UserFiles", in: "Workbench")
@@ -273,26 +277,33 @@ let workbench: [Target] =
     + component(
         "Session", in: "Workbench",
         imports: [
-            "API", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Encoding", "Etcd", "Etcdctl", "Machine",
- "PKI", "Phrases", "PodNetwork", "Scenes", "Simulation", "Transcript", "UserFiles", "Userland",
+            "API", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Encoding", "Etcd", "Etcdctl",
+            "Machine",
+            "PKI", "Phrases", "PodNetwork", "Scenes", "Simulation", "Transcript", "UserFiles",
+            "Userland",
         ], tests: ["TestSupport"], testdata: ["testdata"])
     + component(
         "REPL", in: "Workbench",
         imports: [
             "API", "APIServer", "CReadline", "Cluster", "Editors", "Encoding", "Etcdctl", "Grading",
-            "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation", "Tutor", "UserFiles", "Userland",
+            "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation", "Tutor",
+            "UserFiles", "Userland",
         ], tests: ["TestSupport"])
     // The labs travel as resources when this package is a dependency of another.
     + component(
         "Commands", in: "Workbench",
         imports: [
-            "API", "Authoring", "CMalloc", "Cluster", "Encoding", "Grading", "Labs", "Phrases", "PodNetwork",
+            "API", "Authoring", "CMalloc", "Cluster", "Encoding", "Grading", "Labs", "Phrases",
+            "PodNetwork",
             "REPL", "Session", "Simulation", "Transcript", "Tutor", "UserFiles", arguments,
         ], tests: nil,
         resources: [.copy("../../../labs"), .copy("../../../transcripts"), .copy("../../../page")])
     + component(
         "Classroom", in: "Workbench",
-        imports: ["API", "Encoding", "Labs", "PKI", "Phrases", "REPL", "Simulation", "UserFiles", websocket]
+        imports: [
+            "API", "Encoding", "Labs", "PKI", "Phrases", "REPL", "Simulation", "UserFiles",
+            websocket,
+        ]
             + nio, tests: ["TestSupport"], testdata: ["testdata"])
     + component(
         "Benchmarks", in: "Workbench",
@@ -312,7 +323,8 @@ let workbench: [Target] =
             imports: [
                 "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
                 "Etcdctl", "Gateway", "Grading",
-                "Labs", "ManifestFuzz", "PKI", "Phrases", "PodNetwork", "RaftSimulation", "RequestFuzz",
+                "Labs", "ManifestFuzz", "PKI", "Phrases", "PodNetwork", "RaftSimulation",
+                "RequestFuzz",
                 "Session",
                 "Simulation", "UserFiles", arguments,
             ]),
@@ -339,8 +351,9 @@ let package = Package(
         .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
         .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
     ],
-    targets: (machinery + controlPlane + node + addOns + tools + explaining + teaching + workbench).filter {
-        !$0.isTest || chosenTests?.contains($0.name) ?? true
-    },
+    targets: (machinery + controlPlane + node + addOns + tools + explaining + teaching + workbench)
+        .filter {
+            !$0.isTest || chosenTests?.contains($0.name) ?? true
+        },
     swiftLanguageModes: [.v6]
 )

@@ -1,3 +1,4 @@
+import Diagnosis
 import API
 import Client
 import Cluster
@@ -37,31 +38,15 @@ struct WhyTests {
             #"{"containers":[{"name":"c","image":"nginx","resources":{"requests":{"cpu":"64"}}}]}"#
         console.type("kubectl run big --image=nginx --overrides='{\"spec\":\(spec)}'")
         let lines = console.type("why pod/big")
-        let reasons = lines.compactMap { $0.firstMatch(of: /server\d-\w+: (.*)/)?.1 }
+        let reasons = lines.prefix { !$0.hasPrefix("now") }.compactMap {
+            $0.firstMatch(of: /server\d-\w+: (.*)/)?.1
+        }
         let event = console.type(
             "kubectl get events --field-selector reason=FailedScheduling -o jsonpath='{..message}'")
         let summary = reasons.map { "1 \($0)" }.sorted().joined(separator: ", ")
         #expect(event.first?.hasPrefix("0/3 nodes are available: \(summary).") == true)
         #expect(lines.contains { $0.contains("cpu: 64 requested, ") })
-        #expect(lines.last?.contains("default-scheduler waits for") == true)
-    }
-
-    @Test("an object that no component reconciles names what it waits for")
-    func obstacles() throws {
-        let console = try console()
-        func now(_ object: String) -> String {
-            console.type("why " + object).drop { !$0.hasPrefix("now") }.joined()
-        }
-        let run = "kubectl run --image=nginx --overrides="
-        console.type(run + #"'{"spec":{"schedulerName":"nobody"}}' a"#)
-        #expect(now("pod/a").hasSuffix("waits for the scheduler nobody"))
-        console.type(run + #"'{"spec":{"schedulingGates":[{"name":"a.b/c"}]}}' b"#)
-        #expect(now("pod/b").hasSuffix("scheduling gate a.b/c"))
-        console.type("kubectl create configmap c")
-        console.type(#"kubectl patch configmap c -p '{"metadata":{"finalizers":["a.b/d"]}}'"#)
-        #expect(now("cm/c").contains("no component is working"))
-        console.type("kubectl delete configmap c --wait=false")
-        #expect(now("cm/c").hasSuffix("finalizer a.b/d"))
+        #expect(lines.contains { $0.hasPrefix("cause  No node fits.") })
     }
 
     @Test(
@@ -114,7 +99,7 @@ struct WhyTests {
     @Test("a wrong question gets a sentence that says what to type")
     func mistakes() throws {
         let console = try console()
-        #expect(console.type("why").first?.hasPrefix("usage: why KIND/NAME") == true)
+        #expect(console.type("why web").joined().contains("why [KIND/NAME]"))
         #expect(console.type("why po nosuch").last == "Check the name with: kubectl get pod -A")
         #expect(console.type("step").first?.hasSuffix("clock pace step") == true)
     }

@@ -85,7 +85,7 @@ extension Simulation {
     ) async -> Result {
         let id = history.append(.command(line), because: nil, at: now)
         let work = TypedWork(command: id, on: host, at: terminal, log: effects, trail: trail)
- return await TypedWork.$current.withValue(work) {
+        return await TypedWork.$current.withValue(work) {
             await Cause.$current.withValue(.command(id)) { await body() }
         }
     }

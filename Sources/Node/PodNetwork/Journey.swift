@@ -48,7 +48,8 @@ package struct Journey: Sendable {
         package var host: String {
             switch self {
             case .accepted(let host, _), .nobodyListens(let host, _), .rejected(let host, _),
-                .dropped(let host, _), .unknownAddress(let host), .hostDown(let host), .cut(let host, _),
+                .dropped(let host, _), .unknownAddress(let host), .hostDown(let host),
+                .cut(let host, _),
                 .noWayBack(let host), .egressPolicy(let host), .ingressPolicy(let host):
                 host
             }

@@ -43,8 +43,10 @@ struct PacketPath {
         TypedWork.note(
             .packet(
                 Journey(
-                    source: original.source, sourceHost: source.hostName, isFromPod: source.host != nil, isRelayed: TypedWork.isRelaying,
-                    transport: original.transport, dialled: original.destination, rewrites: rewrites,
+                    source: original.source, sourceHost: source.hostName,
+                    isFromPod: source.host != nil, isRelayed: TypedWork.isRelaying,
+                    transport: original.transport, dialled: original.destination,
+                    rewrites: rewrites,
                     end: receiver.map(end) ?? obstacle ?? .unknownAddress(host: place.hostName))))
     }
 
@@ -72,10 +74,14 @@ struct PacketPath {
         if host !== source, let neighbour = try leavePod(for: host) { return neighbour }
         for _ in 0..<Defaults.hopsMax {
             place = host
- guard let hop = try cross(host) else { return try checkWayBack(from: host) }
+            guard let hop = try cross(host) else { return try checkWayBack(from: host) }
             note(hop.link.name, of: host, isIncoming: false)
-            guard hop.next.isUp, hop.next.links.first?.isUp == true else { throw lost(.hostDown(host: hop.next.hostName)) }
-            if hop.next.host == nil, network.isCut(between: host, and: hop.next) { throw lost(.cut(host: host.name, from: hop.next.name)) }
+            guard hop.next.isUp, hop.next.links.first?.isUp == true else {
+                throw lost(.hostDown(host: hop.next.hostName))
+            }
+            if hop.next.host == nil, network.isCut(between: host, and: hop.next) {
+                throw lost(.cut(host: host.name, from: hop.next.name))
+            }
             note("eth0", of: hop.next, isIncoming: true)
             if hop.next.host != nil { return try checkWayBack(from: hop.next) }
             host = hop.next
@@ -109,8 +115,13 @@ struct PacketPath {
         var walk = RuleWalk(packet, on: host)
         var hop: Hop?
         defer {
-            if walk.packet.destination != rewrites.last?.target ?? original.destination, original.source.port != 0 {
-                rewrites.append(.init(host: host.name, chain: walk.rewritingChain, target: walk.packet.destination))
+            if walk.packet.destination != rewrites.last?.target ?? original.destination,
+                original.source.port != 0
+            {
+                rewrites.append(
+                    .init(
+                        host: host.name, chain: walk.rewritingChain, target: walk.packet.destination
+                    ))
             }
         }
         try filter(&walk, on: host) { [source] walk throws(SocketError) in
@@ -125,7 +136,9 @@ struct PacketPath {
         if !host.owns(walk.packet.destination.address) {
             hop = try self.hop(from: host, to: walk.packet.destination.address)
             let address = hop?.link.addresses.first?.address ?? host.addresses.first ?? .any
-            try filter(&walk, on: host) { walk throws(SocketError) in try walk.pass(.postrouting, leavingFrom: address) }
+            try filter(&walk, on: host) { walk throws(SocketError) in
+                try walk.pass(.postrouting, leavingFrom: address)
+            }
         }
         if packet.source.port != 0,
             (walk.packet.source, walk.packet.destination) != (packet.source, packet.destination)
@@ -139,11 +152,14 @@ struct PacketPath {
 
     /// Runs `passes`, and notes the rule that stops the packet.
     private mutating func filter(
-        _ walk: inout RuleWalk, on host: NetworkNamespace, _ passes: (inout RuleWalk) throws(SocketError) -> Void
+        _ walk: inout RuleWalk, on host: NetworkNamespace,
+        _ passes: (inout RuleWalk) throws(SocketError) -> Void
     ) throws(SocketError) {
         do { try passes(&walk) } catch {
             let chain = walk.decidingChain
-            obstacle = error == .refused ? .rejected(host: host.name, chain: chain) : .dropped(host: host.name, chain: chain)
+            obstacle =
+                error == .refused
+                ? .rejected(host: host.name, chain: chain) : .dropped(host: host.name, chain: chain)
             throw error
         }
     }
@@ -180,7 +196,9 @@ struct PacketPath {
     {
         let (host, address) = (receiver.host ?? receiver, packet.source.address)
         if host.owns(address) { return receiver }
-        guard receiver.route(to: address) != nil, (try? hop(from: host, to: address)) != nil else { throw lost(.noWayBack(host: host.name)) }
+        guard receiver.route(to: address) != nil, (try? hop(from: host, to: address)) != nil else {
+            throw lost(.noWayBack(host: host.name))
+        }
         return receiver
     }
 

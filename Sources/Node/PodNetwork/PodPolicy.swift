@@ -62,16 +62,16 @@ extension SimulatedNetwork {
         from source: NetworkNamespace, to target: Endpoint, in pod: NetworkNamespace,
         _ transport: PacketRules.Transport
     ) -> Journey.End? {
- guard let address = source.addresses.first else { return nil }
+        guard let address = source.addresses.first else { return nil }
         if source.host != nil, let rules = rules(of: source).policy(address)?.egress,
             !rules.contains(where: { $0.allows(target.address, target.port, transport) })
         {
- return .egressPolicy(host: source.hostName)
- }
+            return .egressPolicy(host: source.hostName)
+        }
         guard pod.host != nil, pod.host !== source,
             let rules = rules(of: pod).policy(target.address)?.ingress
         else { return nil }
- let isAllowed = rules.contains { $0.allows(address, target.port, transport) }
- return isAllowed ? nil : .ingressPolicy(host: pod.hostName)
+        let isAllowed = rules.contains { $0.allows(address, target.port, transport) }
+        return isAllowed ? nil : .ingressPolicy(host: pod.hostName)
     }
 }

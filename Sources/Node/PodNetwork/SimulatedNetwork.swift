@@ -183,7 +183,8 @@ package final class SimulatedNetwork: Sendable {
         if namespace === source {
             return Route(namespace: source, endpoint: target, latency: Defaults.loopbackLatency)
         }
-        path.obstacle = policyObstacle(from: source, to: target, in: namespace, path.packet.transport)
+        path.obstacle = policyObstacle(
+            from: source, to: target, in: namespace, path.packet.transport)
         if path.obstacle != nil { throw .timedOut }
         let (from, to) = (source.host ?? source, namespace.host ?? namespace)
         return Route(
@@ -219,7 +220,7 @@ package final class SimulatedNetwork: Sendable {
         do { route = try follow(&path, from: source) } catch {
             path.captured.show("S")
             path.noteJourney(to: nil)
-// It is reported at once, because most clients give up before the kernel does.
+            // It is reported at once, because most clients give up before the kernel does.
             TypedWork.report(.connection(to: remote.description, error.outcome))
             try await waitOut(error)
             throw error
@@ -227,7 +228,7 @@ package final class SimulatedNetwork: Sendable {
         let (captured, client) = (path.captured, path.packet.source)
         captured.show("S")
         try await sleep(route.latency * 2)
- path.noteJourney(to: route.namespace)
+        path.noteJourney(to: route.namespace)
         guard let listener = route.namespace.listener(at: route.endpoint) else {
             captured.show("R.", isReply: true)
             TypedWork.report(.connection(to: remote.description, .refused))
@@ -259,12 +260,12 @@ package final class SimulatedNetwork: Sendable {
             route = try follow(&path, from: source)
         } catch {
             path.noteJourney(to: nil)
- if error == .timedOut { try await sleep(limit) }
+            if error == .timedOut { try await sleep(limit) }
             throw error
         }
         try await sleep(route.latency)
         path.noteJourney(to: route.namespace)
- guard let handler = route.namespace.datagramHandler(at: route.endpoint) else {
+        guard let handler = route.namespace.datagramHandler(at: route.endpoint) else {
             throw .refused
         }
         guard let answer = await handler(datagram, path.packet.source) else {

@@ -17,13 +17,15 @@ package struct Conclusion: Sendable {
     private let command: String?
 
     /// Whether the cause is only that a component has not finished yet.
- var isUnderWay = false
+    var isUnderWay = false
 
     /// **Unit**: lines, and columns.
     private static let (height, width, indent) = (5, 80, 7)
 
     /// Something is wrong, for the reason `cause`.
-    init(_ cause: Phrase, see command: String? = nil) { (symptoms, self.cause, self.command) = ([], cause, command) }
+    init(_ cause: Phrase, see command: String? = nil) {
+        (symptoms, self.cause, self.command) = ([], cause, command)
+    }
 
     /// Nothing is wrong, and `state` says what is so.
     init(fine state: Phrase) { (symptoms, cause, command) = ([state], nil, nil) }
@@ -47,7 +49,10 @@ package struct Conclusion: Sendable {
             var lines = TextWidth.wrapWords(phrase.text(in: language), to: room)
             if lines.count > left {
                 guard cutting else { return [] }
-                lines = lines.prefix(left - 1) + [TextWidth.shortened(lines[(left - 1)...].joined(separator: " "), to: room)]
+                lines =
+                    lines.prefix(left - 1) + [
+                        TextWidth.shortened(lines[(left - 1)...].joined(separator: " "), to: room)
+                    ]
             }
             left -= lines.count
             return lines
@@ -55,14 +60,22 @@ package struct Conclusion: Sendable {
         let reason = cause.map { take($0, cutting: true) } ?? []
         left += min(1, symptoms.count)
         let first = symptoms.first.map { take($0, cutting: true) } ?? []
-        let advice = command.flatMap { $0.count > Self.width - Self.indent ? nil : take(Phrase($0), cutting: false) } ?? []
-        let between = symptoms.dropFirst().reversed().map { take($0, cutting: false) }.reversed().joined()
-        return [(Phrase("now", "现状"), first + between), (Phrase("cause", "原因"), reason), (Phrase("try", "可试"), advice)]
-            .flatMap { label, lines in
-                lines.enumerated().map { index, line in
-                    let head = index == 0 ? label.text(in: language) : ""
-                    return head + String(repeating: " ", count: Self.indent - TextWidth.columns(head)) + line
-                }
+        let advice =
+            command.flatMap {
+                $0.count > Self.width - Self.indent ? nil : take(Phrase($0), cutting: false)
+            } ?? []
+        let between = symptoms.dropFirst().reversed().map { take($0, cutting: false) }.reversed()
+            .joined()
+        return [
+            (Phrase("now", "现状"), first + between), (Phrase("cause", "原因"), reason),
+            (Phrase("try", "可试"), advice),
+        ]
+        .flatMap { label, lines in
+            lines.enumerated().map { index, line in
+                let head = index == 0 ? label.text(in: language) : ""
+                return head + String(repeating: " ", count: Self.indent - TextWidth.columns(head))
+                    + line
             }
+        }
     }
 }

@@ -19,11 +19,15 @@ extension Examiner {
     /// Why no object can be read or changed; nil if the API server and etcd work.
     package var outage: Conclusion? {
         guard cluster.apiServer == nil else {
-            return storeFault?.explaining(Phrase("The API server cannot use etcd.", "API 服务器无法使用 etcd。"))
+            return storeFault?.explaining(
+                Phrase("The API server cannot use etcd.", "API 服务器无法使用 etcd。"))
         }
         let reason = hasManifest(.apiServer) ? storeFault : nil
-        let starting = Conclusion(Phrase("kube-apiserver is still starting.", "kube-apiserver 仍在启动。"), see: "crictl ps -a")
-        return (reason ?? stopped(.apiServer) ?? starting).explaining(Phrase("The API server does not answer.", "API 服务器没有响应。"))
+        let starting = Conclusion(
+            Phrase("kube-apiserver is still starting.", "kube-apiserver 仍在启动。"), see: "crictl ps -a"
+        )
+        return (reason ?? stopped(.apiServer) ?? starting).explaining(
+            Phrase("The API server does not answer.", "API 服务器没有响应。"))
     }
 
     private var storeFault: Conclusion? {
@@ -56,26 +60,39 @@ extension Examiner {
         if containers.contains(where: { $0.state == .running }) { return nil }
         guard hasManifest(component) else {
             return Conclusion(
-                Phrase("\(name) is stopped: \(name).yaml is not in \(Self.manifests).", "\(name) 已停止：\(Self.manifests) 中没有 \(name).yaml。"),
+                Phrase(
+                    "\(name) is stopped: \(name).yaml is not in \(Self.manifests).",
+                    "\(name) 已停止：\(Self.manifests) 中没有 \(name).yaml。"),
                 see: "ls \(Self.manifests)")
         }
         if let fault = machineFault(master) { return fault }
         guard let words = reader.lastWords(of: containers, on: master) else {
             return Conclusion(
-                Phrase("\(name) is stopped: the kubelet has not started it from its manifest.", "\(name) 已停止：kubelet 没有按清单启动它。"),
+                Phrase(
+                    "\(name) is stopped: the kubelet has not started it from its manifest.",
+                    "\(name) 已停止：kubelet 没有按清单启动它。"),
                 see: "journalctl -u kubelet -n 20")
         }
-        return Conclusion(Phrase("\(name) has ended. Its last words: \(words)", "\(name) 已退出。最后的日志：\(words)"), see: "crictl ps -a")
+        return Conclusion(
+            Phrase("\(name) has ended. Its last words: \(words)", "\(name) 已退出。最后的日志：\(words)"),
+            see: "crictl ps -a")
     }
 
     func machineFault(_ machine: ClusterNode) -> Conclusion? {
         let name = machine.plan.name
-        guard machine.isOn else { return Conclusion(Phrase("The machine \(name) is switched off.", "机器 \(name) 已关机。"), see: "power on \(name)") }
+        guard machine.isOn else {
+            return Conclusion(
+                Phrase("The machine \(name) is switched off.", "机器 \(name) 已关机。"),
+                see: "power on \(name)")
+        }
         // A kubelet that starts without a runtime ends at once.
-        let service = !machine.runtime.isServing ? "containerd" : machine.isKubeletRunning ? nil : "kubelet"
+        let service =
+            !machine.runtime.isServing ? "containerd" : machine.isKubeletRunning ? nil : "kubelet"
         return service.map { service in
             Conclusion(
-                Phrase("The service \(service) does not run on \(name).", "\(name) 上的 \(service) 服务没有运行。"),
+                Phrase(
+                    "The service \(service) does not run on \(name).",
+                    "\(name) 上的 \(service) 服务没有运行。"),
                 see: "ssh \(name) journalctl -u \(service) -n 20")
         }
     }
@@ -85,7 +102,10 @@ extension Examiner {
         let name = pod.spec.text("nodeName")
         if name.isEmpty { return nil }
         guard let node = reader.item(.node, name) else {
-            return Conclusion(Phrase("\(pod.title) names the node \(name), which does not exist.", "\(pod.title) 指定的节点 \(name) 不存在。"), see: "kubectl get nodes")
+            return Conclusion(
+                Phrase(
+                    "\(pod.title) names the node \(name), which does not exist.",
+                    "\(pod.title) 指定的节点 \(name) 不存在。"), see: "kubectl get nodes")
         }
         return readinessFault(of: node)
     }
@@ -94,19 +114,30 @@ extension Examiner {
         let fault = cluster.node(node.name).flatMap(machineFault)
         if node.holds("Ready") { return fault }
         let message = node.condition("Ready")?.text("message") ?? ""
-        let reported = Conclusion(Phrase("\(node.title) reports: \(message)", "\(node.title) 报告：\(message)"), see: "kubectl describe \(node.argument)")
-        return (fault ?? reported).explaining(Phrase("\(node.title) is not ready.", "\(node.title) 未就绪。"))
+        let reported = Conclusion(
+            Phrase("\(node.title) reports: \(message)", "\(node.title) 报告：\(message)"),
+            see: "kubectl describe \(node.argument)")
+        return (fault ?? reported).explaining(
+            Phrase("\(node.title) is not ready.", "\(node.title) 未就绪。"))
     }
 
     func examine(node: Item) -> Conclusion {
         if let fault = readinessFault(of: node) { return fault }
         let symptom = Phrase("\(node.title) takes no new pods.", "\(node.title) 不接收新的 pod。")
-        if let pressure = ["DiskPressure", "MemoryPressure", "PIDPressure"].first(where: node.holds) {
+        if let pressure = ["DiskPressure", "MemoryPressure", "PIDPressure"].first(where: node.holds)
+        {
             let message = node.condition(pressure)?.text("message") ?? ""
-            return Conclusion(Phrase("\(node.title) has \(pressure): \(message).", "\(node.title) 处于 \(pressure)：\(message)。")).explaining(symptom)
+            return Conclusion(
+                Phrase(
+                    "\(node.title) has \(pressure): \(message).",
+                    "\(node.title) 处于 \(pressure)：\(message)。")
+            ).explaining(symptom)
         }
         if node.spec["unschedulable"] == true {
-            return Conclusion(Phrase("\(node.title) is cordoned.", "\(node.title) 已被 cordon。"), see: "kubectl uncordon \(node.name)").explaining(symptom)
+            return Conclusion(
+                Phrase("\(node.title) is cordoned.", "\(node.title) 已被 cordon。"),
+                see: "kubectl uncordon \(node.name)"
+            ).explaining(symptom)
         }
         return Conclusion(fine: Phrase("\(node.title) is ready.", "\(node.title) 已就绪。"))
     }

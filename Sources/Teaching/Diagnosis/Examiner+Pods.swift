@@ -16,16 +16,28 @@ extension Examiner {
         let state = Phrase("\(pod.title) is \(printed).", "\(pod.title) 处于 \(printed) 状态。")
         if node.isEmpty { return schedulingFault(of: pod).explaining(state) }
         if pod.status.text("phase") == "Failed", let message = pod.status["message"].string {
-            return Conclusion(Phrase("The kubelet on \(node) has given up \(pod.title): \(message)", "\(node) 上的 kubelet 放弃了 \(pod.title)：\(message)")).explaining(state)
+            return Conclusion(
+                Phrase(
+                    "The kubelet on \(node) has given up \(pod.title): \(message)",
+                    "\(node) 上的 kubelet 放弃了 \(pod.title)：\(message)")
+            ).explaining(state)
         }
-        let unready = printed == "Running" ? Phrase("\(pod.title) runs, but is not ready.", "\(pod.title) 在运行，但未就绪。") : state
+        let unready =
+            printed == "Running"
+            ? Phrase("\(pod.title) runs, but is not ready.", "\(pod.title) 在运行，但未就绪。") : state
         if !Pod(pod.value).isTerminal, let fault = nodeFault(of: pod) {
-            return fault.explaining(Pod(pod.value).isReady ? Phrase("\(pod.title) was ready at its last report.", "\(pod.title) 上次报告时是就绪的。") : unready)
+            return fault.explaining(
+                Pod(pod.value).isReady
+                    ? Phrase(
+                        "\(pod.title) was ready at its last report.", "\(pod.title) 上次报告时是就绪的。")
+                    : unready)
         }
-        let statuses = pod.status.list("initContainerStatuses") + pod.status.list("containerStatuses")
+        let statuses =
+            pod.status.list("initContainerStatuses") + pod.status.list("containerStatuses")
         if Pod(pod.value).isReady {
             let ready = Phrase("\(pod.title) is ready on \(node).", "\(pod.title) 已在 \(node) 上就绪。")
-            guard let restarted = statuses.first(where: { $0["restartCount"].int ?? 0 > 0 }), let end = restarted["lastState"]["terminated"],
+            guard let restarted = statuses.first(where: { $0["restartCount"].int ?? 0 > 0 }),
+                let end = restarted["lastState"]["terminated"],
                 let cause = self.end(end, of: restarted.text("name"), in: pod).cause
             else { return Conclusion(fine: ready) }
             return Conclusion(fine: ready + Phrase(" It has been restarted. ", "它曾被重启。") + cause)
@@ -38,41 +50,70 @@ extension Examiner {
 
     private func schedulingFault(of pod: Item) -> Conclusion {
         if let gate = pod.spec.list("schedulingGates").first?.text("name") {
-            return Conclusion(Phrase("\(pod.title) waits for the removal of the scheduling gate \(gate).", "\(pod.title) 在等待调度门控 \(gate) 被移除。"))
+            return Conclusion(
+                Phrase(
+                    "\(pod.title) waits for the removal of the scheduling gate \(gate).",
+                    "\(pod.title) 在等待调度门控 \(gate) 被移除。"))
         }
         let scheduler = pod.spec.text("schedulerName")
         if scheduler == "default-scheduler", let stopped = stopped(.scheduler) { return stopped }
         for name in pod.claimNames {
             guard let claim = reader.item(.claim, name, in: pod.namespace) else {
-                return Conclusion(Phrase("\(pod.title) mounts pvc/\(name), which does not exist.", "\(pod.title) 挂载的 pvc/\(name) 不存在。"))
+                return Conclusion(
+                    Phrase(
+                        "\(pod.title) mounts pvc/\(name), which does not exist.",
+                        "\(pod.title) 挂载的 pvc/\(name) 不存在。"))
             }
             if !waitsForConsumer(claim), let fault = examine(claim).fault { return fault }
         }
         guard let message = pod.condition("PodScheduled")?["message"].string else {
             if scheduler == "default-scheduler" {
-                let claims = pod.claimNames.compactMap { reader.item(.claim, $0, in: pod.namespace) }
+                let claims = pod.claimNames.compactMap {
+                    reader.item(.claim, $0, in: pod.namespace)
+                }
                 return claims.lazy.compactMap { examine($0).fault }.first ?? underWay(pod)
             }
-            return Conclusion(Phrase("\(pod.title) names the scheduler \(scheduler), and no such scheduler has looked at it.", "\(pod.title) 指定了调度器 \(scheduler)，但没有这样的调度器处理过它。"))
+            return Conclusion(
+                Phrase(
+                    "\(pod.title) names the scheduler \(scheduler), and no such scheduler has looked at it.",
+                    "\(pod.title) 指定了调度器 \(scheduler)，但没有这样的调度器处理过它。"))
         }
         let reasons = rejections(of: pod)
         let noNode = Phrase("No node fits. ", "没有合适的节点。")
-        return Conclusion(noNode + (reasons.isEmpty ? Phrase(message) : .list(reasons)), see: "draw scheduler \(pod.argument)")
+        return Conclusion(
+            noNode + (reasons.isEmpty ? Phrase(message) : .list(reasons)),
+            see: "draw scheduler \(pod.argument)")
     }
 
     /// Each reason with the nodes that have it. The control plane's own taint counts only if it is all.
     private func rejections(of pod: Item) -> [Phrase] {
         var groups: [(reason: String, detail: String, nodes: [String])] = []
-        for case (let node, .rejected(let rejection)) in reader.schedulingReport(of: pod)?.outcomes ?? [] {
-            let (reason, detail) = (rejection.reasons.joined(separator: ", "), rejection.details.first ?? "")
+        for case (let node, .rejected(let rejection)) in reader.schedulingReport(of: pod)?.outcomes
+            ?? []
+        {
+            let (reason, detail) = (
+                rejection.reasons.joined(separator: ", "), rejection.details.first ?? ""
+            )
             // Nodes that lack one resource have different amounts of it; the first stands for all.
-            let same = groups.firstIndex { $0.reason == reason && (rejection.isResolvable || $0.detail == detail) }
-            if let same { groups[same].nodes.append(node) } else { groups.append((reason, detail, [node])) }
+            let same = groups.firstIndex {
+                $0.reason == reason && (rejection.isResolvable || $0.detail == detail)
+            }
+            if let same {
+                groups[same].nodes.append(node)
+            } else {
+                groups.append((reason, detail, [node]))
+            }
         }
         let others = groups.filter { !$0.detail.contains("node-role.kubernetes.io/control-plane") }
         return (others.isEmpty ? groups : others).map { group in
-            let nodes = group.nodes.count > 2 ? Phrase("\(group.nodes.count) nodes", "\(group.nodes.count) 个节点") : Phrase(group.nodes.joined(separator: ", "))
-            return nodes + Phrase(": " + group.reason.replacing("node(s) ", with: "") + (group.detail.isEmpty ? "" : " (\(group.detail))"))
+            let nodes =
+                group.nodes.count > 2
+                ? Phrase("\(group.nodes.count) nodes", "\(group.nodes.count) 个节点")
+                : Phrase(group.nodes.joined(separator: ", "))
+            return nodes
+                + Phrase(
+                    ": " + group.reason.replacing("node(s) ", with: "")
+                        + (group.detail.isEmpty ? "" : " (\(group.detail))"))
         }
     }
 
@@ -80,14 +121,29 @@ extension Examiner {
 
     private func setUpFault(of pod: Item) -> Conclusion? {
         if pod.status.text("phase") == "Pending",
-            let event = reader.event(about: pod, "FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "NetworkNotReady", "Pulling", "Pulled"),
+            let event = reader.event(
+                about: pod, "FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox",
+                "NetworkNotReady", "Pulling", "Pulled"),
             event.text("type") == "Warning"
         {
-            let message = event.text("message").parts(between: "\n").filter { !$0.hasPrefix("Mounting ") }.joined(separator: " ")
-            return Conclusion(Phrase("The kubelet cannot set up \(pod.title): \(message)", "kubelet 无法准备 \(pod.title)：\(message)"), see: "kubectl describe \(pod.argument)")
+            let message = event.text("message").parts(between: "\n").filter {
+                !$0.hasPrefix("Mounting ")
+            }.joined(separator: " ")
+            return Conclusion(
+                Phrase(
+                    "The kubelet cannot set up \(pod.title): \(message)",
+                    "kubelet 无法准备 \(pod.title)：\(message)"), see: "kubectl describe \(pod.argument)"
+            )
         }
-        let gate = pod.spec.list("readinessGates").map { $0.text("conditionType") }.first { !pod.holds($0) }
-        return gate.map { Conclusion(Phrase("Nobody has set the condition of its readiness gate \($0).", "就绪门控 \($0) 对应的状况还没有被设置。")) }
+        let gate = pod.spec.list("readinessGates").map { $0.text("conditionType") }.first {
+            !pod.holds($0)
+        }
+        return gate.map {
+            Conclusion(
+                Phrase(
+                    "Nobody has set the condition of its readiness gate \($0).",
+                    "就绪门控 \($0) 对应的状况还没有被设置。"))
+        }
     }
 
     private func containerFault(_ status: Value, in pod: Item) -> Conclusion? {
@@ -95,13 +151,20 @@ extension Examiner {
         let spec = pod.containers.first { $0.text("name") == name } ?? [:]
         let describe = "kubectl describe \(pod.argument)"
         if let end = state["terminated"] {
-            let isDone = end["exitCode"] == 0 && (pod.spec.text("restartPolicy") != "Always" || !pod.spec.list("containers").contains(spec))
+            let isDone =
+                end["exitCode"] == 0
+                && (pod.spec.text("restartPolicy") != "Always"
+                    || !pod.spec.list("containers").contains(spec))
             return isDone ? nil : self.end(end, of: name, in: pod)
         }
         guard let waiting = state["waiting"] else {
             guard status["ready"] != true else { return nil }
             if pod.spec.list("initContainers").contains(spec), spec["restartPolicy"] == nil {
-                return Conclusion(Phrase("The init container \(name) still runs; the others start when it has ended.", "init 容器 \(name) 仍在运行；它结束后其他容器才会启动。"), see: "kubectl logs \(pod.argument) -c \(name)")
+                return Conclusion(
+                    Phrase(
+                        "The init container \(name) still runs; the others start when it has ended.",
+                        "init 容器 \(name) 仍在运行；它结束后其他容器才会启动。"),
+                    see: "kubectl logs \(pod.argument) -c \(name)")
             }
             return probeFault(status["started"] == true ? .readiness : .startup, of: spec, in: pod)
         }
@@ -111,11 +174,21 @@ extension Examiner {
             // The registry's own words stand among those of the kubelet and the runtime.
             let parts = waiting.text("message").parts(between: ": ")
             let answer = parts.first { $0.contains("does not exist") } ?? parts.last ?? ""
-            return Conclusion(Phrase("The node cannot pull the image \(spec.text("image")): \(answer)", "节点无法拉取镜像 \(spec.text("image"))：\(answer)"), see: describe)
+            return Conclusion(
+                Phrase(
+                    "The node cannot pull the image \(spec.text("image")): \(answer)",
+                    "节点无法拉取镜像 \(spec.text("image"))：\(answer)"), see: describe)
         default:
-            if waiting.text("reason") == "CrashLoopBackOff", let end = status["lastState"]["terminated"] { return self.end(end, of: name, in: pod) }
+            if waiting.text("reason") == "CrashLoopBackOff",
+                let end = status["lastState"]["terminated"]
+            {
+                return self.end(end, of: name, in: pod)
+            }
             let message = waiting.text("message")
-            return Conclusion(Phrase("The container \(name) cannot start: \(message)", "容器 \(name) 无法启动：\(message)"), see: describe)
+            return Conclusion(
+                Phrase(
+                    "The container \(name) cannot start: \(message)", "容器 \(name) 无法启动：\(message)"),
+                see: describe)
         }
     }
 
@@ -125,20 +198,32 @@ extension Examiner {
         let code = end["exitCode"].int ?? 0
         if end.text("reason") == "OOMKilled" {
             let limit = spec["resources"]["limits"]["memory"].string ?? "none"
-            return Conclusion(Phrase("The container \(name) was killed for its use of memory (OOMKilled, limit \(limit)).", "容器 \(name) 因占用内存过多被终止（OOMKilled，上限 \(limit)）。"))
+            return Conclusion(
+                Phrase(
+                    "The container \(name) was killed for its use of memory (OOMKilled, limit \(limit)).",
+                    "容器 \(name) 因占用内存过多被终止（OOMKilled，上限 \(limit)）。"))
         }
         if end.text("reason") == "StartError" {
             let answer = end.text("message").splitOnce("exec: ")?.1 ?? end.text("message")
-            return Conclusion(Phrase("The command of the container \(name) cannot start: \(answer)", "容器 \(name) 的命令无法启动：\(answer)"))
+            return Conclusion(
+                Phrase(
+                    "The command of the container \(name) cannot start: \(answer)",
+                    "容器 \(name) 的命令无法启动：\(answer)"))
         }
         let killing = reader.event(about: pod, "Killing")?.text("message") ?? ""
-        for probe in [Probe.liveness, .startup] where killing.contains("\(name) failed \(probe.rawValue) probe") {
+        for probe in [Probe.liveness, .startup]
+        where killing.contains("\(name) failed \(probe.rawValue) probe") {
             if let fault = probeFault(probe, of: spec, in: pod) { return fault }
         }
-        let words = reader.lastWords(of: reader.containers(of: pod).filter { $0.name == name }, on: cluster.node(pod.spec.text("nodeName")))
+        let words = reader.lastWords(
+            of: reader.containers(of: pod).filter { $0.name == name },
+            on: cluster.node(pod.spec.text("nodeName")))
         let logs = "kubectl logs \(pod.argument)" + (pod.containers.count > 1 ? " -c \(name)" : "")
         if code == 0 {
-            return Conclusion(Phrase("The container \(name) ends with code 0, and restartPolicy Always starts it again. It needs a command that keeps running.", "容器 \(name) 以代码 0 结束，restartPolicy Always 又会重启它。它需要一个持续运行的命令。"), see: logs)
+            return Conclusion(
+                Phrase(
+                    "The container \(name) ends with code 0, and restartPolicy Always starts it again. It needs a command that keeps running.",
+                    "容器 \(name) 以代码 0 结束，restartPolicy Always 又会重启它。它需要一个持续运行的命令。"), see: logs)
         }
         return Conclusion(
             Phrase("The container \(name) ended with code \(code).", "容器 \(name) 以代码 \(code) 退出。")
@@ -150,16 +235,28 @@ extension Examiner {
     /// Nil if the container has no such probe.
     private func probeFault(_ probe: Probe, of container: Value, in pod: Item) -> Conclusion? {
         guard let spec = container[probe.rawValue + "Probe"] else { return nil }
-        let (name, port) = (container.text("name"), (spec["httpGet"] ?? spec["tcpSocket"] ?? spec["grpc"])["port"].map(JSONPath.text) ?? "")
-        let test = spec["exec"]?.texts("command").joined(separator: " ") ?? spec["httpGet"].map { "GET :\(port)\($0.text("path"))" } ?? "port \(port)"
+        let (name, port) = (
+            container.text("name"),
+            (spec["httpGet"] ?? spec["tcpSocket"] ?? spec["grpc"])["port"].map(JSONPath.text) ?? ""
+        )
+        let test =
+            spec["exec"]?.texts("command").joined(separator: " ") ?? spec["httpGet"].map {
+                "GET :\(port)\($0.text("path"))"
+            } ?? "port \(port)"
         let failures = reader.items(.event, in: pod.namespace).map(\.value).filter {
-            $0["involvedObject"]?.text("uid") == pod.metadata.uid && $0.text("message").lowercased().hasPrefix(probe.rawValue + " probe ")
+            $0["involvedObject"]?.text("uid") == pod.metadata.uid
+                && $0.text("message").lowercased().hasPrefix(probe.rawValue + " probe ")
                 && $0["involvedObject"]?.text("fieldPath").hasSuffix("{\(name)}") != false
         }
-        guard let message = failures.max(by: { $0.text("lastTimestamp") < $1.text("lastTimestamp") })?.text("message") else { return nil }
+        guard
+            let message = failures.max(by: { $0.text("lastTimestamp") < $1.text("lastTimestamp") })?
+                .text("message")
+        else { return nil }
         let answer = message.splitOnce(": ")?.1.trimmed ?? ""
         return Conclusion(
-            Phrase("The \(probe.rawValue) probe of \(name) (\(test)) fails", "\(name) 的 \(probe.rawValue) 探针（\(test)）失败")
+            Phrase(
+                "The \(probe.rawValue) probe of \(name) (\(test)) fails",
+                "\(name) 的 \(probe.rawValue) 探针（\(test)）失败")
                 + (answer.isEmpty ? Phrase(".", "。") : Phrase(": \(answer)", "：\(answer)")),
             see: "kubectl describe \(pod.argument)")
     }

@@ -8,24 +8,34 @@ import Simulation
 extension Examiner {
     func examine(_ request: Exchange.Request) -> Conclusion {
         let effect = request.effect
-        let what = effect.resource.isEmpty ? "\(effect.method) \(effect.path)" : "\(effect.verb) \(effect.resource)"
+        let what =
+            effect.resource.isEmpty
+            ? "\(effect.method) \(effect.path)" : "\(effect.verb) \(effect.resource)"
         let station = effect.refusedBy?.rawValue ?? ""
-        let symptom = Phrase("The request \(what) got \(effect.status) at the station \(station).", "请求 \(what) 在 \(station) 一站得到 \(effect.status)。")
+        let symptom = Phrase(
+            "The request \(what) got \(effect.status) at the station \(station).",
+            "请求 \(what) 在 \(station) 一站得到 \(effect.status)。")
         if effect.status >= 500, let outage { return outage }
         let reason =
             switch effect.refusedBy {
             case .authentication:
-                Conclusion(Phrase("The server knows no user with these credentials: the token or certificate is wrong or has expired.", "服务器不认识这份凭据：令牌或证书有误，或已过期。"))
+                Conclusion(
+                    Phrase(
+                        "The server knows no user with these credentials: the token or certificate is wrong or has expired.",
+                        "服务器不认识这份凭据：令牌或证书有误，或已过期。"))
             case .authorization: missingRole(for: effect, what)
             case .admission: refusal(request.error, in: effect.namespace)
-            case .validation, .storage, nil: conflict(of: request) ?? absence(of: effect) ?? Conclusion(Phrase(request.error))
+            case .validation, .storage, nil:
+                conflict(of: request) ?? absence(of: effect) ?? Conclusion(Phrase(request.error))
             }
         return reason.explaining(symptom)
     }
 
     /// The cause in an admission plugin's `message`.
     func refusal(_ message: String, in namespace: String) -> Conclusion {
-        if let quota = message.firstMatch(of: /exceeded quota: (\S+), requested: (\S+), used: (\S+), limited: (\S+)/) {
+        if let quota = message.firstMatch(
+            of: /exceeded quota: (\S+), requested: (\S+), used: (\S+), limited: (\S+)/)
+        {
             return Conclusion(
                 Phrase(
                     "The ResourceQuota \(quota.1) allows \(quota.4). In use: \(quota.3); asked for: \(quota.2).",
@@ -39,29 +49,58 @@ extension Examiner {
     private func missingRole(for request: Effect.Request, _ what: String) -> Conclusion {
         let user = request.user
         if user == "system:anonymous" {
-            return Conclusion(Phrase("The request has no token or certificate, and no role lets system:anonymous \(what).", "请求没有带令牌或证书，而没有角色允许 system:anonymous \(what)。"))
+            return Conclusion(
+                Phrase(
+                    "The request has no token or certificate, and no role lets system:anonymous \(what).",
+                    "请求没有带令牌或证书，而没有角色允许 system:anonymous \(what)。"))
         }
-        let bindings = (reader.items(.roleBinding) + reader.items(.clusterRoleBinding)).filter { binding in
+        let bindings = (reader.items(.roleBinding) + reader.items(.clusterRoleBinding)).filter {
+            binding in
             binding.value.list("subjects").contains { subject in
                 let namespace = subject["namespace"].string ?? binding.namespace
                 let account = "system:serviceaccount:\(namespace):\(subject.text("name"))"
-                return (subject.text("kind") == "ServiceAccount" ? account : subject.text("name")) == user
+                return (subject.text("kind") == "ServiceAccount" ? account : subject.text("name"))
+                    == user
             }
         }
-        let place = request.namespace.isEmpty ? Phrase("for the whole cluster", "在整个集群中") : Phrase("in \(request.namespace)", "在 \(request.namespace) 中")
-        let lack = Phrase("No role lets \(user) \(what) ", "没有角色允许 \(user) ") + place + Phrase(".", " \(what)。")
+        let place =
+            request.namespace.isEmpty
+            ? Phrase("for the whole cluster", "在整个集群中")
+            : Phrase("in \(request.namespace)", "在 \(request.namespace) 中")
+        let lack =
+            Phrase("No role lets \(user) \(what) ", "没有角色允许 \(user) ") + place
+            + Phrase(".", " \(what)。")
         let see = "kubectl auth can-i --list --as=\(user)"
-        guard let binding = bindings.first(where: { ["", request.namespace].contains($0.namespace) }) else {
+        guard
+            let binding = bindings.first(where: { ["", request.namespace].contains($0.namespace) })
+        else {
             return Conclusion(
-                lack + (bindings.first.map { Phrase(" \($0.title) counts only in \($0.namespace).", "\($0.title) 只在 \($0.namespace) 中有效。") }
-                    ?? Phrase(" No binding names this user.", "没有任何绑定提到这个用户。")), see: see)
+                lack
+                    + (bindings.first.map {
+                        Phrase(
+                            " \($0.title) counts only in \($0.namespace).",
+                            "\($0.title) 只在 \($0.namespace) 中有效。")
+                    }
+                        ?? Phrase(" No binding names this user.", "没有任何绑定提到这个用户。")),
+                see: see)
         }
         let reference = binding.value["roleRef"] ?? [:]
-        let subject = History.Subject(kind: reference.text("kind"), namespace: binding.namespace, name: reference.text("name"))
+        let subject = History.Subject(
+            kind: reference.text("kind"), namespace: binding.namespace, name: reference.text("name")
+        )
         guard let role = reader.item(subject) else {
-            return Conclusion(lack + Phrase(" \(binding.title) names \(subject), which does not exist.", "\(binding.title) 引用的 \(subject) 不存在。"))
+            return Conclusion(
+                lack
+                    + Phrase(
+                        " \(binding.title) names \(subject), which does not exist.",
+                        "\(binding.title) 引用的 \(subject) 不存在。"))
         }
-        return Conclusion(lack + Phrase(" \(role.title) of \(binding.title) has no rule for it.", "\(binding.title) 的 \(role.title) 中没有相应的规则。"), see: "kubectl describe \(role.argument)")
+        return Conclusion(
+            lack
+                + Phrase(
+                    " \(role.title) of \(binding.title) has no rule for it.",
+                    "\(binding.title) 的 \(role.title) 中没有相应的规则。"),
+            see: "kubectl describe \(role.argument)")
     }
 
     private func conflict(of request: Exchange.Request) -> Conclusion? {
@@ -75,11 +114,17 @@ extension Examiner {
 
     /// For an object that was not found where the request looked.
     private func absence(of request: Effect.Request) -> Conclusion? {
-        guard request.status == 404, !request.name.isEmpty, let resource = ResourceCatalog.shared.resource(called: String(request.resource.prefix { $0 != "/" })),
-            let other = reader.items(resource).first(where: { $0.name == request.name && $0.namespace != request.namespace })
+        guard request.status == 404, !request.name.isEmpty,
+            let resource = ResourceCatalog.shared.resource(
+                called: String(request.resource.prefix { $0 != "/" })),
+            let other = reader.items(resource).first(where: {
+                $0.name == request.name && $0.namespace != request.namespace
+            })
         else { return nil }
         return Conclusion(
-            Phrase("\(other.title) is in the namespace \(other.namespace), not in \(request.namespace).", "\(other.title) 在命名空间 \(other.namespace) 中，不在 \(request.namespace) 中。"),
+            Phrase(
+                "\(other.title) is in the namespace \(other.namespace), not in \(request.namespace).",
+                "\(other.title) 在命名空间 \(other.namespace) 中，不在 \(request.namespace) 中。"),
             see: "kubectl get \(other.title) -n \(other.namespace)")
     }
 }

@@ -4,73 +4,107 @@ import Phrases
 /// The objects that own pods.
 extension Examiner {
     func examine(deployment: Item) -> Conclusion {
-        let (wanted, available) = (deployment.spec["replicas"].int ?? 1, deployment.count("availableReplicas"))
+        let (wanted, available) = (
+            deployment.spec["replicas"].int ?? 1, deployment.count("availableReplicas")
+        )
         let updated = deployment.count("updatedReplicas")
         let old = deployment.count("replicas") - updated
-        let state = Self.state(of: deployment, available, of: wanted)
+        let state =
+            Self.state(of: deployment, available, of: wanted)
             + (old > 0 ? Phrase(" Old pods: \(old).", "旧版本的 pod：\(old) 个。") : "")
         if !Self.isObserved(deployment) { return lagging(deployment).explaining(state) }
         if deployment.spec["paused"] == true {
             return Conclusion(
-                Phrase("The rollout of \(deployment.title) is paused.", "\(deployment.title) 的滚动更新已暂停。"),
+                Phrase(
+                    "The rollout of \(deployment.title) is paused.", "\(deployment.title) 的滚动更新已暂停。"
+                ),
                 see: "kubectl rollout resume \(deployment.argument)"
             ).explaining(state)
         }
-        let sets = reader.items(.replicaSet, ownedBy: deployment).sorted { $0.revision > $1.revision }
-        if let fault = sets.lazy.compactMap({ examine($0).fault }).first { return fault.explaining(state) }
-        return available == wanted && old == 0 ? Conclusion(fine: state) : lagging(deployment).explaining(state)
+        let sets = reader.items(.replicaSet, ownedBy: deployment).sorted {
+            $0.revision > $1.revision
+        }
+        if let fault = sets.lazy.compactMap({ examine($0).fault }).first {
+            return fault.explaining(state)
+        }
+        return available == wanted && old == 0
+            ? Conclusion(fine: state) : lagging(deployment).explaining(state)
     }
 
     /// A ReplicaSet, ReplicationController, StatefulSet or DaemonSet.
     func examine(set: Item) -> Conclusion {
         let pods = reader.items(.pod, ownedBy: set).filter { !Pod($0.value).isTerminal }
-        let wanted = set.kind == .daemonSet ? set.count("desiredNumberScheduled") : set.spec["replicas"].int ?? 1
+        let wanted =
+            set.kind == .daemonSet
+            ? set.count("desiredNumberScheduled") : set.spec["replicas"].int ?? 1
         let active = pods.filter { Pod($0.value).isActive }
         let state = Self.state(of: set, active.count { Pod($0.value).isReady }, of: wanted)
         if let fault = fault(among: active) { return fault.explaining(state) }
-        if active.count < wanted, let refusal = creationFault(of: set) { return refusal.explaining(state) }
+        if active.count < wanted, let refusal = creationFault(of: set) {
+            return refusal.explaining(state)
+        }
         // A StatefulSet cannot use a name again before the pod that has it is gone.
         if active.count < wanted, let fault = fault(among: pods) { return fault.explaining(state) }
-        guard Self.isObserved(set), active.count == wanted else { return lagging(set).explaining(state) }
+        guard Self.isObserved(set), active.count == wanted else {
+            return lagging(set).explaining(state)
+        }
         guard set.kind == .daemonSet, wanted == 0 else { return Conclusion(fine: state) }
         let selector = set.spec["template"]["spec"]["nodeSelector"].stringMap?.selectorText
         return Conclusion(
-            selector.map { Phrase("No node that takes its pods has the labels of its nodeSelector, \($0).", "能接收它的 pod 的节点都没有 nodeSelector 要求的标签 \($0)。") }
-                ?? Phrase("Its affinity and the nodes' taints leave it no node.", "它的亲和性和节点的污点排除了所有节点。"),
+            selector.map {
+                Phrase(
+                    "No node that takes its pods has the labels of its nodeSelector, \($0).",
+                    "能接收它的 pod 的节点都没有 nodeSelector 要求的标签 \($0)。")
+            }
+                ?? Phrase(
+                    "Its affinity and the nodes' taints leave it no node.", "它的亲和性和节点的污点排除了所有节点。"),
             see: "kubectl get nodes --show-labels"
         ).explaining(state)
     }
 
     func examine(job: Item) -> Conclusion {
-        if job.holds("Complete") { return Conclusion(fine: Phrase("\(job.title) is complete.", "\(job.title) 已完成。")) }
+        if job.holds("Complete") {
+            return Conclusion(fine: Phrase("\(job.title) is complete.", "\(job.title) 已完成。"))
+        }
         if job.spec["suspend"] == true { return Self.suspended(job) }
         let pods = reader.items(.pod, ownedBy: job)
         if let failure = job.condition("Failed"), job.holds("Failed") {
             let reason = failure.text("reason")
-            let own = Conclusion(Phrase(failure.text("message")), see: "kubectl describe \(job.argument)")
+            let own = Conclusion(
+                Phrase(failure.text("message")), see: "kubectl describe \(job.argument)")
             return (reason == "DeadlineExceeded" ? own : fault(among: pods) ?? own)
-                .explaining(Phrase("\(job.title) has failed: \(reason).", "\(job.title) 已失败：\(reason)。"))
+                .explaining(
+                    Phrase("\(job.title) has failed: \(reason).", "\(job.title) 已失败：\(reason)。"))
         }
         let state = Phrase("\(job.title) is not complete yet.", "\(job.title) 尚未完成。")
         if let fault = fault(among: pods) { return fault.explaining(state) }
-        if pods.contains(where: { Pod($0.value).isActive }) { return Conclusion(fine: state + Phrase(" Its pods are at work.", "它的 pod 正在运行。")) }
+        if pods.contains(where: { Pod($0.value).isActive }) {
+            return Conclusion(fine: state + Phrase(" Its pods are at work.", "它的 pod 正在运行。"))
+        }
         return (creationFault(of: job) ?? lagging(job)).explaining(state)
     }
 
     func examine(cronJob: Item) -> Conclusion {
         if cronJob.spec["suspend"] == true { return Self.suspended(cronJob) }
         let schedule = cronJob.spec.text("schedule")
-        let state = Phrase("\(cronJob.title) has the schedule \(schedule).", "\(cronJob.title) 的时间表是 \(schedule)。")
+        let state = Phrase(
+            "\(cronJob.title) has the schedule \(schedule).", "\(cronJob.title) 的时间表是 \(schedule)。")
         let last = reader.items(.job, ownedBy: cronJob).max { $0.name < $1.name }
-        return (stopped(.controllerManager) ?? last.flatMap { examine($0).fault })?.explaining(state) ?? Conclusion(fine: state)
+        return (stopped(.controllerManager) ?? last.flatMap { examine($0).fault })?.explaining(
+            state) ?? Conclusion(fine: state)
     }
 
     private static func suspended(_ item: Item) -> Conclusion {
-        Conclusion(Phrase("\(item.title) is suspended: its spec.suspend is true.", "\(item.title) 已挂起：spec.suspend 为 true。"))
+        Conclusion(
+            Phrase(
+                "\(item.title) is suspended: its spec.suspend is true.",
+                "\(item.title) 已挂起：spec.suspend 为 true。"))
     }
 
     private static func state(of item: Item, _ ready: Int, of wanted: Int) -> Phrase {
-        Phrase("\(item.title) has \(ready) of \(wanted) pods ready.", "\(item.title) 的 \(wanted) 个 pod 中有 \(ready) 个就绪。")
+        Phrase(
+            "\(item.title) has \(ready) of \(wanted) pods ready.",
+            "\(item.title) 的 \(wanted) 个 pod 中有 \(ready) 个就绪。")
     }
 
     private static func isObserved(_ item: Item) -> Bool {
@@ -95,10 +129,14 @@ extension Examiner {
     private func creationFault(of owner: Item) -> Conclusion? {
         if let stopped = stopped(.controllerManager) { return stopped }
         let event = reader.event(about: owner, "FailedCreate", "SuccessfulCreate")
-        let message = owner.condition("ReplicaFailure")?.text("message")
+        let message =
+            owner.condition("ReplicaFailure")?.text("message")
             ?? (event?.text("reason") == "FailedCreate" ? event?.text("message") : nil)
         return message.map {
-            refusal($0, in: owner.namespace).explaining(Phrase("The API server refuses the pods of \(owner.title).", "API 服务器拒绝了 \(owner.title) 的 pod。"))
+            refusal($0, in: owner.namespace).explaining(
+                Phrase(
+                    "The API server refuses the pods of \(owner.title).",
+                    "API 服务器拒绝了 \(owner.title) 的 pod。"))
         }
     }
 }

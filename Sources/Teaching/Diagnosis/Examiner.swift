@@ -45,22 +45,34 @@ package struct Examiner: Sendable {
     }
 
     /// Conditions of these types say that all is well while they are true.
-    private static let goodConditions = ["AbleToScale", "Available", "Established", "Ready", "ScalingActive"]
+    private static let goodConditions = [
+        "AbleToScale", "Available", "Established", "Ready", "ScalingActive",
+    ]
 
     private func examine(other item: Item) -> Conclusion {
-        let failed = Self.goodConditions.lazy.compactMap(item.condition).first { $0.text("status") == "False" }
+        let failed = Self.goodConditions.lazy.compactMap(item.condition).first {
+            $0.text("status") == "False"
+        }
         guard let failed else {
-            return Conclusion(fine: Phrase("no component is working on \(item.title)", "没有组件在处理 \(item.title)"))
+            return Conclusion(
+                fine: Phrase("no component is working on \(item.title)", "没有组件在处理 \(item.title)"))
         }
         return Conclusion(Phrase(failed.text("message")), see: "kubectl describe \(item.argument)")
-            .explaining(Phrase("\(item.title) has \(failed.text("type"))=False.", "\(item.title) 的状况为 \(failed.text("type"))=False。"))
+            .explaining(
+                Phrase(
+                    "\(item.title) has \(failed.text("type"))=False.",
+                    "\(item.title) 的状况为 \(failed.text("type"))=False。"))
     }
 
     /// For an object that has not reached its goal and shows no fault.
     func underWay(_ item: Item) -> Conclusion {
-        let waits = CausalChain(reader.history).waiting(on: item.subject).compactMap(\.reconcile).last
+        let waits = CausalChain(reader.history).waiting(on: item.subject).compactMap(\.reconcile)
+            .last
         let note = waits.map { " (\($0.component) waits for \($0.awaited ?? ""))" } ?? ""
-        var conclusion = Conclusion(Phrase("Nothing has failed: \(item.title) needs more time\(note).", "没有出错：\(item.title) 还需要一些时间。"))
+        var conclusion = Conclusion(
+            Phrase(
+                "Nothing has failed: \(item.title) needs more time\(note).",
+                "没有出错：\(item.title) 还需要一些时间。"))
         conclusion.isUnderWay = true
         return conclusion
     }
@@ -74,20 +86,30 @@ package struct Examiner: Sendable {
             return (nodeFault(of: item) ?? underWay(item)).explaining(symptom)
         }
         let users = item.kind == .claim ? reader.items(.pod, in: item.namespace) : []
-        if let user = users.first(where: { $0.claimNames.contains(item.name) && !Pod($0.value).isTerminal }) {
+        if let user = users.first(where: {
+            $0.claimNames.contains(item.name) && !Pod($0.value).isTerminal
+        }) {
             return Conclusion(
-                Phrase("\(user.title) still uses \(item.title), so the claim stays.", "\(user.title) 仍在使用 \(item.title)，所以它被保留。")
+                Phrase(
+                    "\(user.title) still uses \(item.title), so the claim stays.",
+                    "\(user.title) 仍在使用 \(item.title)，所以它被保留。")
             ).explaining(symptom)
         }
         if item.kind == .volume, let claim = boundClaim(of: item) {
             return Conclusion(
-                Phrase("\(claim.title) is still bound to \(item.title), so the volume stays.", "\(claim.title) 仍绑定着 \(item.title)，所以它被保留。")
+                Phrase(
+                    "\(claim.title) is still bound to \(item.title), so the volume stays.",
+                    "\(claim.title) 仍绑定着 \(item.title)，所以它被保留。")
             ).explaining(symptom)
         }
         if item.kind == .namespace || finalizers.contains("foregroundDeletion") {
             // Owners may form a circle, so only an object that waits for no other is followed.
-            let remaining = contents(of: item).first { !$0.metadata.value.texts("finalizers").contains("foregroundDeletion") }
-            let reason = stopped(.controllerManager) ?? remaining.flatMap { $0.metadata.isBeingDeleted ? examine($0) : nil }
+            let remaining = contents(of: item).first {
+                !$0.metadata.value.texts("finalizers").contains("foregroundDeletion")
+            }
+            let reason =
+                stopped(.controllerManager)
+                ?? remaining.flatMap { $0.metadata.isBeingDeleted ? examine($0) : nil }
             return (reason ?? underWay(item)).explaining(symptom)
         }
         guard let finalizer = finalizers.first else { return underWay(item).explaining(symptom) }
@@ -102,7 +124,9 @@ package struct Examiner: Sendable {
     /// What a namespace has, or what descends from an owner.
     private func contents(of item: Item) -> [Item] {
         let namespace = item.kind == .namespace ? item.name : item.namespace
-        var all = ResourceCatalog.shared.resources.filter(\.isNamespaced).flatMap { reader.items($0, in: namespace) }
+        var all = ResourceCatalog.shared.resources.filter(\.isNamespaced).flatMap {
+            reader.items($0, in: namespace)
+        }
         if item.kind == .namespace { return all }
         var found = [item]
         var next = 0

@@ -100,12 +100,12 @@ package struct SubmissionJudge {
                 name: step.name, points: points, reason: reason, line: finding?.line)
         }
         var verdict = Verdict(
- finding == nil ? .passed : .failed, steps: steps,
+            finding == nil ? .passed : .failed, steps: steps,
             reason: finding?.oneLine(texts) ?? judgement.note,
             line: finding?.line, marks: judgement.marks)
- verdict.understanding = judgement.understanding
- return verdict
- }
+        verdict.understanding = judgement.understanding
+        return verdict
+    }
 
     /// What each step is worth in a text that has not passed. **Order**: `console` is fresh.
     package func partial(

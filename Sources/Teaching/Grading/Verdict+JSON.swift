@@ -5,18 +5,22 @@ package import API
 extension Verdict {
     package var json: Value {
         .object(
-            Object([
-                ("outcome", .string(outcome.rawValue)),
-                ("reason", .optional(reason)),
-                ("line", .optional(line)),
-                ("steps", .array(steps.map(\.json))),
-                ("marks", .strings(marks.map(\.description))),
-] + understandingFields))
+            Object(
+                [
+                    ("outcome", .string(outcome.rawValue)),
+                    ("reason", .optional(reason)),
+                    ("line", .optional(line)),
+                    ("steps", .array(steps.map(\.json))),
+                    ("marks", .strings(marks.map(\.description))),
+                ] + understandingFields))
     }
 
     /// Null without an `understanding`.
     var understandingFields: [(String, Value)] {
-        [("understood", understanding?.understood), ("questions", understanding?.questions), ("hints", understanding?.hints)].map { ($0, .optional($1)) }
+        [
+            ("understood", understanding?.understood), ("questions", understanding?.questions),
+            ("hints", understanding?.hints),
+        ].map { ($0, .optional($1)) }
     }
 
     /// Nil for invalid data, such as the output of a crashed process.
@@ -29,8 +33,11 @@ extension Verdict {
         self.init(
             outcome, steps: read, reason: json["reason"].string, line: json["line"].int,
             marks: (json["marks"].array ?? []).compactMap { $0.string.flatMap(CopyMark.init) })
-        if let understood = json["understood"].int, let questions = json["questions"].int, let hints = json["hints"].int {
-            understanding = Understanding(understood: understood, questions: questions, hints: hints)
+        if let understood = json["understood"].int, let questions = json["questions"].int,
+            let hints = json["hints"].int
+        {
+            understanding = Understanding(
+                understood: understood, questions: questions, hints: hints)
         }
     }
 }

@@ -9,7 +9,9 @@ package struct Phrase: Hashable, Sendable, ExpressibleByStringInterpolation {
     private let english: String
     private let chinese: String
 
-    package init(_ english: String, _ chinese: String) { (self.english, self.chinese) = (english, chinese) }
+    package init(_ english: String, _ chinese: String) {
+        (self.english, self.chinese) = (english, chinese)
+    }
 
     package init(_ text: String) { self.init(text, text) }
 
@@ -35,11 +37,15 @@ package struct Phrase: Hashable, Sendable, ExpressibleByStringInterpolation {
 
     /// The parts of a list, with semicolons between them.
     package static func list(_ parts: [Phrase]) -> Phrase {
-        Phrase(parts.map(\.english).joined(separator: "; "), parts.map(\.chinese).joined(separator: "；"))
+        Phrase(
+            parts.map(\.english).joined(separator: "; "),
+            parts.map(\.chinese).joined(separator: "；"))
     }
 
     /// What stands for the items that a list leaves out.
-    package static func more(_ count: Int) -> Phrase { Phrase("and \(count) more", "另有 \(count) 个") }
+    package static func more(_ count: Int) -> Phrase {
+        Phrase("and \(count) more", "另有 \(count) 个")
+    }
 
     /// The first `limit` of `parts`, and a last part that counts the others.
     package static func first(_ limit: Int, of parts: [Phrase]) -> [Phrase] {

@@ -1,6 +1,5 @@
 import Encoding
 
-
 /// How many columns of a screen text takes.
 package enum TextWidth {
     package static func columns(_ text: some StringProtocol) -> Int {

@@ -29,7 +29,9 @@ package indirect enum Figure: Sendable {
     /// Two parties, the store between them, and their messages in the order of time.
     case lanes(left: Phrase, middle: Phrase, right: Phrase, [Message])
 
-    static func box(_ id: String, _ title: Phrase, _ tone: Tone = .plain, _ content: [Figure]) -> Figure {
+    static func box(_ id: String, _ title: Phrase, _ tone: Tone = .plain, _ content: [Figure])
+        -> Figure
+    {
         .boxes([Box(id: id, title: title, tone: tone, content: content)])
     }
 
@@ -48,7 +50,9 @@ package indirect enum Figure: Sendable {
         package let to: Phrase
         package let tone: Tone
 
-        init(_ from: Phrase, _ to: Phrase, _ tone: Tone = .plain) { (self.from, self.to, self.tone) = (from, to, tone) }
+        init(_ from: Phrase, _ to: Phrase, _ tone: Tone = .plain) {
+            (self.from, self.to, self.tone) = (from, to, tone)
+        }
     }
 
     /// How much of a whole is taken.

@@ -10,14 +10,51 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
         /// A line of `draw`'s list: how it is called, and what it shows.
         package var summary: (usage: String, text: Phrase) {
             switch self {
-            case .pod: ("pod [NAME]", Phrase("containers, variables, files, and the way to the API server", "容器、变量、文件，以及通往 API 服务器的路"))
-            case .request: ("request", Phrase("the stations of your last request, and who acted on it", "上一个请求经过的各站，以及谁随之行动"))
-            case .loop: ("loop [KIND/NAME]", Phrase("a controller's informer, queue and last sync", "控制器的 informer、队列和上一次同步"))
-            case .owners: ("owners [KIND/NAME]", Phrase("Ingresses, Services, workloads, pods, claims and volumes", "Ingress、Service、工作负载、pod、声明和卷"))
-            case .versions: ("versions [KIND/NAME]", Phrase("the reads and writes of one object, and conflicts", "对一个对象的读写，以及冲突"))
-            case .raft: ("raft", Phrase("etcd's members, the quorum and their logs", "etcd 的成员、法定人数和各自的日志"))
-            case .packet: ("packet", Phrase("the way of your last connection, or where it ended", "上一个连接的路径，或它中断的位置"))
-            case .scheduler: ("scheduler [POD]", Phrase("each node's room, and its reason or score for a pod", "各节点的余量，以及对某个 pod 的拒绝原因或得分"))
+            case .pod:
+                (
+                    "pod [NAME]",
+                    Phrase(
+                        "containers, variables, files, and the way to the API server",
+                        "容器、变量、文件，以及通往 API 服务器的路")
+                )
+            case .request:
+                (
+                    "request",
+                    Phrase(
+                        "the stations of your last request, and who acted on it",
+                        "上一个请求经过的各站，以及谁随之行动")
+                )
+            case .loop:
+                (
+                    "loop [KIND/NAME]",
+                    Phrase("a controller's informer, queue and last sync", "控制器的 informer、队列和上一次同步")
+                )
+            case .owners:
+                (
+                    "owners [KIND/NAME]",
+                    Phrase(
+                        "Ingresses, Services, workloads, pods, claims and volumes",
+                        "Ingress、Service、工作负载、pod、声明和卷")
+                )
+            case .versions:
+                (
+                    "versions [KIND/NAME]",
+                    Phrase("the reads and writes of one object, and conflicts", "对一个对象的读写，以及冲突")
+                )
+            case .raft:
+                ("raft", Phrase("etcd's members, the quorum and their logs", "etcd 的成员、法定人数和各自的日志"))
+            case .packet:
+                (
+                    "packet",
+                    Phrase("the way of your last connection, or where it ended", "上一个连接的路径，或它中断的位置")
+                )
+            case .scheduler:
+                (
+                    "scheduler [POD]",
+                    Phrase(
+                        "each node's room, and its reason or score for a pod",
+                        "各节点的余量，以及对某个 pod 的拒绝原因或得分")
+                )
             }
         }
     }
@@ -33,20 +70,26 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
         // `pod/web` is how every other command names a pod.
         let words = words.count == 1 && words[0].hasPrefix("pod/") ? ["pod"] + words : words
         guard let kind = words.first.flatMap(Kind.init) else {
-            let (word, all) = (words.first ?? "", Kind.allCases.map(\.rawValue).joined(separator: ", "))
-            throw SceneRefusal(Phrase("there is no scene \(word); there are: \(all)", "没有名为 \(word) 的图；可选：\(all)"))
+            let (word, all) = (
+                words.first ?? "", Kind.allCases.map(\.rawValue).joined(separator: ", ")
+            )
+            throw SceneRefusal(
+                Phrase("there is no scene \(word); there are: \(all)", "没有名为 \(word) 的图；可选：\(all)"))
         }
         let isOfPod = kind == .pod || kind == .scheduler
         (self.kind, self.namespace) = (kind, namespace)
         description = (words + (namespace.map { ["-n", $0] } ?? [])).joined(separator: " ")
-        object = ObjectName(Array(words.dropFirst()), namespace: namespace, usual: isOfPod ? .pod : nil)
+        object = ObjectName(
+            Array(words.dropFirst()), namespace: namespace, usual: isOfPod ? .pod : nil)
         let isValid =
             switch kind {
             case .request, .raft, .packet: words.count == 1 && namespace == nil
             case .pod, .scheduler: words.count == 1 || object?.kind == "pod"
             case .loop, .owners, .versions: words.count == 1 || object != nil
             }
-        guard isValid else { throw SceneRefusal(Phrase("usage: ", "用法：") + "draw \(kind.summary.usage)") }
+        guard isValid else {
+            throw SceneRefusal(Phrase("usage: ", "用法：") + "draw \(kind.summary.usage)")
+        }
     }
 }
 

@@ -59,9 +59,9 @@ struct OutputJudge {
         }
         var line = ConsoleCommand(terminal: command.prompt.terminal, input: command.input)
         if command.isOwn {
- // An answer is no line for a shell: it may have a lone quote.
- if PromptCommands.word(of: line.input[0]) == PromptCommands.answer { line.input = [""] }
- _ = run(line)
+            // An answer is no line for a shell: it may have a lone quote.
+            if PromptCommands.word(of: line.input[0]) == PromptCommands.answer { line.input = [""] }
+            _ = run(line)
             return .own
         }
         // In releases 1 and 2, a container's shell did not know these words. It still does not

@@ -34,7 +34,8 @@ struct GradeProgram: Sendable {
             let points = verdict["points"].int, let most = verdict["of"].int
         else { return nil }
         let steps = verdict.list("steps").count { $0["done"].bool == true }
-        return Score(points: points, most: most, steps: steps, understood: verdict["understood"].int ?? 0)
+        return Score(
+            points: points, most: most, steps: steps, understood: verdict["understood"].int ?? 0)
     }
 
     private func run(_ arguments: [String], showsErrors: Bool = false) throws -> [UInt8] {

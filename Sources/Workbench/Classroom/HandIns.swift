@@ -28,7 +28,7 @@ struct HandIns: Hashable, Sendable {
 
         var name: String {
             "\(padded(number, 4))_\(score.points)-of-\(score.most)-points_\(score.steps)-steps"
- + (score.understood > 0 ? "_\(score.understood)-understood.txt" : ".txt")
+                + (score.understood > 0 ? "_\(score.understood)-understood.txt" : ".txt")
         }
     }
 
@@ -82,7 +82,9 @@ struct HandIns: Hashable, Sendable {
         attemptFolder.names.compactMap { name -> Attempt? in
             let numbers = name.split { !$0.isNumber }.compactMap { Int($0) }
             guard (4...5).contains(numbers.count) else { return nil }
-            let score = Score(points: numbers[1], most: numbers[2], steps: numbers[3], understood: numbers.dropFirst(4).first ?? 0)
+            let score = Score(
+                points: numbers[1], most: numbers[2], steps: numbers[3],
+                understood: numbers.dropFirst(4).first ?? 0)
             let attempt = Attempt(number: numbers[0], score: score)
             return attempt.name == name ? attempt : nil
         }.sorted { $0.number < $1.number }

@@ -35,10 +35,14 @@ struct AddOnInstaller: Sendable {
         let client = cluster.client("owner", userAgent: "kubectl/v1.36.4")
         for object in profile.objects {
             do { try await create(object, client) } catch let status as Status {
-                throw ClusterError("the profile's \(object.text("kind")) \(object["metadata"]?.text("name") ?? ""): \(status.message)")
+                throw ClusterError(
+                    "the profile's \(object.text("kind")) \(object["metadata"]?.text("name") ?? ""): \(status.message)"
+                )
             }
             // A pod is refused until its namespace has a service account.
-            if object.text("kind") == Namespace.kind { try await cluster.simulation.sleep(for: .seconds(1)) }
+            if object.text("kind") == Namespace.kind {
+                try await cluster.simulation.sleep(for: .seconds(1))
+            }
         }
         try await cluster.simulation.sleep(for: profile.age)
     }

@@ -246,11 +246,12 @@ package final class Cluster: Sendable {
         for machine in machines { machine.powerOn() }
         let installer = AddOnInstaller(cluster: self, onProgress: onProgress)
         do {
-            try simulation.run(limit: Defaults.bootLimit * 2 + (topology.profile?.age ?? .zero)) { [topology] in
+            try simulation.run(limit: Defaults.bootLimit * 2 + (topology.profile?.age ?? .zero)) {
+                [topology] in
                 guard !isReboot else { return try await installer.resume(since: boot) }
                 try await installer.install()
                 try await installer.waitUntilUp()
- if let profile = topology.profile { try await installer.furnish(as: profile) }
+                if let profile = topology.profile { try await installer.furnish(as: profile) }
             }
         } catch { throw ClusterError("the cluster did not come up: \(error)") }
     }

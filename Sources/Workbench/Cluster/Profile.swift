@@ -32,11 +32,14 @@ package struct Profile: Hashable, Sendable {
 
     /// **Throws** a sentence that names what is wrong.
     package init(parsing text: String) throws(ClusterError) {
-        guard text.utf8.count <= Self.greatestSize else { throw ClusterError("a profile may have 1 MiB") }
+        guard text.utf8.count <= Self.greatestSize else {
+            throw ClusterError("a profile may have 1 MiB")
+        }
         self.text = text
         let documents: [Value]
         do { documents = try Manifest.documents(text) } catch { throw ClusterError("\(error)") }
-        guard let head = documents.first, head.text("kind") == "Profile", let fields = head.object else {
+        guard let head = documents.first, head.text("kind") == "Profile", let fields = head.object
+        else {
             throw ClusterError("the first document must have `kind: Profile`")
         }
         for (name, value) in fields where name != "kind" { try take(name, value) }
@@ -45,7 +48,9 @@ package struct Profile: Hashable, Sendable {
         }
         let names = topology.machines.map(\.name) + topology.etcdHosts.map(\.name)
         guard Set(names).count == names.count else {
-            throw ClusterError("machines: two machines have the same name; one more is called \(topology.machines.last?.name ?? "")")
+            throw ClusterError(
+                "machines: two machines have the same name; one more is called \(topology.machines.last?.name ?? "")"
+            )
         }
         for object in documents.dropFirst() { objects.append(try Self.placed(object)) }
     }
@@ -55,31 +60,48 @@ package struct Profile: Hashable, Sendable {
         switch name {
         case "machines":
             guard let words, !words.isEmpty, words.count == value.array?.count,
-                words.allSatisfy({ $0.wholeMatch(of: /[a-z]([-a-z0-9]{0,38}[a-z0-9])?/) != nil && $0 != "localhost" })
-            else { throw ClusterError("machines is a list of host names: up to 40 small letters, digits and dashes") }
+                words.allSatisfy({
+                    $0.wholeMatch(of: /[a-z]([-a-z0-9]{0,38}[a-z0-9])?/) != nil && $0 != "localhost"
+                })
+            else {
+                throw ClusterError(
+                    "machines is a list of host names: up to 40 small letters, digits and dashes")
+            }
             machines = words
         case "etcdMembers": etcdMembers = value.int ?? 0
         case "addOns":
-            guard let words, words.count == value.array?.count else { throw ClusterError("addOns is a list of names") }
+            guard let words, words.count == value.array?.count else {
+                throw ClusterError("addOns is a list of names")
+            }
             for word in words { addOns.append(try AddOns.named(word).name) }
         case "age":
-            guard let length = value.string.flatMap(GoDuration.parse), (.zero...Self.greatestAge).contains(length) else {
+            guard let length = value.string.flatMap(GoDuration.parse),
+                (.zero...Self.greatestAge).contains(length)
+            else {
                 throw ClusterError("age is a length of time up to 48h, such as 90m")
             }
             age = length
         default:
-            throw ClusterError("unknown field \(name); there are: machines, etcdMembers, addOns, age")
+            throw ClusterError(
+                "unknown field \(name); there are: machines, etcdMembers, addOns, age")
         }
     }
 
     private static func placed(_ object: Value) throws(ClusterError) -> Value {
-        let kind = GroupVersionKind(apiVersion: object.text("apiVersion"), kind: object.text("kind"))
+        let kind = GroupVersionKind(
+            apiVersion: object.text("apiVersion"), kind: object.text("kind"))
         guard let resource = ResourceCatalog.shared.resource(of: kind) else {
-            throw ClusterError("\(object.text("apiVersion")) \(kind.kind) is no kind of Kubernetes itself; a profile takes only those")
+            throw ClusterError(
+                "\(object.text("apiVersion")) \(kind.kind) is no kind of Kubernetes itself; a profile takes only those"
+            )
         }
-        guard object["metadata"]["name"].string?.isEmpty == false else { throw ClusterError("a \(kind.kind) has no metadata.name") }
+        guard object["metadata"]["name"].string?.isEmpty == false else {
+            throw ClusterError("a \(kind.kind) has no metadata.name")
+        }
         var object = object
-        if resource.isNamespaced, object["metadata"]["namespace"] == nil { object["metadata"]["namespace"] = "default" }
+        if resource.isNamespaced, object["metadata"]["namespace"] == nil {
+            object["metadata"]["namespace"] = "default"
+        }
         return object
     }
 

@@ -19,16 +19,21 @@ struct PromptCommand: ParsableCommand {
     func validate() throws {
         try kept.validate(with: session)
         if profile != nil, session.isKept || session.nodes != nil || session.etcdMembers != nil {
-            throw ValidationError("--profile makes a cluster of its own: it excludes --nodes, --etcd-members, --data-dir and --store")
+            throw ValidationError(
+                "--profile makes a cluster of its own: it excludes --nodes, --etcd-members, --data-dir and --store"
+            )
         }
     }
 
     /// The profile that `word` names: one that comes with the labs, or else a file.
     private func readProfile(_ word: String) throws(Failure) -> Profile {
         let folder = (try? language.library()).map { $0.root + "/labs/profiles" } ?? ""
-        let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted().map { $0.replacing(".yaml", with: "") }
+        let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
+            .map { $0.replacing(".yaml", with: "") }
         guard names.contains(word) || FileManager.default.fileExists(atPath: word) else {
-            throw Failure("there is no profile or file \(word); the profiles are: \(names.joined(separator: ", "))")
+            throw Failure(
+                "there is no profile or file \(word); the profiles are: \(names.joined(separator: ", "))"
+            )
         }
         let text = try UserFile.text(names.contains(word) ? "\(folder)/\(word).yaml" : word)
         do { return try Profile(parsing: text) } catch { throw Failure("\(word): \(error)") }
@@ -37,7 +42,9 @@ struct PromptCommand: ParsableCommand {
     func run() throws {
         let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
         let profile = try profile.map(readProfile)
-        try MainActor.assumeIsolated { try SessionRunner(options, kept, language, screen, profile: profile).run(lab: nil) }
+        try MainActor.assumeIsolated {
+            try SessionRunner(options, kept, language, screen, profile: profile).run(lab: nil)
+        }
     }
 }
 

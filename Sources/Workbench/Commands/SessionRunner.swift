@@ -28,13 +28,13 @@ struct SessionRunner {
     private let picture: PageOptions
     /// Without labs there is still a cluster to play with.
     private let library: LabLibrary?
- private let profile: Profile?
+    private let profile: Profile?
 
     init(
         _ options: SessionOptions, _ kept: KeptOptions, _ language: LanguageOptions,
         _ screen: TerminalOptions, library: LabLibrary? = nil, profile: Profile? = nil
- ) {
- self.profile = profile
+    ) {
+        self.profile = profile
         self.library = library ?? (try? language.library())
         (self.options, self.kept, self.language) = (options, kept, language)
         (appearance, picture) = (screen.appearance, screen.picture)
@@ -103,8 +103,10 @@ struct SessionRunner {
 
     private func recording(for lab: Lab?) -> SessionRecording {
         var recording = SessionRecording(
-            seed: options.chosenSeed ?? lab?.seed ?? Session.Defaults.seed, nodeCount: profile?.topology.nodeCount ?? options.nodeCount,
-            etcdMembers: profile?.topology.etcdMembers ?? options.etcdMembers ?? lab?.etcdMembers ?? 1,
+            seed: options.chosenSeed ?? lab?.seed ?? Session.Defaults.seed,
+            nodeCount: profile?.topology.nodeCount ?? options.nodeCount,
+            etcdMembers: profile?.topology.etcdMembers ?? options.etcdMembers ?? lab?.etcdMembers
+                ?? 1,
             pace: options.pace ?? (isTerminal ? .real : .instant))
         recording.profile = profile
         return recording

@@ -226,14 +226,16 @@ package final class PromptLoop {
         followJump()
         var isNew = true
         var input = inputSoFar
- var (start, hasAdvised) = (session.simulation.now, false)
- while !isDone(), change == nil {
+        var (start, hasAdvised) = (session.simulation.now, false)
+        while !isDone(), change == nil {
             let isInterrupted = KeyboardSignals.takeInterrupt()
             let before = exchange(&input, with: inputSoFar)
             if before != input || isInterrupted { pacer.wake() }
             if let note = takeRestNote() { Screen.show(note) }
             if input.entries != before.entries { start = session.simulation.now }
-            if input.unread > before.unread, !hasAdvised, start.duration(to: session.simulation.now) > Defaults.heldPrompt {
+            if input.unread > before.unread, !hasAdvised,
+                start.duration(to: session.simulation.now) > Defaults.heldPrompt
+            {
                 hasAdvised = true
                 Screen.show(appearance.paint("## \(texts.promptIsHeld)\n"))
             }

@@ -55,7 +55,9 @@ extension Console {
 }
 
 extension ClusterView {
- package func cachedValues(of reference: FieldReference) -> [String]? { value(of: reference).map { [$0] } }
+    package func cachedValues(of reference: FieldReference) -> [String]? {
+        value(of: reference).map { [$0] }
+    }
     /// Binds the references in expected lines to what the cluster has now. A value that is gone
     /// keeps what was bound before.
     package func bindReferences(in lines: [String], _ bindings: inout [String: String]) {

@@ -6,8 +6,9 @@ import Userland
 /// Only a line of plain words is taken, since the rest of a longer line would run on the master, too.
 package struct ContainerWords: Sendable {
     package static let names: Set<String> = [
-"clock", "crash", "draw", "heal", "partition", "power", "restart", "step", "terminal", "timeline", "trace", "why",
-]
+        "clock", "crash", "draw", "heal", "partition", "power", "restart", "step", "terminal",
+        "timeline", "trace", "why",
+    ]
 
     /// The master's login shell.
     let login: Process

@@ -149,9 +149,9 @@ package final class LearnerSession {
             note(input, for: name)
             put(contents, at: path)
         case .language(let language):
- note(input, for: name)
- control.language = language
- case .lab, .told, .word: note(input, for: name)
+            note(input, for: name)
+            control.language = language
+        case .lab, .told, .word: note(input, for: name)
         }
     }
 

@@ -119,7 +119,9 @@ private struct RecordingParser {
             recording.firstRelease = first
         case ("profile", let text):
             let source = String(decoding: try Self.bytes(text), as: UTF8.self)
-            do { recording.profile = try Profile(parsing: source) } catch { throw Problem(message: "profile: \(error)") }
+            do { recording.profile = try Profile(parsing: source) } catch {
+                throw Problem(message: "profile: \(error)")
+            }
         case ("pace", let text):
             guard let pace = Pace(rawValue: text) else {
                 throw Problem(message: "no pace: \(text)")
@@ -179,7 +181,9 @@ private struct RecordingParser {
         case "lab": return .lab(try unescaped(rest))
         case "told": return .told
         case "language":
-            guard let language = Language(rawValue: rest) else { throw Problem(message: "no language: \(rest)") }
+            guard let language = Language(rawValue: rest) else {
+                throw Problem(message: "no language: \(rest)")
+            }
             return .language(language)
         case "file", "labfile":
             let parts = fields(rest)

@@ -68,8 +68,10 @@ package struct RecordingText: Sendable {
         ]
         if recording.etcdMembers != 1 { lines.append("etcd-members \(recording.etcdMembers)") }
         if let first = recording.firstRelease { lines.append("began-in \(first)") }
-        if let profile = recording.profile { lines.append("profile " + Base64.encode(Array(profile.text.utf8))) }
- lines.append("pace \(recording.pace.rawValue)")
+        if let profile = recording.profile {
+            lines.append("profile " + Base64.encode(Array(profile.text.utf8)))
+        }
+        lines.append("pace \(recording.pace.rawValue)")
         lines += recording.spent.map { "spent " + Self.escaped($0) }
         return lines
     }
@@ -119,7 +121,7 @@ package struct RecordingText: Sendable {
         case .labFile(let path, let contents):
             "labfile \(escaped(path)) " + Base64.encode(contents)
         case .language(let language): "language " + language.rawValue
- case .told: "told"
+        case .told: "told"
         }
     }
 

@@ -138,13 +138,17 @@ package final class SessionConsole: Console {
     }
 
     package func cachedValues(of reference: FieldReference) -> [String]? {
-        guard let resource = ResourceCatalog.shared.resource(called: reference.kind), session.cluster.apiServer != nil else { return nil }
+        guard let resource = ResourceCatalog.shared.resource(called: reference.kind),
+            session.cluster.apiServer != nil
+        else { return nil }
         let namespace = resource.isNamespaced ? reference.namespace : ""
         let object: Value? =
             reference.name == "*"
             ? ["items": .array(session.cluster.cachedObjects(resource, namespace: namespace))]
             : session.cluster.cachedObject(resource, namespace: namespace, name: reference.name)
-        guard let object, let path = try? JSONPath(parsing: "{\(reference.path)}") else { return nil }
+        guard let object, let path = try? JSONPath(parsing: "{\(reference.path)}") else {
+            return nil
+        }
         return (try? path.find(in: object))?.joined().map(JSONPath.text)
     }
 

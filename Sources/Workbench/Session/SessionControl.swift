@@ -21,9 +21,9 @@ package final class SessionControl: Sendable {
         var isStepping = false
         var holdsReconciles = false
         var hasContainerWords = true
- var language = Language.english
- var scene: SceneName?
- }
+        var language = Language.english
+        var scene: SceneName?
+    }
 
     private let simulation: Simulation
     private let state: Confined<State>

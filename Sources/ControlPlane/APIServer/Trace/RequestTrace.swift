@@ -30,8 +30,8 @@ package final class RequestTrace: Sendable {
         var steps: [@Sendable () -> Step] = []
         var status: Int?
         var refusedBy: Effect.Station?
- var versions: (offered: UInt64, stored: Int64)?
- }
+        var versions: (offered: UInt64, stored: Int64)?
+    }
 
     /// The start of the program that has sent the request (`TypedWork.run`).
     fileprivate let run: Int
@@ -67,7 +67,9 @@ package final class RequestTrace: Sendable {
     func compared(offered: UInt64, stored: Int64) {
         let isKnown = state.value.versions.map { $0 == (offered, stored) } ?? false
         state.value.versions = (offered, stored)
-        if offered != stored, !isKnown { record("storage", "has version \(stored), not \(offered)") }
+        if offered != stored, !isKnown {
+            record("storage", "has version \(stored), not \(offered)")
+        }
     }
 
     /// `isAllowed` is the decision of authorization; nil if the request did not get that far.

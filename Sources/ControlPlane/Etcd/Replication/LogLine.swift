@@ -16,7 +16,9 @@ package struct LogLine: Hashable, Sendable {
     init(_ entry: Entry<LoggedCommand>) {
         (index, term) = (entry.index.rawValue, entry.term.rawValue)
         var operations: [TransactionRequest.Operation] = []
-        if case .command(let logged) = entry.payload, case .transaction(let request) = logged.command.action {
+        if case .command(let logged) = entry.payload,
+            case .transaction(let request) = logged.command.action
+        {
             operations = request.success
         }
         switch operations.first {
@@ -24,7 +26,8 @@ package struct LogLine: Hashable, Sendable {
             let isShort = put.value.byteCount <= Self.longestValue
             (key, isDeletion) = (put.key.description, false)
             value = isShort ? String(validating: put.value.bytes, as: UTF8.self) : nil
-        case .deleteRange(let deletion): (key, value, isDeletion) = (Key(deletion.range.keyAndEnd.key).description, nil, true)
+        case .deleteRange(let deletion):
+            (key, value, isDeletion) = (Key(deletion.range.keyAndEnd.key).description, nil, true)
         case .range, .transaction, nil: (key, value, isDeletion) = (nil, nil, false)
         }
     }

@@ -70,7 +70,8 @@ package struct CycleReport: History.Report {
             case .fits:
                 return ["\(node): fits" + (node == chosen ? ", chosen without scoring" : "")]
             case .scored(let score, let plugins):
-                let verdict = node != chosen ? "" : isTie ? ", chosen at random among equals" : ", chosen"
+                let verdict =
+                    node != chosen ? "" : isTie ? ", chosen at random among equals" : ", chosen"
                 let parts = plugins.map { "\($0.name)=\($0.score)" }
                 return ["\(node): score \(score)\(verdict)", "  " + parts.joined(separator: " ")]
             }

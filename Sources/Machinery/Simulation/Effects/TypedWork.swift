@@ -130,7 +130,9 @@ package struct TypedWork: Sendable {
     }
 
     /// Runs `body`, in which a proxy opens a connection of its own for the one that `client` has opened.
-    package static func relaying<Result>(_ client: TypedWork?, _ body: () async -> Result) async -> Result {
+    package static func relaying<Result>(_ client: TypedWork?, _ body: () async -> Result) async
+        -> Result
+    {
         var work = client
         work?.isRelayed = true
         return await $current.withValue(work) { await body() }

@@ -24,19 +24,29 @@ final class PodVolumes: Sendable {
     }
 
     /// Makes every volume, or brings it up to date. Safe to call again and again.
+    ///
+    /// A volume that has its files keeps them if new ones cannot be had, so containers can still
+    /// start. The result is the last such failure.
     func setUp(
         _ pod: Pod, _ payloads: VolumePayload, _ claims: ClaimedVolumes
-    ) async throws(VolumeFailure) {
+    ) async throws(VolumeFailure) -> VolumeFailure? {
+        var stale: VolumeFailure?
         for volume in pod.spec.volumes {
             if claimed.value[volume.name] == nil {
                 claimed.value[volume.name] = try await claims.path(of: volume, pod)
             }
-            let payload = try await payloads.files(of: volume)
+            let payload: AtomicWriter.Payload?
+            do { payload = try await payloads.files(of: volume) } catch {
+                guard written.value[volume.name] != nil else { throw error }
+                stale = error
+                continue
+            }
             do { try setUp(volume, pod, payload) } catch {
                 throw VolumeFailure(volume: volume.name, message: error.text)
             }
             if payload == nil { try check(volume) }
         }
+        return stale
     }
 
     /// The directory or file of the node that `volume` is, by itself or by its claim.

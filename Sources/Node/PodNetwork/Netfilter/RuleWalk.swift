@@ -34,9 +34,9 @@ struct RuleWalk {
         outgoing = address
         for (table, base) in tables.bases(at: hook) {
             if try run(base.chain, of: table) != .accepted, base.dropsByDefault {
- decidingChain = base.chain
- throw .timedOut
- }
+                decidingChain = base.chain
+                throw .timedOut
+            }
         }
     }
 
@@ -48,7 +48,7 @@ struct RuleWalk {
             })
         else { return }
         let now = host.network.simulation.now
- (decidingChain, rewritingChain) = (nil, nil)
+        (decidingChain, rewritingChain) = (nil, nil)
         guard let server = rules.virtualServices[index].choose(for: packet.source.address, at: now)
         else { throw .refused }
         packet.destination = server
@@ -59,7 +59,7 @@ struct RuleWalk {
         guard jumpsLeft > 0 else { throw .timedOut }
         for rule in table[chain] where rule.matches.allSatisfy({ holds($0, table) }) {
             decidingChain = chain
- switch try take(rule.action, table) {
+            switch try take(rule.action, table) {
             case .undecided: continue
             case .accepted: return .accepted
             case .returned: return .undecided
@@ -115,7 +115,7 @@ struct RuleWalk {
         case .dnat(let endpoint): (packet.destination, rewritingChain) = (endpoint, decidingChain)
         case .redirect(let port):
             packet.destination = Endpoint(host.addresses.first ?? .loopback, port)
- rewritingChain = decidingChain
+            rewritingChain = decidingChain
         case .masquerade(let randomPort):
             if outgoing != .any { packet.source.address = outgoing }
             if randomPort { packet.source.port = rules.random.int(in: 1024..<65_536) }

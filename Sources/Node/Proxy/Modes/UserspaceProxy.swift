@@ -101,7 +101,9 @@ final class UserspaceProxy: Sendable {
         defer { client.close() }
         for _ in 0..<Defaults.userspaceAttempts {
             guard let endpoint = choose(name, for: client.remote) else { return }
-            let server = await TypedWork.relaying(client.opener) { try? await host.connect(to: endpoint) }
+            let server = await TypedWork.relaying(client.opener) {
+                try? await host.connect(to: endpoint)
+            }
             if let server { return await client.splice(with: server) }
         }
     }

@@ -49,7 +49,8 @@ final class RouteLearner {
             screen: screen.withLock { Self.copied($0, from: width) },
             proof: labSession.proof.rendered)
         if rewriter != nil { problems += disagreements(about: homework, in: lab) }
-        let isKept = pauses != nil && isDone && labSession.progress.book.points(of: lab) == lab.points
+        let isKept =
+            pauses != nil && isDone && labSession.progress.book.points(of: lab) == lab.points
         return CheckResult(problems: problems, homework: isKept ? homework : nil)
     }
 

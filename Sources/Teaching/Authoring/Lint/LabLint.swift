@@ -105,7 +105,9 @@ package struct LabLint {
             lab.seed &+= performance.seedOffset
             let console = try LabWorkbench(library: nil, texts: texts).console(for: lab)
             console.session.advance(until: { false }, limit: performance.start)
-            var rehearser = Rehearser(lab, on: console, questions: QuestionLint(lab, texts), looks: index == 0) {
+            var rehearser = Rehearser(
+                lab, on: console, questions: QuestionLint(lab, texts), looks: index == 0
+            ) {
                 if performance.pause > .zero {
                     console.session.advance(until: { false }, limit: performance.pause)
                 }

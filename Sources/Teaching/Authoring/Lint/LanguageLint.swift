@@ -30,7 +30,14 @@ struct LanguageLint {
                 }
             }
         }
-        if chinese.questions.count != english.questions.count { messages.append((1, texts.otherHead("questions", "\(chinese.questions.count)", "\(english.questions.count)"))) }
+        if chinese.questions.count != english.questions.count {
+            messages.append(
+                (
+                    1,
+                    texts.otherHead(
+                        "questions", "\(chinese.questions.count)", "\(english.questions.count)")
+                ))
+        }
         for (own, other) in zip(chinese.questions, english.questions) where !isSame(own, other) {
             messages.append((own.line, texts.otherStep(own.name, "answer")))
         }
@@ -38,8 +45,12 @@ struct LanguageLint {
     }
 
     private func isSame(_ own: LabQuestion, _ other: LabQuestion) -> Bool {
-        (own.name, own.kind, own.place, own.options.count) == (other.name, other.kind, other.place, other.options.count)
-            && (own.answers, own.mistakes.map(\.values), own.proofs) == (other.answers, other.mistakes.map(\.values), other.proofs)
+        (own.name, own.kind, own.place, own.options.count) == (
+            other.name, other.kind, other.place, other.options.count
+        )
+            && (own.answers, own.mistakes.map(\.values), own.proofs) == (
+                other.answers, other.mistakes.map(\.values), other.proofs
+            )
     }
 
     /// Named as the lines of a step are.
@@ -52,7 +63,7 @@ struct LanguageLint {
         if own.task.isEmpty != other.task.isEmpty { parts.append("do") }
         if Set(own.missing.keys) != Set(other.missing.keys) { parts.append("missing") }
         if own.scene != other.scene { parts.append("scene") }
- if own.points != other.points { parts.append("points") }
+        if own.points != other.points { parts.append("points") }
         if own.solution != other.solution { parts.append("solution") }
         if own.hints.map(\.condition) != other.hints.map(\.condition) { parts.append("hint") }
         return parts

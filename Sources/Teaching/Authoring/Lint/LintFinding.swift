@@ -22,9 +22,9 @@ package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
         case files
         /// A learner must choose a name that nobody has told.
         case names
- /// A question's answer is not proven, or not so at some seed.
- case questions
- }
+        /// A question's answer is not proven, or not so at some seed.
+        case questions
+    }
     package var rule: Rule
     /// Below the folder of the labs.
     package var file: String

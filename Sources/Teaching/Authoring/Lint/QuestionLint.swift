@@ -21,11 +21,18 @@ struct QuestionLint {
     func findings(afterSteps done: Int, in view: any ClusterView, seed: UInt64) -> [LintFinding] {
         let judged = lab.questions.filter { $0.judgedAfter == done }
         // A proof may change the cluster, so the answers are read first.
-        var findings = judged.flatMap { question in problems(of: question, in: view).map { finding(question, texts.notSoAtSeed(seed, $0)) } }
+        var findings = judged.flatMap { question in
+            problems(of: question, in: view).map {
+                finding(question, texts.pick("at seed \(seed): ", "种子 \(seed)：") + $0)
+            }
+        }
         let step = done == 0 ? nil : lab.steps[done - 1].name
         for question in lab.questions {
-            for proof in question.proofs where proof.step == nil ? question.judgedAfter == done : proof.step == step {
-                if case .differs(let reason) = view.holds(proof.state) { findings.append(finding(question, texts.notSoAtSeed(seed, reason))) }
+            for proof in question.proofs
+            where proof.step == nil ? question.judgedAfter == done : proof.step == step {
+                if case .differs(let reason) = view.holds(proof.state) {
+                    findings.append(finding(question, texts.notSoAtSeed(seed, reason)))
+                }
             }
         }
         return findings
@@ -34,8 +41,11 @@ struct QuestionLint {
     private func problems(of question: LabQuestion, in view: any ClusterView) -> [String] {
         let key = AnswerKey(question, in: view)
         if key.right.isEmpty { return [texts.answerHasNoValue] }
-        let misread = key.right.filter { key.judge($0) != .right }
-            + key.wrong.enumerated().flatMap { index, values in values.filter { key.judge($0) != .wrong(mistake: index) } }
+        let misread =
+            key.right.filter { key.judge($0) != .right }
+            + key.wrong.enumerated().flatMap { index, values in
+                values.filter { key.judge($0) != .wrong(mistake: index) }
+            }
         return misread.map(texts.answerIsMisread)
     }
 
@@ -46,14 +56,20 @@ struct QuestionLint {
 
 extension Texts {
     fileprivate var unprovenAnswer: String {
-        pick("nothing proves the answer; take it from the cluster with ${...}, or add proof: STATE", "答案没有依据；请用 ${...} 从集群取值，或添加 proof: STATE")
+        pick(
+            "nothing proves the answer; take it from the cluster with ${...}, or add proof: STATE",
+            "答案没有依据；请用 ${...} 从集群取值，或添加 proof: STATE")
     }
 
     fileprivate var noWrongAnswer: String {
-        pick("name a likely wrong answer and its misunderstanding: wrong VALUE: TEXT", "请写出一个常见的错误答案及其误解：wrong VALUE: TEXT")
+        pick(
+            "name a likely wrong answer and its misunderstanding: wrong VALUE: TEXT",
+            "请写出一个常见的错误答案及其误解：wrong VALUE: TEXT")
     }
 
-    fileprivate var answerHasNoValue: String { pick("the cluster has no value for the answer", "集群中没有答案所指的值") }
+    fileprivate var answerHasNoValue: String {
+        pick("the cluster has no value for the answer", "集群中没有答案所指的值")
+    }
 
     fileprivate func answerIsMisread(_ value: String) -> String {
         pick("\(value) is not told from the other answers", "\(value) 无法与其他答案区分")

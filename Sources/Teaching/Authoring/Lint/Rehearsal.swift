@@ -46,7 +46,7 @@ struct Rehearsal {
     /// One for each step; empty if nobody looked.
     var steps: [Step] = []
     var failures: [Failure] = []
- var questionFindings: [LintFinding] = []
+    var questionFindings: [LintFinding] = []
     /// Lab files that the server would not take, and what it said.
     var refusals: [String: String] = [:]
 }
@@ -58,13 +58,16 @@ struct Rehearser {
     /// Lets some of the cluster's time go by before a command.
     private let pause: () -> Void
     private let looks: Bool
- private let questions: QuestionLint?
+    private let questions: QuestionLint?
     private var bindings: [String: String] = [:]
     private var rehearsal: Rehearsal
     private var scorecard: Scorecard
 
     /// `looks`: whether the states of the steps are noted, which takes time.
-    init(_ lab: Lab, on console: any Console, questions: QuestionLint? = nil, looks: Bool, pause: @escaping () -> Void = {}) {
+    init(
+        _ lab: Lab, on console: any Console, questions: QuestionLint? = nil, looks: Bool,
+        pause: @escaping () -> Void = {}
+    ) {
         (self.lab, self.console, self.looks, self.pause) = (lab, console, looks, pause)
         rehearsal = Rehearsal(seed: lab.seed)
         (scorecard, self.questions) = (Scorecard(lab), questions)
@@ -78,9 +81,10 @@ struct Rehearser {
                 Rehearsal.Step(heldAtStart: step.checks.map { console.holds($0) == .holds })
             }
         }
-        rehearsal.questionFindings = questions?.findings(afterSteps: 0, in: console, seed: lab.seed) ?? []
- for (index, step) in lab.steps.enumerated() {
- lookBefore(step, index)
+        rehearsal.questionFindings =
+            questions?.findings(afterSteps: 0, in: console, seed: lab.seed) ?? []
+        for (index, step) in lab.steps.enumerated() {
+            lookBefore(step, index)
             let section = lab.section(of: step)
             for command in section.commands {
                 pause()
@@ -98,8 +102,9 @@ struct Rehearser {
             lookAtHints(of: step, index)
             if looks { rehearsal.steps[index].unseen = scorecard.openFacts }
             scorecard.finishStep(in: console)
- draw(step)
- rehearsal.questionFindings += questions?.findings(afterSteps: index + 1, in: console, seed: lab.seed) ?? []
+            draw(step)
+            rehearsal.questionFindings +=
+                questions?.findings(afterSteps: index + 1, in: console, seed: lab.seed) ?? []
         }
         // The lab itself may have created the namespace or the kind that a file needs.
         for file in files where rehearsal.refusals[file].map(Self.lacksPrerequisite) == true {

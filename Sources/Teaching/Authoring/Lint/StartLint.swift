@@ -21,7 +21,9 @@ struct StartLint {
                     seen.heldAtStart[$0] && seen.heldBefore[$0] && !step.checks[$0].isRestriction
                 }
                 .map { texts.holdsAlready(step.checks[$0].description) }
-            if isSilent(step), seen.waitedBefore, seen.heldBefore.allSatisfy({ $0 }) {
+            if isSilent(step), step.facts.isEmpty, seen.waitedBefore,
+                seen.heldBefore.allSatisfy({ $0 })
+            {
                 findings.append(texts.passesByItself(step.name))
             }
             return findings.map { LintFinding(.start, lab.file, step.line, $0) }

@@ -21,7 +21,9 @@ package struct ClusterReader: Sendable {
 
     /// All objects of `kind`; with a `namespace`, only those in it. **Order**: by namespace and name.
     package func items(_ kind: Item.Kind, in namespace: String = "") -> [Item] {
-        ResourceCatalog.shared.resource(called: kind.rawValue.lowercased()).map { items($0, in: namespace) } ?? []
+        ResourceCatalog.shared.resource(called: kind.rawValue.lowercased()).map {
+            items($0, in: namespace)
+        } ?? []
     }
 
     package func items(_ resource: APIResource, in namespace: String = "") -> [Item] {
@@ -35,12 +37,15 @@ package struct ClusterReader: Sendable {
 
     /// A custom resource is taken from its last write.
     package func item(_ subject: History.Subject) -> Item? {
-        guard let resource = ResourceCatalog.shared.resource(called: subject.kind.lowercased()) else {
+        guard let resource = ResourceCatalog.shared.resource(called: subject.kind.lowercased())
+        else {
             let last = history.entries.last { $0.write?.subject == subject }?.write
             return (last?.new as? Value).map { Item($0, kind: subject.kind) }
         }
-        return cluster.cachedObject(resource, namespace: resource.isNamespaced ? subject.namespace : "", name: subject.name)
-            .map { Item($0, kind: resource.kind) }
+        return cluster.cachedObject(
+            resource, namespace: resource.isNamespaced ? subject.namespace : "", name: subject.name
+        )
+        .map { Item($0, kind: resource.kind) }
     }
 
     package func items(_ kind: Item.Kind, ownedBy owner: Item) -> [Item] {
@@ -51,7 +56,9 @@ package struct ClusterReader: Sendable {
     package func pods(behind service: Item) -> [Item] {
         let selector = service.selector
         if selector.isEmpty { return [] }
-        return items(.pod, in: service.namespace).filter { $0.has(labels: selector) && Pod($0.value).isActive }
+        return items(.pod, in: service.namespace).filter {
+            $0.has(labels: selector) && Pod($0.value).isActive
+        }
     }
 
     /// The entries of a Service's EndpointSlices.
@@ -63,19 +70,26 @@ package struct ClusterReader: Sendable {
 
     /// The pod that has `address` for itself.
     package func pod(at address: String) -> Item? {
-        items(.pod).first { $0.status.text("podIP") == address && $0.spec["hostNetwork"] != true && !Pod($0.value).isTerminal }
+        items(.pod).first {
+            $0.status.text("podIP") == address && $0.spec["hostNetwork"] != true
+                && !Pod($0.value).isTerminal
+        }
     }
 
     /// The newest Event about `item` that has one of `reasons`.
     func event(about item: Item, _ reasons: String...) -> Value? {
         items(.event, in: item.namespace.isEmpty ? "default" : item.namespace).filter {
-            $0.value["involvedObject"]?.text("uid") == item.metadata.uid && reasons.contains($0.value.text("reason"))
-        }.max { Int($0.metadata.resourceVersion) ?? 0 < Int($1.metadata.resourceVersion) ?? 0 }?.value
+            $0.value["involvedObject"]?.text("uid") == item.metadata.uid
+                && reasons.contains($0.value.text("reason"))
+        }.max { Int($0.metadata.resourceVersion) ?? 0 < Int($1.metadata.resourceVersion) ?? 0 }?
+        .value
     }
 
     /// What the scheduler found when it last looked at `pod`; nil if the history has lost that.
     package func schedulingReport(of pod: Item) -> CycleReport? {
-        CausalChain(history).life(of: pod.subject).reversed().lazy.compactMap { $0.reconcile?.report as? CycleReport }.first
+        CausalChain(history).life(of: pod.subject).reversed().lazy.compactMap {
+            $0.reconcile?.report as? CycleReport
+        }.first
     }
 
     // MARK: - Containers
@@ -83,7 +97,9 @@ package struct ClusterReader: Sendable {
     /// The first process of the container `name` of `pod`, if that runs.
     package func process(of name: String, in pod: Item) -> Process? {
         guard let runtime = cluster.node(pod.spec.text("nodeName"))?.runtime,
-            let container = containers(of: pod).last(where: { $0.name == name && $0.state == .running })
+            let container = containers(of: pod).last(where: {
+                $0.name == name && $0.state == .running
+            })
         else { return nil }
         return runtime.mainProcess(of: container.id)?.process
     }
@@ -96,8 +112,14 @@ package struct ClusterReader: Sendable {
 
     /// The last line in the log of the newest of `containers` that has ended; nil if it wrote nothing.
     func lastWords(of containers: [CRI.ContainerStatus], on node: ClusterNode?) -> String? {
-        guard let ended = containers.filter({ $0.state == .exited }).max(by: { $0.createdAt < $1.createdAt }) else { return nil }
-        let lines = node?.runtime.log(ended.id)?.entries().map { String(decoding: $0.bytes, as: UTF8.self).trimmed }
+        guard
+            let ended = containers.filter({ $0.state == .exited }).max(by: {
+                $0.createdAt < $1.createdAt
+            })
+        else { return nil }
+        let lines = node?.runtime.log(ended.id)?.entries().map {
+            String(decoding: $0.bytes, as: UTF8.self).trimmed
+        }
         // klog's header would leave no room for the message.
         return lines?.last { !$0.isEmpty }?.replacing(/^[IWEF]\d{4} [^\]]*\]\s/, with: "")
     }

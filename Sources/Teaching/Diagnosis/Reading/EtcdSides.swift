@@ -12,13 +12,20 @@ package struct EtcdSides: Sendable {
     /// Nil for an etcd of one member.
     package init?(_ cluster: Cluster) {
         guard let group = cluster.etcdGroup else { return nil }
-        let members = group.names.compactMap { name in group.member(name).map { (name: name, member: $0) } }
-        let newest = members.max { $0.member.standing?.appliedIndex ?? 0 < $1.member.standing?.appliedIndex ?? 0 }
+        let members = group.names.compactMap { name in
+            group.member(name).map { (name: name, member: $0) }
+        }
+        let newest = members.max {
+            $0.member.standing?.appliedIndex ?? 0 < $1.member.standing?.appliedIndex ?? 0
+        }
         let ids = newest?.member.voters ?? []
-        voters = members.filter { ids.isEmpty || ids.contains($0.member.configuration.memberID) }.map(\.name)
+        voters = members.filter { ids.isEmpty || ids.contains($0.member.configuration.memberID) }
+            .map(\.name)
         for name in voters where group.member(name)?.isRunning == true {
             let side = sides.firstIndex { side in
-                side.allSatisfy { !cluster.network.isCut(name, $0) && !cluster.network.isCut($0, name) }
+                side.allSatisfy {
+                    !cluster.network.isCut(name, $0) && !cluster.network.isCut($0, name)
+                }
             }
             if let side { sides[side].append(name) } else { sides.append([name]) }
         }

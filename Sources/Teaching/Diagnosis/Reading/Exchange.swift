@@ -23,7 +23,11 @@ package struct Exchange: Sendable {
     /// The exchanges in the trail. **Order**: by command, and then by their last events.
     package static func all(in simulation: Simulation) -> [Exchange] {
         Dictionary(grouping: simulation.trail.entries.enumerated(), by: \.element.run).values
-            .sorted { ($0[0].element.command, $0[$0.count - 1].offset) < ($1[0].element.command, $1[$1.count - 1].offset) }
+            .sorted {
+                ($0[0].element.command, $0[$0.count - 1].offset) < (
+                    $1[0].element.command, $1[$1.count - 1].offset
+                )
+            }
             .map { Exchange(entries: $0.map(\.element)) }
     }
 
@@ -37,7 +41,8 @@ package struct Exchange: Sendable {
     package var requests: [Request] {
         entries.compactMap { entry in
             guard case .request(let effect, let trace) = entry.event else { return nil }
-            return Request(effect: effect, trace: trace as? RequestTrace, historyMark: entry.historyMark)
+            return Request(
+                effect: effect, trace: trace as? RequestTrace, historyMark: entry.historyMark)
         }
     }
 
@@ -50,7 +55,9 @@ package struct Exchange: Sendable {
     }
 
     private var journeys: [Journey] {
-        entries.compactMap { if case .packet(let journey) = $0.event { journey as? Journey } else { nil } }
+        entries.compactMap {
+            if case .packet(let journey) = $0.event { journey as? Journey } else { nil }
+        }
     }
 
     private static let dnsPort = 53
@@ -76,7 +83,9 @@ package struct Exchange: Sendable {
                 found.append((name, address, outcome))
                 continue
             }
-            if found[known].address == nil, outcome == .ok { found[known] = (name, address, outcome) }
+            if found[known].address == nil, outcome == .ok {
+                found[known] = (name, address, outcome)
+            }
         }
         return found
     }
@@ -104,7 +113,8 @@ package struct Exchange: Sendable {
         case .request: return request.flatMap { $0.effect.status >= 400 ? .request($0) : nil }
         case .lookup: return lookups.contains { $0.outcome == .ok } ? nil : .lookup
         case .packet: return journeys.last.flatMap { $0.hasArrived ? nil : .connection($0) }
-        case .etcd(let endpoint, let outcome): return outcome == .ok || outcome == .notFound ? nil : .etcd(endpoint: endpoint)
+        case .etcd(let endpoint, let outcome):
+            return outcome == .ok || outcome == .notFound ? nil : .etcd(endpoint: endpoint)
         }
     }
 }

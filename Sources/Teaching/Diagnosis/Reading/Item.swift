@@ -10,11 +10,13 @@ package struct Item: Sendable {
     /// The kinds that are explained or drawn in a way of their own.
     package enum Kind: String, Sendable {
         case pod = "Pod", node = "Node", namespace = "Namespace", event = "Event"
-        case deployment = "Deployment", replicaSet = "ReplicaSet", replicationController = "ReplicationController"
+        case deployment = "Deployment", replicaSet = "ReplicaSet", replicationController =
+            "ReplicationController"
         case statefulSet = "StatefulSet", daemonSet = "DaemonSet", job = "Job", cronJob = "CronJob"
         case service = "Service", endpointSlice = "EndpointSlice", networkPolicy = "NetworkPolicy"
         case ingress = "Ingress", ingressClass = "IngressClass", secret = "Secret"
-        case claim = "PersistentVolumeClaim", volume = "PersistentVolume", storageClass = "StorageClass"
+        case claim = "PersistentVolumeClaim", volume = "PersistentVolume", storageClass =
+            "StorageClass"
         case role = "Role", clusterRole = "ClusterRole"
         case roleBinding = "RoleBinding", clusterRoleBinding = "ClusterRoleBinding"
     }
@@ -27,7 +29,9 @@ package struct Item: Sendable {
     package var namespace: String { metadata.namespace }
     package var spec: Value { value["spec"] ?? [:] }
     package var status: Value { value["status"] ?? [:] }
-    package var subject: History.Subject { History.Subject(kind: kindName, namespace: namespace, name: name) }
+    package var subject: History.Subject {
+        History.Subject(kind: kindName, namespace: namespace, name: name)
+    }
 
     /// `pod/web`, and `pvc/data` for the long names that kubectl shortens.
     package var title: String {
@@ -39,12 +43,16 @@ package struct Item: Sendable {
     }
 
     /// What names it on kubectl's command line.
-    var argument: String { title + (["", "default"].contains(namespace) ? "" : " -n \(namespace)") }
+    var argument: String {
+        title + (["", "default"].contains(namespace) ? "" : " -n \(namespace)")
+    }
 
     /// A count of its status; the API leaves out a zero.
     package func count(_ field: String) -> Int { status[field].int ?? 0 }
 
-    package func condition(_ type: String) -> Value? { status["conditions"]?.item(where: "type", is: type) }
+    package func condition(_ type: String) -> Value? {
+        status["conditions"]?.item(where: "type", is: type)
+    }
 
     package func holds(_ type: String) -> Bool { condition(type)?.text("status") == "True" }
 
@@ -60,7 +68,9 @@ package struct Item: Sendable {
     // MARK: - Of one kind
 
     /// A Deployment's or ReplicaSet's revision.
-    package var revision: Int { metadata.annotation("deployment.kubernetes.io/revision").flatMap { Int($0) } ?? 0 }
+    package var revision: Int {
+        metadata.annotation("deployment.kubernetes.io/revision").flatMap { Int($0) } ?? 0
+    }
 
     /// The claims that a pod mounts.
     package var claimNames: [String] {
@@ -76,11 +86,14 @@ package struct Item: Sendable {
     /// An Ingress's hosts and paths, each with the Service and the port behind it.
     package var backends: [(route: String, service: String, port: String)] {
         let paths = spec.list("rules").flatMap { rule in
-            (rule["http"]?.list("paths") ?? []).map { (rule.text("host") + $0.text("path"), $0["backend"]) }
+            (rule["http"]?.list("paths") ?? []).map {
+                (rule.text("host") + $0.text("path"), $0["backend"])
+            }
         }
         return (paths + [("*", spec["defaultBackend"])]).compactMap { route, backend in
             backend["service"].map { service in
-                let port = service["port"]["number"].int.map(String.init) ?? service["port"]?.text("name")
+                let port =
+                    service["port"]["number"].int.map(String.init) ?? service["port"]?.text("name")
                 return (route, service.text("name"), port ?? "")
             }
         }
@@ -89,5 +102,7 @@ package struct Item: Sendable {
 
 extension [String: String] {
     /// `app=web,tier=shop`
-    package var selectorText: String { map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ",") }
+    package var selectorText: String {
+        map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ",")
+    }
 }

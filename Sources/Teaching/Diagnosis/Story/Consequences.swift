@@ -33,13 +33,19 @@ package struct Consequences {
 
     /// The reconciles among them, each with what it wrote, Events aside. Those of controllers that
     /// wrote nothing are left out.
-    package func reconciles(in history: History) -> [(stage: Stage, reconcile: History.Reconcile, wrote: [History.Write])] {
+    package func reconciles(in history: History) -> [(
+        stage: Stage, reconcile: History.Reconcile, wrote: [History.Write]
+    )] {
         let entries = ids.compactMap { history[$0] }
         let writes = Dictionary(grouping: entries, by: \.cause)
         return entries.compactMap { entry in
             guard let reconcile = entry.reconcile else { return nil }
-            let stage = [Stage.scheduler, .kubelet].first { reconcile.component.contains($0.rawValue) } ?? .controllers
-            let wrote = (writes[.reconcile(entry.id)] ?? []).compactMap(\.write).filter { $0.subject.kind != "Event" }
+            let stage =
+                [Stage.scheduler, .kubelet].first { reconcile.component.contains($0.rawValue) }
+                ?? .controllers
+            let wrote = (writes[.reconcile(entry.id)] ?? []).compactMap(\.write).filter {
+                $0.subject.kind != "Event"
+            }
             return wrote.isEmpty && stage == .controllers ? nil : (stage, reconcile, wrote)
         }
     }

@@ -12,7 +12,9 @@ package struct HistoryText {
     private let chain: CausalChain
     private let secondsFromUTC: Int
 
-    package init(chain: CausalChain, secondsFromUTC: Int) { (self.chain, self.secondsFromUTC) = (chain, secondsFromUTC) }
+    package init(chain: CausalChain, secondsFromUTC: Int) {
+        (self.chain, self.secondsFromUTC) = (chain, secondsFromUTC)
+    }
 
     /// How much of a paragraph is written.
     package enum Depth: Sendable {
@@ -40,11 +42,14 @@ package struct HistoryText {
         var (head, tail): ([String], [String]) = ([], [])
         // The beginning says who started it, and the end what is so now; they take turns.
         var isHeadsTurn = true
-        while let next = isHeadsTurn ? rest.first : rest.last, head.count + tail.count + next.count < height {
+        while let next = isHeadsTurn ? rest.first : rest.last,
+            head.count + tail.count + next.count < height
+        {
             if isHeadsTurn { head += rest.removeFirst() } else { tail = rest.removeLast() + tail }
             isHeadsTurn.toggle()
         }
-        return rest.isEmpty ? head + tail + note("without details") : head + note("\(rest.count) more steps") + tail
+        return rest.isEmpty
+            ? head + tail + note("without details") : head + note("\(rest.count) more steps") + tail
     }
 
     /// One paragraph for each command, each reconcile, and each write that belongs to neither.
@@ -64,8 +69,11 @@ package struct HistoryText {
                 let found = reconcile.findings + (reconcile.report?.lines() ?? [])
                 paragraphs.append(
                     Self.row(time, "\(reconcile.component) reconciles \(reconcile.subject)")
-                        + Self.rows("  heard", depth == .findings ? [] : [trigger(of: entry)].compactMap(\.self))
-                        + Self.rows("  found", found.filter { depth == .everything || !$0.hasPrefix(" ") }))
+                        + Self.rows(
+                            "  heard",
+                            depth == .findings ? [] : [trigger(of: entry)].compactMap(\.self))
+                        + Self.rows(
+                            "  found", found.filter { depth == .everything || !$0.hasPrefix(" ") }))
             case .write(let write):
                 let rows = Self.rows(of: write, hasChanges: depth == .everything)
                 guard let parent = chain.parent(of: entry), let place = places[parent.id] else {
@@ -79,7 +87,7 @@ package struct HistoryText {
     }
 
     /// What has made a component reconcile: a watch event or a list.
- package func trigger(of entry: History.Entry) -> String? {
+    package func trigger(of entry: History.Entry) -> String? {
         switch entry.cause {
         case .event(let type, let version):
             let subject = chain.parent(of: entry)?.action.subject?.description ?? "an object"
@@ -90,7 +98,7 @@ package struct HistoryText {
     }
 
     private static func rows(of write: History.Write, hasChanges: Bool) -> [String] {
- var changes = hasChanges ? write.changes() : []
+        var changes = hasChanges ? write.changes() : []
         if changes.count > changesMax {
             changes = changes.prefix(changesMax) + ["and \(changes.count - changesMax) more"]
         }

@@ -32,7 +32,7 @@ package struct ProofJudge {
         /// Why steps that the learner's prompt had passed earn nothing, by their names.
         package var refusals: [String: String] = [:]
         package var marks: [CopyMark] = []
- package var understanding: Understanding?
+        package var understanding: Understanding?
     }
 
     /// Replays `text`, in `fresh` if the lab's cluster is booted already. Nil if it is neither a proof
@@ -143,8 +143,8 @@ package struct ProofJudge {
     ) -> Judgement {
         let progress = labSession.progress
         var judgement = Judgement()
- if progress.lab?.name == lab.name { judgement.understanding = progress.understanding }
- for (index, goal) in refused { judgement.refusals[lab.steps[index].name] = goal }
+        if progress.lab?.name == lab.name { judgement.understanding = progress.understanding }
+        for (index, goal) in refused { judgement.refusals[lab.steps[index].name] = goal }
         for step in lab.steps where judgement.refusals[step.name] == nil {
             guard let mark = progress.book.mark(step, of: lab) else { continue }
             judgement.book.note(mark, step.name, of: lab.name)

@@ -55,7 +55,7 @@ struct StampedScreen {
         let newest = found[last].stamp
         (recording.pace, recording.etcdMembers) = (newest.pace, lab.etcdMembers)
         recording.spent = lab.spendable.enumerated().filter { newest.spent.contains($0.offset) }
- .map { $0.element.key(in: lab) }.sorted()
+            .map { $0.element.key(in: lab) }.sorted()
     }
 
     private static func stamps(in lines: [String], of lab: Lab) -> [Found] {
@@ -87,7 +87,7 @@ struct StampedScreen {
             case .endOfFile: inputs = [.endOfFile]
             case .interrupt: inputs = [.interrupt]
             case .suspend: inputs = [.suspend]
- case .language(let language): inputs = [.language(language)]
+            case .language(let language): inputs = [.language(language)]
             case .lab:
                 inputs = [.lab(lab.name)]
                 inputs += lab.files.sorted { $0.key < $1.key }.map {

@@ -62,7 +62,8 @@ package enum GradeFormat: String, Sendable, CaseIterable {
         // The other formats have all of it.
         let text = notes.joined(separator: "; ")
         let short = text.count > noteWidth ? text.prefix(noteWidth - 3) + "..." : text
-        return [short, row.verdict.understanding.map(texts.summary) ?? ""].filter { !$0.isEmpty }.joined(separator: "; ")
+        return [short, row.verdict.understanding.map(texts.summary) ?? ""].filter { !$0.isEmpty }
+            .joined(separator: "; ")
     }
 
     /// **Unit**: characters; a row is to fit the window.
@@ -76,8 +77,9 @@ package enum GradeFormat: String, Sendable, CaseIterable {
     // MARK: - CSV
 
     private static let csvHeader = [
-        "learner", "lab", "file", "outcome", "points", "of", "steps", "lost", "line", "reason", "copies", "understood", "questions", "hints",
-]
+        "learner", "lab", "file", "outcome", "points", "of", "steps", "lost", "line", "reason",
+        "copies", "understood", "questions", "hints",
+    ]
 
     /// RFC 4180: lines end in CR LF; cells with commas, quotes or line breaks are quoted.
     private static func csvText(_ report: GradeReport) -> String {
@@ -91,8 +93,8 @@ package enum GradeFormat: String, Sendable, CaseIterable {
                 row.lost.joined(separator: ";"), verdict.line.map { String($0) } ?? "",
                 verdict.reason ?? "",
                 row.copies.map { "\($0.learner)=\($0.share)%" }.joined(separator: ";"),
- ] + verdict.understandingFields.map { $1.int.map(String.init) ?? "" }
- }
+            ] + verdict.understandingFields.map { $1.int.map(String.init) ?? "" }
+        }
         return ([csvHeader] + rows).map { $0.map(csvCell).joined(separator: ",") + "\r\n" }.joined()
     }
 
@@ -130,18 +132,19 @@ package enum GradeFormat: String, Sendable, CaseIterable {
                     ]))
             }
             return .object(
-                Object([
-                    ("learner", .string(row.submission.learner)),
-                    ("lab", .optional(row.submission.lab)),
-                    ("file", .string(row.submission.path)),
-                    ("outcome", .string(verdict.outcome.rawValue)),
-                    ("points", .int(Int64(verdict.points))),
-                    ("of", .int(Int64(verdict.mostPoints))),
-                    ("line", .optional(verdict.line)),
-                    ("reason", .optional(verdict.reason)),
-                    ("steps", .array(verdict.steps.map(\.json))),
-                    ("copies", .array(copies)),
- ] + verdict.understandingFields))
+                Object(
+                    [
+                        ("learner", .string(row.submission.learner)),
+                        ("lab", .optional(row.submission.lab)),
+                        ("file", .string(row.submission.path)),
+                        ("outcome", .string(verdict.outcome.rawValue)),
+                        ("points", .int(Int64(verdict.points))),
+                        ("of", .int(Int64(verdict.mostPoints))),
+                        ("line", .optional(verdict.line)),
+                        ("reason", .optional(verdict.reason)),
+                        ("steps", .array(verdict.steps.map(\.json))),
+                        ("copies", .array(copies)),
+                    ] + verdict.understandingFields))
         }
         let whole = Value.object(
             Object([
@@ -204,7 +207,9 @@ package enum GradeFormat: String, Sendable, CaseIterable {
         for copy in row.copies {
             text += "    <system-out>copy of \(xml(copy.learner)) (\(copy.share)%)</system-out>\n"
         }
-        if let score = row.verdict.understanding.map(Texts(.english).summary), !score.isEmpty { text += "    <system-out>\(score)</system-out>\n" }
+        if let score = row.verdict.understanding.map(Texts(.english).summary), !score.isEmpty {
+            text += "    <system-out>\(score)</system-out>\n"
+        }
         return text + "  </testsuite>\n"
     }
 

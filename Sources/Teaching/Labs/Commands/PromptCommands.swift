@@ -17,8 +17,9 @@ package enum PromptCommands {
 
     /// Those that are words in a container's shell, too, where no program has such a name.
     package static let everywhere: Set<String> = [
-        "check", "help", "hint", "images", "lab", "labs", "next", "progress", "reset", "save", "skip", "solution", "task", "undo",
-]
+        "check", "help", "hint", "images", "lab", "labs", "next", "progress", "reset", "save",
+        "skip", "solution", "task", "undo",
+    ]
 
     /// A word in every shell. It is no program, and leaves no trace in the recording.
     package static let submit = "submit"
@@ -34,10 +35,11 @@ package enum PromptCommands {
     {
         let words = line.split(separator: " ").map(String.init)
         if words.first == answer, reader != .program {
-            return PromptRequest(word: answer, arguments: [String(line.trimmed.dropFirst(answer.count)).trimmed])
+            return PromptRequest(
+                word: answer, arguments: [String(line.trimmed.dropFirst(answer.count)).trimmed])
         }
         guard let word = words.first, words.count <= 2, reader != .program,
-withoutProgram.contains(word) || everywhere.contains(word) && reader == .shellElsewhere
+            withoutProgram.contains(word) || everywhere.contains(word) && reader == .shellElsewhere
         else { return nil }
         return PromptRequest(word: word, arguments: Array(words.dropFirst()))
     }

@@ -45,8 +45,8 @@ package struct Lab: Sendable {
         /// The line that says what to do; empty in a lab of format 1.
         package var task = ""
         /// What plain `draw` shows from this step on.
- package var scene: SceneName?
- package var waits: [Wait] = []
+        package var scene: SceneName?
+        package var waits: [Wait] = []
         /// What must be so once the step is done.
         package var checks: [StateCondition] = []
         /// What the learner must have seen, where the step names it (`Lab.facts(of:)`).
@@ -118,7 +118,9 @@ package struct Lab: Sendable {
     }
 
     /// The scene of the step at `index`, or of the last one before it that names one.
-    package func scene(at index: Int) -> SceneName? { steps.prefix(index + 1).compactMap(\.scene).last }
+    package func scene(at index: Int) -> SceneName? {
+        steps.prefix(index + 1).compactMap(\.scene).last
+    }
 
     /// The optional steps as a lab of their own; nil if there are none.
     package var optionalPart: Lab? {

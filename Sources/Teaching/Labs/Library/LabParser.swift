@@ -81,14 +81,21 @@ package struct LabParser {
         if step != nil {
             if line.trimmed == "```" { closeStep() } else { try step?.take(line, number) }
         } else if question != nil {
-            if line.trimmed == "```" { try closeQuestion() } else { try question?.parser.take(line, number) }
-        } else if let kind = LabQuestion.Kind.allCases.first(where: { line.hasPrefix("```\($0) ") }), try format > 2 {
+            if line.trimmed == "```" {
+                try closeQuestion()
+            } else {
+                try question?.parser.take(line, number)
+            }
+        } else if let kind = LabQuestion.Kind.allCases.first(where: { line.hasPrefix("```\($0) ") }
+        ), try format > 2 {
             let name = String(line.drop { $0 != " " }).trimmed
             guard name.wholeMatch(of: /[\w-]+/) != nil, requiredCount == nil else {
                 throw error(number, "a question has one name, and stands above the optional steps")
             }
             let place = blocks.count { if case .step = $0 { true } else { false } }
-            question = (QuestionParser(kind, name: name, place: place, line: number, file: file), number)
+            question = (
+                QuestionParser(kind, name: name, place: place, line: number, file: file), number
+            )
         } else if line.trimmed == "=== optional", requiredCount == nil, try format > 2 {
             closeProse()
             requiredCount = blocks.count
@@ -112,7 +119,9 @@ package struct LabParser {
     private mutating func closeQuestion() throws(LabError) {
         guard let new = try question.take()?.parser.finish() else { return }
         guard !questions.contains(where: { $0.name == new.name || $0.place == new.place }) else {
-            throw error(new.line, "each question has a name of its own, and at most one stands before a step")
+            throw error(
+                new.line,
+                "each question has a name of its own, and at most one stands before a step")
         }
         questions.append(new)
     }
@@ -127,8 +136,8 @@ package struct LabParser {
         name: String, transcript: Transcript, files: [String: [UInt8]], isLoose: Bool
     ) throws(LabError) -> Lab {
         if let step = step?.step { throw error(step.line, "the step \(step.name) has no end") }
- if let question { throw error(question.line, "the question has no end") }
- closeProse()
+        if let question { throw error(question.line, "the question has no end") }
+        closeProse()
         guard let title = head["title"], !title.isEmpty else { throw error(1, "there is no title") }
         guard let seed = UInt64(head["seed"] ?? "1") else {
             throw error(1, "seed is not a number: \(head["seed"] ?? "")")
@@ -148,14 +157,15 @@ package struct LabParser {
         }
         var lab = Lab(
             number: number, name: name, title: title, section: head["section"] ?? "", seed: seed,
-            points: points, blocks: Array(blocks.prefix(requiredCount ?? .max)), transcript: transcript, files: files)
+            points: points, blocks: Array(blocks.prefix(requiredCount ?? .max)),
+            transcript: transcript, files: files)
         lab.file = file
         lab.format = try format
         lab.etcdMembers = members
         (lab.questions, lab.optionalBlocks) = (questions, Array(blocks.dropFirst(lab.blocks.count)))
- try check(lab.withOptionalSteps)
- try checkPoints(lab)
- try checkAdditions(lab)
+        try check(lab.withOptionalSteps)
+        try checkPoints(lab)
+        try checkAdditions(lab)
         return lab
     }
 
@@ -212,13 +222,19 @@ package struct LabParser {
     private func checkAdditions(_ lab: Lab) throws(LabError) {
         let names = lab.withOptionalSteps.steps.map(\.name)
         for question in lab.questions {
-            if question.judgedAfter > lab.steps.count { throw error(question.line, "a prediction stands before the step that decides it") }
+            if question.judgedAfter > lab.steps.count {
+                throw error(question.line, "a prediction stands before the step that decides it")
+            }
             if let step = question.proofs.compactMap(\.step).first(where: { !names.contains($0) }) {
                 throw error(question.line, "proof after \(step): there is no such step")
             }
         }
-        for step in lab.optionalPart?.steps ?? [] where step.points != nil || lab.transcript.section(step.name) != nil {
-            throw error(step.line, "an optional step has no points, and `solution:` in place of a section of the transcript")
+        for step in lab.optionalPart?.steps ?? []
+        where step.points != nil || lab.transcript.section(step.name) != nil {
+            throw error(
+                step.line,
+                "an optional step has no points, and `solution:` in place of a section of the transcript"
+            )
         }
     }
 

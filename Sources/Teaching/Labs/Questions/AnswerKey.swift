@@ -62,12 +62,15 @@ package struct AnswerKey: Sendable {
             guard let amount = words.amount else { return .unclear }
             fits = { Amount($0).map(amount.equals) ?? false }
         case .words:
-            let named = (right + wrong.joined()).filter { words.isOnly(AnswerWords($0), besides: AnswerWords(question.text)) }
+            let named = (right + wrong.joined()).filter {
+                words.isOnly(AnswerWords($0), besides: AnswerWords(question.text))
+            }
             let mentions = (right + wrong.joined()).contains { words.contains(AnswerWords($0)) }
             if words.isEmpty || named.isEmpty && (mentions || words.isSentence) { return .unclear }
             fits = named.contains
         }
-        return right.contains(where: fits) ? .right : .wrong(mistake: wrong.firstIndex { $0.contains(where: fits) })
+        return right.contains(where: fits)
+            ? .right : .wrong(mistake: wrong.firstIndex { $0.contains(where: fits) })
     }
 
     private func option(named words: AnswerWords) -> String? {

@@ -7,19 +7,26 @@ struct AnswerWords {
     private static let fillers = Set(
         "a an the it its is are will be gets get on in at to of i think option answer called named 是 在 的 个 选 我 觉 得 它 上 叫"
             .split(separator: " ").map(String.init))
-    private static let yes: Set = ["y", "yes", "yeah", "yep", "true", "是", "会", "能", "对", "有", "可", "要"]
+    private static let yes: Set = [
+        "y", "yes", "yeah", "yep", "true", "是", "会", "能", "对", "有", "可", "要",
+    ]
     private static let no: Set = ["n", "no", "nope", "not", "never", "false", "不", "否", "没", "无"]
     private static let nothing: Set = ["no", "none", "nothing", "nobody", "没", "无"]
     private static let numerals = [
-        ["zero", "零"], ["one", "once", "一"], ["two", "twice", "both", "二", "两"], ["three", "三"], ["four", "四"],
+        ["zero", "零"], ["one", "once", "一"], ["two", "twice", "both", "二", "两"], ["three", "三"],
+        ["four", "四"],
         ["five", "五"], ["six", "六"], ["seven", "七"], ["eight", "八"], ["nine", "九"], ["ten", "十"],
     ]
 
     init(_ typed: String) {
         // A Chinese keyboard types full-width letters, digits and signs.
-        let scalars = typed.lowercased().unicodeScalars.map { (0xFF01...0xFF5E).contains($0.value) ? Unicode.Scalar($0.value - 0xFEE0) ?? $0 : $0 }
+        let scalars = typed.lowercased().unicodeScalars.map {
+            (0xFF01...0xFF5E).contains($0.value) ? Unicode.Scalar($0.value - 0xFEE0) ?? $0 : $0
+        }
         text = String(String.UnicodeScalarView(scalars))
-        words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Han}/).map { String($0.output) }
+        words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Han}/).map {
+            String($0.output).replacing(/^v(?=\d+\.\d)/, with: "")
+        }
     }
 
     private var meant: [String] { words.filter { !Self.fillers.contains($0) } }
@@ -27,13 +34,14 @@ struct AnswerWords {
     var isEmpty: Bool { words.isEmpty }
 
     /// Whether it has too many words to be a value.
-    var isSentence: Bool { meant.count > 4 }
+    var isSentence: Bool { text.split(separator: " ").count > 4 || text.count { !$0.isASCII } > 8 }
 
     /// `b`, `option b`, or `b) the kubelet`.
     var letter: String? {
         if let head = text.prefixMatch(of: /\W*([a-z])[).:]/) { return String(head.1) }
         let rest = words.filter { $0 == "a" || !Self.fillers.contains($0) }
-        return rest.count == 1 && rest[0].utf8.count == 1 && rest[0].allSatisfy(\.isLetter) ? rest[0] : nil
+        return rest.count == 1 && rest[0].utf8.count == 1 && rest[0].allSatisfy(\.isLetter)
+            ? rest[0] : nil
     }
 
     /// Nil unless it begins with a yes or a no.
@@ -45,17 +53,27 @@ struct AnswerWords {
     /// The one number that it has, with its unit.
     var amount: Amount? {
         let amounts = words.indices.compactMap { index in
-            let word = Self.numerals.firstIndex { $0.contains(words[index]) }.map(String.init) ?? words[index]
-            return words.dropFirst(index + 1).first.flatMap { Amount(word + $0) }.flatMap { $0.hasUnit && Amount(word)?.hasUnit == false ? $0 : nil } ?? Amount(word)
+            let word =
+                Self.numerals.firstIndex { $0.contains(words[index]) }.map(String.init)
+                ?? words[index]
+            return words.dropFirst(index + 1).first.flatMap { Amount(word + $0) }.flatMap {
+                $0.hasUnit && Amount(word)?.hasUnit == false ? $0 : nil
+            } ?? Amount(word)
         }
         // "Not one" is no number but 0.
-        if words.contains(where: Self.nothing.contains), amounts.allSatisfy({ Amount("1").map($0.equals) == true }) { return Amount("0") }
+        if words.contains(where: Self.nothing.contains),
+            amounts.allSatisfy({ Amount("1").map($0.equals) == true })
+        {
+            return Amount("0")
+        }
         return amounts.count == 1 ? amounts[0] : nil
     }
 
     func isSame(as other: AnswerWords) -> Bool { meant == other.meant }
 
-    func hasAll(of other: AnswerWords) -> Bool { !other.meant.isEmpty && other.meant.allSatisfy(words.contains) }
+    func hasAll(of other: AnswerWords) -> Bool {
+        !other.meant.isEmpty && other.meant.allSatisfy(words.contains)
+    }
 
     func contains(_ value: AnswerWords) -> Bool { range(of: value) != nil }
 
@@ -66,16 +84,23 @@ struct AnswerWords {
         rest.removeSubrange(range)
         // A name or a number of the question's would be a second answer.
         return rest.allSatisfy { word in
-            Self.fillers.contains(word) || Self.kinds.contains(word) || question.words.contains(word) && !word.contains(where: \.isNumber)
+            Self.fillers.contains(word) || Self.kinds.contains(word)
+                || question.words.contains(word) && !word.contains(where: \.isNumber)
         }
     }
 
     /// What stands before the slash in `node/NAME`.
-    private static let kinds: Set = ["pod", "po", "node", "pv", "pvc", "service", "svc", "deployment", "deploy"]
+    private static let kinds: Set = [
+        "pod", "po", "node", "pv", "pvc", "service", "svc", "deployment", "deploy",
+    ]
 
     /// The end of a long name, such as `node2`, stands for all of it.
     private func range(of value: AnswerWords) -> Range<Int>? {
-        if value.words.count == 1, let index = words.firstIndex(where: { $0.count > 4 && value.words[0].hasSuffix("-" + $0) }) {
+        if value.words.count == 1,
+            let index = words.firstIndex(where: {
+                $0.count > 4 && value.words[0].hasSuffix("-" + $0)
+            })
+        {
             return index..<index + 1
         }
         return value.words.isEmpty ? nil : words.firstRange(of: value.words)
@@ -89,14 +114,20 @@ struct Amount {
     private let factor: Double?
 
     private static let units: [(names: [String], factor: Double)] = [
-        (["s", "sec", "secs", "second", "seconds", "秒"], 1), (["m", "min", "mins", "minute", "minutes", "分"], 60),
-        (["h", "hour", "hours", "小"], 3600), (["k", "ki", "kb", "kib"], 0x1p10), (["mi", "mb", "mib"], 0x1p20),
+        (["s", "sec", "secs", "second", "seconds", "秒"], 1),
+        (["m", "min", "mins", "minute", "minutes", "分"], 60),
+        (["h", "hour", "hours", "小"], 3600), (["k", "ki", "kb", "kib"], 0x1p10),
+        (["mi", "mb", "mib"], 0x1p20),
         (["g", "gi", "gb", "gib"], 0x1p30),
     ]
 
     init?(_ text: String) {
-        guard let parts = text.lowercased().wholeMatch(of: /([0-9]+(?:\.[0-9]+)?)(\p{L}*)/), let number = Double(parts.1) else { return nil }
-        (self.number, factor) = (number, Self.units.first { $0.names.contains(String(parts.2)) }?.factor)
+        guard let parts = text.lowercased().wholeMatch(of: /([0-9]+(?:\.[0-9]+)?)(\p{L}*)/),
+            let number = Double(parts.1)
+        else { return nil }
+        (self.number, factor) = (
+            number, Self.units.first { $0.names.contains(String(parts.2)) }?.factor
+        )
         if factor == nil, !parts.2.isEmpty { return nil }
     }
 

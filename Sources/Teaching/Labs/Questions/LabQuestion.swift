@@ -24,8 +24,10 @@ package struct LabQuestion: Hashable, Sendable {
         package func texts(in view: any ClusterView) -> [String] {
             switch self {
             case .text(let text): [text]
-            case .field(let reference): view.cachedValues(of: reference)?.filter { !$0.isEmpty } ?? []
-            case .count(let reference): view.cachedValues(of: reference).map { [String($0.count)] } ?? []
+            case .field(let reference):
+                view.cachedValues(of: reference)?.filter { !$0.isEmpty } ?? []
+            case .count(let reference):
+                view.cachedValues(of: reference).map { [String($0.count)] } ?? []
             }
         }
 

@@ -16,28 +16,37 @@ struct QuestionParser {
     private let file: String
 
     init(_ kind: LabQuestion.Kind, name: String, place: Int, line: Int, file: String) {
-        (question, self.file) = (LabQuestion(kind: kind, name: name, place: place, line: line), file)
+        (question, self.file) = (
+            LabQuestion(kind: kind, name: name, place: place, line: line), file
+        )
     }
 
-    private func error(_ line: Int, _ text: String) -> LabError { LabError("\(file):\(line): \(text)") }
+    private func error(_ line: Int, _ text: String) -> LabError {
+        LabError("\(file):\(line): \(text)")
+    }
 
     mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if line.trimmed.isEmpty { return }
         // The head ends at the first colon and blank outside a reference.
-        guard let parts = line.trimmed.wholeMatch(of: /([a-z]+)((?:\$\{[^}]*\}|[^$])*?):\s(.+)/) else {
+        guard let parts = line.trimmed.wholeMatch(of: /([a-z]+)((?:\$\{[^}]*\}|[^$])*?):\s(.+)/)
+        else {
             throw unknown(line, number)
         }
         let (argument, text) = (String(parts.2).trimmed, String(parts.3).trimmed)
         switch (parts.1, argument) {
         case ("ask", "") where question.text.isEmpty: question.text = text
         case ("because", "") where question.reason.isEmpty: question.reason = text
-        case ("answer", "") where question.answers.isEmpty: question.answers = try values(text, number)
-        case ("ask", ""), ("because", ""), ("answer", ""): throw error(number, "\(parts.1) is there twice")
+        case ("answer", "") where question.answers.isEmpty:
+            question.answers = try values(text, number)
+        case ("ask", ""), ("because", ""), ("answer", ""):
+            throw error(number, "\(parts.1) is there twice")
         case ("option", ""): question.options.append(text)
         case ("wrong", _) where !argument.isEmpty:
             question.mistakes.append(.init(values: try values(argument, number), reply: text))
         case ("proof", _) where argument.isEmpty || argument.hasPrefix("after "):
-            guard var state = StateCondition(parsing: text) else { throw error(number, "not a state that can be a proof: \(text)") }
+            guard var state = StateCondition(parsing: text) else {
+                throw error(number, "not a state that can be a proof: \(text)")
+            }
             state.isIndependent = true
             question.proofs.append(.init(state: state, step: argument.splitOnce(" ")?.1.trimmed))
         default: throw unknown(line, number)
@@ -45,7 +54,10 @@ struct QuestionParser {
     }
 
     private func unknown(_ line: String, _ number: Int) -> LabError {
-        error(number, "unknown line: \(line.trimmed); a question has: ask:, option:, answer:, wrong VALUE:, because:, proof:, proof after STEP:")
+        error(
+            number,
+            "unknown line: \(line.trimmed); a question has: ask:, option:, answer:, wrong VALUE:, because:, proof:, proof after STEP:"
+        )
     }
 
     private func values(_ text: String, _ number: Int) throws(LabError) -> [LabQuestion.Value] {
@@ -55,8 +67,11 @@ struct QuestionParser {
                 values.append(.text(part))
                 continue
             }
-            guard let parts = part.wholeMatch(of: /(count\s+)?\$\{(.*)\}/), let reference = FieldReference(parsing: parts.2) else {
-                throw error(number, "not a text, ${KIND/NAME PATH} or count ${KIND/* PATH}: \(part)")
+            guard let parts = part.wholeMatch(of: /(count\s+)?\$\{(.*)\}/),
+                let reference = FieldReference(parsing: parts.2)
+            else {
+                throw error(
+                    number, "not a text, ${KIND/NAME PATH} or count ${KIND/* PATH}: \(part)")
             }
             values.append(parts.1 == nil ? .field(reference) : .count(reference))
         }
@@ -66,13 +81,19 @@ struct QuestionParser {
     /// **Throws** if a part is missing, or an answer names no option.
     func finish() throws(LabError) -> LabQuestion {
         guard !question.text.isEmpty, !question.answers.isEmpty, !question.reason.isEmpty else {
-            throw error(question.line, "the question \(question.name) needs ask:, answer: and because:")
+            throw error(
+                question.line, "the question \(question.name) needs ask:, answer: and because:")
         }
         if question.options.isEmpty { return question }
         let letters = LabQuestion.letters.prefix(question.options.count).map(LabQuestion.Value.text)
         guard (2...LabQuestion.letters.count).contains(question.options.count),
             (question.answers + question.mistakes.flatMap(\.values)).allSatisfy(letters.contains)
-        else { throw error(question.line, "a question has 2 to 6 options, and its answers name them by the letters a, b, c ...") }
+        else {
+            throw error(
+                question.line,
+                "a question has 2 to 6 options, and its answers name them by the letters a, b, c ..."
+            )
+        }
         return question
     }
 }

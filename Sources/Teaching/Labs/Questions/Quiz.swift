@@ -30,7 +30,9 @@ package struct Quiz {
     }
 
     /// The places of the questions that wait for an answer.
-    package var open: [Int] { standings.indices.filter { if case .open = standings[$0] { true } else { false } } }
+    package var open: [Int] {
+        standings.indices.filter { if case .open = standings[$0] { true } else { false } }
+    }
 
     /// Asks the question that stands before the step at `place`, if there is one.
     package mutating func ask(before place: Int, in view: any ClusterView) {
@@ -53,11 +55,16 @@ package struct Quiz {
     }
 
     /// Takes what follows `answer`: a value, `#2` and a value, only `#2`, or nothing.
-    package mutating func take(_ typed: String, _ texts: Texts, in view: any ClusterView) -> [String] {
+    package mutating func take(_ typed: String, _ texts: Texts, in view: any ClusterView)
+        -> [String]
+    {
         let parts = typed.wholeMatch(of: /#(\d{1,3})\s*(.*)/)
-        let (named, value) = (parts.flatMap { Int($0.1) }.map { $0 - 1 }, parts.map { String($0.2) } ?? typed)
+        let (named, value) = (
+            parts.flatMap { Int($0.1) }.map { $0 - 1 }, parts.map { String($0.2) } ?? typed
+        )
         guard let index = named ?? current ?? open.last else { return [texts.noOpenQuestion] }
-        guard standings.indices.contains(index), case .open(let asked, let tries) = standings[index] else {
+        guard standings.indices.contains(index), case .open(let asked, let tries) = standings[index]
+        else {
             return [texts.questionNotOpen(index + 1)]
         }
         // An answer is never taken for a question that the learner may not have in mind.
@@ -68,7 +75,13 @@ package struct Quiz {
         let question = questions[index]
         let key = AnswerKey(question, in: view).joined(with: asked)
         let judgement = key.judge(value)
-        if judgement == .unclear { return [texts.unclear + texts.howToAnswer(question, key.form, number: index == current ? nil : index + 1)] }
+        if judgement == .unclear {
+            return [
+                texts.unclear
+                    + texts.howToAnswer(
+                        question, key.form, number: index == current ? nil : index + 1)
+            ]
+        }
         if question.kind == .prediction {
             settle(index, .predicted(value))
             return [texts.predictionNoted]
@@ -80,20 +93,29 @@ package struct Quiz {
             return verdict(judgement, on: question, key, texts) + others(than: index, texts)
         }
         (standings[index], current) = (.open(asked, tries: 1), index)
-        return [texts.notRight + (mistake.map { question.mistakes[$0].reply } ?? ""), texts.tryAgain]
+        return [
+            texts.notRight + (mistake.map { question.mistakes[$0].reply } ?? ""), texts.tryAgain,
+        ]
     }
 
     /// The learner has begun the action of the step at `place`: its prediction can no longer be given.
     package mutating func closePrediction(before place: Int) {
-        guard let index = questions.firstIndex(where: { $0.place == place && $0.kind == .prediction }), case .open = standings[index] else { return }
+        guard
+            let index = questions.firstIndex(where: { $0.place == place && $0.kind == .prediction }
+            ), case .open = standings[index]
+        else { return }
         missed.insert(questions[index].name)
         settle(index, .closed)
     }
 
     /// The step at `place` is done: says whether its prediction was right.
-    package mutating func reveal(after place: Int, _ texts: Texts, in view: any ClusterView) -> [String] {
+    package mutating func reveal(after place: Int, _ texts: Texts, in view: any ClusterView)
+        -> [String]
+    {
         closePrediction(before: place)
-        guard let index = questions.firstIndex(where: { $0.place == place }), case .predicted(let value) = standings[index] else { return [] }
+        guard let index = questions.firstIndex(where: { $0.place == place }),
+            case .predicted(let value) = standings[index]
+        else { return [] }
         standings[index] = .closed
         let (question, key) = (questions[index], AnswerKey(questions[index], in: view))
         if key.right.isEmpty { return [texts.youPredicted(value) + texts.cannotJudge] }
@@ -112,11 +134,15 @@ package struct Quiz {
         if current == index { current = nil }
     }
 
-    private func verdict(_ judgement: AnswerKey.Judgement, on question: LabQuestion, _ key: AnswerKey, _ texts: Texts) -> [String] {
+    private func verdict(
+        _ judgement: AnswerKey.Judgement, on question: LabQuestion, _ key: AnswerKey, _ texts: Texts
+    ) -> [String] {
         if judgement == .right { return [texts.right + question.reason] }
         var reply = ""
         if case .wrong(let mistake?) = judgement { reply = question.mistakes[mistake].reply }
-        let option = LabQuestion.letters.firstIndex(of: key.right[0]).flatMap { question.options.dropFirst($0).first }
+        let option = LabQuestion.letters.firstIndex(of: key.right[0]).flatMap {
+            question.options.dropFirst($0).first
+        }
         let answer = option.map { "\(key.right[0])) \($0)" } ?? texts.spoken(key.right[0])
         return [texts.notRight + reply, texts.theAnswerIs(answer) + question.reason]
     }

@@ -2,7 +2,8 @@
 extension Texts {
     func heading(of question: LabQuestion, _ number: Int, of count: Int) -> String {
         question.kind == .prediction
-            ? pick("Predict (\(number) of \(count)): ", "预测（\(number)/\(count)）：") : pick("Question \(number) of \(count): ", "问题 \(number)/\(count)：")
+            ? pick("Predict (\(number) of \(count)): ", "预测（\(number)/\(count)）：")
+            : pick("Question \(number) of \(count): ", "问题 \(number)/\(count)：")
     }
 
     /// With a `number` for a question that a plain answer would not reach.
@@ -16,50 +17,87 @@ extension Texts {
             case .words: pick("\(word) VALUE", "\(word) 答案")
             }
         return question.kind == .prediction
-            ? pick("Before you act, type: \(command)", "动手之前请输入：\(command)") : pick("Now or later, type: \(command)", "现在或稍后输入：\(command)")
+            ? pick("Before you act, type: \(command)", "动手之前请输入：\(command)")
+            : pick("Now or later, type: \(command)", "现在或稍后输入：\(command)")
     }
 
-    var unclear: String { pick("That is not one clear answer, so it does not count. ", "这不是一个明确的答案，不作评判。") }
-    var noOpenQuestion: String { pick("no question is open; a prediction closes when its action begins", "当前没有待回答的问题；预测在动手之后即告截止") }
-    var predictionNoted: String { pick("Noted. Do the step, and the cluster will show.", "已记下。完成这一步，集群会揭晓答案。") }
+    var unclear: String {
+        pick("That is not one clear answer, so it does not count. ", "这不是一个明确的答案，不作评判。")
+    }
+    var noOpenQuestion: String {
+        pick(
+            "no question is open; a prediction closes when its action begins",
+            "当前没有待回答的问题；预测在动手之后即告截止")
+    }
+    var predictionNoted: String {
+        pick("Noted. Do the step, and the cluster will show.", "已记下。完成这一步，集群会揭晓答案。")
+    }
     var right: String { pick("Right. ", "正确。") }
     var notRight: String { pick("Not so. ", "不对。") }
-    var tryAgain: String { pick("Answer once more if you like; only a first answer counts.", "可以再答一次；只有第一次回答计分。") }
+    var tryAgain: String {
+        pick("Answer once more if you like; only a first answer counts.", "可以再答一次；只有第一次回答计分。")
+    }
 
     var cannotJudge: String {
-        pick("Your cluster lacks the object that this question is about, so it cannot be judged.", "你的集群中没有这个问题所涉及的对象，因此无法评判。")
+        pick(
+            "Your cluster lacks the object that this question is about, so it cannot be judged.",
+            "你的集群中没有这个问题所涉及的对象，因此无法评判。")
     }
 
     func questionNotOpen(_ number: Int) -> String {
-        pick("question \(number) is not open; answer alone shows one that is", "问题 \(number) 当前不可回答；只输入 answer 可查看待回答的问题")
+        pick(
+            "question \(number) is not open; answer alone shows one that is",
+            "问题 \(number) 当前不可回答；只输入 answer 可查看待回答的问题")
     }
 
-    func youPredicted(_ value: String) -> String { pick("You predicted: \(value). ", "你的预测：\(value)。") }
-    func theAnswerIs(_ answer: String) -> String { pick("The answer: \(answer). ", "答案：\(answer)。") }
-    func spoken(_ answer: String) -> String { pick(answer, ["yes": "是", "no": "否"][answer] ?? answer) }
+    func youPredicted(_ value: String) -> String {
+        pick("You predicted: \(value). ", "你的预测：\(value)。")
+    }
+    func theAnswerIs(_ answer: String) -> String {
+        pick("The answer: \(answer). ", "答案：\(answer)。")
+    }
+    func spoken(_ answer: String) -> String {
+        pick(answer, ["yes": "是", "no": "否"][answer] ?? answer)
+    }
 
     package func stillOpen(_ numbers: [Int]) -> String {
         let list = numbers.map { "#\($0)" }.joined(separator: " ")
-        return pick("open questions: \(list); to see one, type: answer #\(numbers[0])", "待回答的问题：\(list)；查看请输入：answer #\(numbers[0])")
+        return pick(
+            "open questions: \(list); to see one, type: answer #\(numbers[0])",
+            "待回答的问题：\(list)；查看请输入：answer #\(numbers[0])")
     }
 
-    package func understood(_ count: Int, of all: Int) -> String { pick("understood \(count) of \(all)", "理解 \(count)/\(all)") }
+    package func understood(_ count: Int, of all: Int) -> String {
+        pick("understood \(count) of \(all)", "理解 \(count)/\(all)")
+    }
 
     /// Empty for a lab without questions in which no hint was taken.
     package func summary(of score: Understanding) -> String {
-        let questions = score.questions == 0 ? [] : [understood(score.understood, of: score.questions)]
-        let hints = score.hints == 0 ? [] : [pick(counted(score.hints, "hint"), "\(score.hints) 条提示")]
+        let questions =
+            score.questions == 0 ? [] : [understood(score.understood, of: score.questions)]
+        let hints =
+            score.hints == 0 ? [] : [pick(counted(score.hints, "hint"), "\(score.hints) 条提示")]
         return (questions + hints).joined(separator: pick(", ", "，"))
     }
 
-    package func picture(_ scene: String) -> String { pick("For a picture, type: draw (here that is: draw \(scene))", "看图请输入：draw（此处即 draw \(scene)）") }
+    package func picture(_ scene: String) -> String {
+        pick(
+            "For a picture, type: draw (here that is: draw \(scene))",
+            "看图请输入：draw（此处即 draw \(scene)）")
+    }
 
     package func offerOptional(_ count: Int) -> String {
-        pick("this lab has \(counted(count, "more step")) without points (type: optional)", "本实验还有 \(count) 个不计分的选做步骤（输入 optional）")
+        pick(
+            "this lab has \(counted(count, "more step")) without points (type: optional)",
+            "本实验还有 \(count) 个不计分的选做步骤（输入 optional）")
     }
 
     package var noOptional: String { pick("this lab has no optional steps", "本实验没有选做步骤") }
-    package var optionalLater: String { pick("the optional steps open when the lab is done", "完成实验之后才能开始选做步骤") }
+    package var optionalLater: String {
+        pick("the optional steps open when the lab is done", "完成实验之后才能开始选做步骤")
+    }
     package var optionalDone: String { pick("the optional steps are done", "选做步骤已全部完成") }
-    package func optionalStepDone(_ step: String) -> String { pick("## optional: \(step) is finished", "## 选做：\(step) 已做完") }
+    package func optionalStepDone(_ step: String) -> String {
+        pick("## optional: \(step) is finished", "## 选做：\(step) 已做完")
+    }
 }

@@ -32,10 +32,10 @@ package struct Verdict: Sendable, Hashable {
     /// In the learner's file; nil if that cannot be said.
     package var line: Int?
     package var marks: [CopyMark]
- /// Nil for a text that was not replayed exactly.
- package var understanding: Understanding?
+    /// Nil for a text that was not replayed exactly.
+    package var understanding: Understanding?
 
- package init(
+    package init(
         _ outcome: Outcome, steps: [StepVerdict] = [], reason: String? = nil, line: Int? = nil,
         marks: [CopyMark] = []
     ) {

@@ -9,35 +9,61 @@ extension SceneMaker {
 
     /// With a `focus`, only what has to do with its pods.
     func ownersScene(in place: String, around focus: Item?) -> Scene {
-        let namespace = place.isEmpty ? focus?.spec["claimRef"]["namespace"].string ?? "default" : place
-        let pods = focus.map { self.pods(of: $0, in: namespace) } ?? reader.items(.pod, in: namespace)
+        let namespace =
+            place.isEmpty ? focus?.spec["claimRef"]["namespace"].string ?? "default" : place
+        let pods =
+            focus.map { self.pods(of: $0, in: namespace) } ?? reader.items(.pod, in: namespace)
         let names = Set(pods.map(\.name))
         func related(_ kinds: Item.Kind...) -> [Item] {
             kinds.flatMap { reader.items($0, in: namespace) }.filter { item in
-                focus == nil || item.subject == focus?.subject || self.pods(of: item, in: namespace).contains { names.contains($0.name) }
+                focus == nil || item.subject == focus?.subject
+                    || self.pods(of: item, in: namespace).contains { names.contains($0.name) }
             }
         }
         let isOwned = { (item: Item) in item.metadata.controller != nil }
-        let workloads = related(.deployment, .statefulSet, .daemonSet, .replicationController, .job) + related(.replicaSet).filter { !isOwned($0) }
+        let workloads =
+            related(.deployment, .statefulSet, .daemonSet, .replicationController, .job)
+            + related(.replicaSet).filter { !isOwned($0) }
         let drawn = Set(workloads.flatMap { self.pods(of: $0, in: namespace) }.map(\.name))
         let single = pods.filter { !drawn.contains($0.name) }
-        let loose = single.isEmpty ? [] : [Figure.box("pods", Phrase("pods without a workload", "不属于工作负载的 pod"), .plain, podLines(single, withNode: true))]
+        let loose =
+            single.isEmpty
+            ? []
+            : [
+                Figure.box(
+                    "pods", Phrase("pods without a workload", "不属于工作负载的 pod"), .plain,
+                    podLines(single, withNode: true))
+            ]
         let services = related(.service).filter { $0.title != "service/kubernetes" }
         let entrance = Self.first(Self.objectsMax, of: related(.ingress).map(box(ofIngress:)))
         let traffic = Self.first(Self.objectsMax, of: services.map(box(ofService:)))
         let owners = Self.first(Self.objectsMax, of: workloads.map(box(ofWorkload:))) + loose
-        let storage = storage(related(.claim), of: pods, withFreeVolumes: focus == nil || focus?.kind == .volume)
+        let storage = storage(
+            related(.claim), of: pods, withFreeVolumes: focus == nil || focus?.kind == .volume)
         var figures: [Figure] = []
         for (part, label) in [
-            (entrance, ""), (traffic, Phrase("names Services; its controller sends straight to their pods", "引用 Service；其控制器把请求直接发给它们的 pod")),
-            (owners, Phrase("selects pods by their labels, whoever owns them", "按标签选择 pod，不管它们属于谁")),
+            (entrance, ""),
+            (
+                traffic,
+                Phrase(
+                    "names Services; its controller sends straight to their pods",
+                    "引用 Service；其控制器把请求直接发给它们的 pod")
+            ),
+            (
+                owners,
+                Phrase("selects pods by their labels, whoever owns them", "按标签选择 pod，不管它们属于谁")
+            ),
             (storage, Phrase("pods name claims", "pod 引用声明")),
         ] where !part.isEmpty {
             figures += figures.isEmpty ? part : [.arrow(label)] + part
         }
-        let empty = Figure.text(Phrase("There are no pods, workloads, Services or claims here yet.", "这里还没有 pod、工作负载、Service 或声明。"), .faint)
+        let empty = Figure.text(
+            Phrase(
+                "There are no pods, workloads, Services or claims here yet.",
+                "这里还没有 pod、工作负载、Service 或声明。"), .faint)
         return Scene(
-            title: focus.map { Phrase("What belongs to \($0.title)", "与 \($0.title) 相关的对象") } ?? Phrase("The objects in the namespace \(namespace)", "命名空间 \(namespace) 中的对象"),
+            title: focus.map { Phrase("What belongs to \($0.title)", "与 \($0.title) 相关的对象") }
+                ?? Phrase("The objects in the namespace \(namespace)", "命名空间 \(namespace) 中的对象"),
             figures: figures.isEmpty ? [empty] : figures)
     }
 
@@ -45,78 +71,138 @@ extension SceneMaker {
         switch item.kind {
         case .pod: [item]
         case .service: reader.pods(behind: item)
-        case .ingress: item.backends.compactMap { reader.item(.service, $0.service, in: namespace) }.flatMap(reader.pods(behind:))
-        case .deployment: reader.items(.replicaSet, ownedBy: item).flatMap { reader.items(.pod, ownedBy: $0) }
+        case .ingress:
+            item.backends.compactMap { reader.item(.service, $0.service, in: namespace) }.flatMap(
+                reader.pods(behind:))
+        case .deployment:
+            reader.items(.replicaSet, ownedBy: item).flatMap { reader.items(.pod, ownedBy: $0) }
         case .cronJob: reader.items(.job, ownedBy: item).flatMap { reader.items(.pod, ownedBy: $0) }
         case .claim: reader.items(.pod, in: namespace).filter { $0.claimNames.contains(item.name) }
-        case .volume: reader.items(.pod, in: namespace).filter { $0.claimNames.contains(item.spec["claimRef"]?.text("name") ?? "") }
-        case .node: reader.items(.pod, in: namespace).filter { $0.spec.text("nodeName") == item.name }
+        case .volume:
+            reader.items(.pod, in: namespace).filter {
+                $0.claimNames.contains(item.spec["claimRef"]?.text("name") ?? "")
+            }
+        case .node:
+            reader.items(.pod, in: namespace).filter { $0.spec.text("nodeName") == item.name }
         default: reader.items(.pod, ownedBy: item)
         }
     }
 
     /// Pods in trouble come first if not all can be shown.
     private func podLines(_ pods: [Item], withNode: Bool) -> [Figure] {
-        let order = pods.count > Self.podsMax ? pods.filter { !Pod($0.value).isReady } + pods.filter { Pod($0.value).isReady } : pods
+        let order =
+            pods.count > Self.podsMax
+            ? pods.filter { !Pod($0.value).isReady } + pods.filter { Pod($0.value).isReady } : pods
         return Self.first(Self.podsMax, of: order.map { Self.line(of: $0, withNode: withNode) })
     }
 
     private func box(ofIngress ingress: Item) -> Figure {
         let links = ingress.backends.map { route, name, port in
             reader.item(.service, name, in: ingress.namespace) == nil
-                ? Figure.Link(Phrase(route), Phrase("service/\(name) does not exist", "service/\(name) 不存在"), .bad)
+                ? Figure.Link(
+                    Phrase(route), Phrase("service/\(name) does not exist", "service/\(name) 不存在"),
+                    .bad)
                 : Figure.Link(Phrase(route), "service/\(name):\(port)")
         }
-        return .box(ingress.title, Phrase(ingress.title), .plain, Self.first(Self.podsMax, of: links))
+        return .box(
+            ingress.title, Phrase(ingress.title), .plain, Self.first(Self.podsMax, of: links))
     }
 
     private func box(ofService service: Item) -> Figure {
-        let ports = service.spec.list("ports").prefix(3).map { "\($0["port"].int ?? 0) → \($0["targetPort"].map(JSONPath.text) ?? "")" }
-        let selector = service.selector.isEmpty ? Phrase("no selector", "没有选择器") : Phrase("selector ", "选择器 ") + Phrase(service.selector.selectorText)
-        let links = reader.endpoints(of: service).map { endpoint in
-            let (name, address) = (endpoint["targetRef"]["name"].string, endpoint.texts("addresses").first ?? "")
-            let isReady = endpoint["conditions"]["ready"] != false
-            return Figure.Link(Phrase("endpoint ", "端点 ") + Phrase(address), Phrase(name ?? address) + (isReady ? "" : Phrase(", not ready: gets no traffic", "，未就绪：不接收流量")), isReady ? .good : .bad)
+        let ports = service.spec.list("ports").prefix(3).map {
+            "\($0["port"].int ?? 0) → \($0["targetPort"].map(JSONPath.text) ?? "")"
         }
-        let none = service.spec.text("type") == "ExternalName" ? [] : [Figure.text(Phrase("no endpoints", "没有端点"), .bad)]
-        let facts = [selector] + (ports.isEmpty ? [] : [Phrase("port ", "端口 ") + Phrase(ports.joined(separator: ", "))])
-        return .box(service.title, "\(service.title) \(service.spec.text("clusterIP"))", .plain, [.text(.list(facts))] + (links.isEmpty ? none : Self.first(Self.podsMax, of: links)))
+        let selector =
+            service.selector.isEmpty
+            ? Phrase("no selector", "没有选择器")
+            : Phrase("selector ", "选择器 ") + Phrase(service.selector.selectorText)
+        let links = reader.endpoints(of: service).map { endpoint in
+            let (name, address) = (
+                endpoint["targetRef"]["name"].string, endpoint.texts("addresses").first ?? ""
+            )
+            let isReady = endpoint["conditions"]["ready"] != false
+            return Figure.Link(
+                Phrase("endpoint ", "端点 ") + Phrase(address),
+                Phrase(name ?? address)
+                    + (isReady ? "" : Phrase(", not ready: gets no traffic", "，未就绪：不接收流量")),
+                isReady ? .good : .bad)
+        }
+        let none =
+            service.spec.text("type") == "ExternalName"
+            ? [] : [Figure.text(Phrase("no endpoints", "没有端点"), .bad)]
+        let facts =
+            [selector]
+            + (ports.isEmpty
+                ? [] : [Phrase("port ", "端口 ") + Phrase(ports.joined(separator: ", "))])
+        return .box(
+            service.title, "\(service.title) \(service.spec.text("clusterIP"))", .plain,
+            [.text(.list(facts))] + (links.isEmpty ? none : Self.first(Self.podsMax, of: links)))
     }
 
     private func box(ofWorkload owner: Item) -> Figure {
         let wanted = owner.spec["replicas"].int.map { Phrase(" wants \($0)", " 需要 \($0) 个") } ?? ""
-        let title = Phrase(owner.title) + wanted + (owner.metadata.isBeingDeleted ? Phrase(", being deleted", "，正在删除") : "")
-        guard owner.kind == .deployment else { return .box(owner.title, title, .plain, podLines(pods(of: owner, in: owner.namespace), withNode: true)) }
-        let sets = reader.items(.replicaSet, ownedBy: owner).sorted { $0.revision < $1.revision }.map { ($0, reader.items(.pod, ownedBy: $0)) }
+        let title =
+            Phrase(owner.title) + wanted
+            + (owner.metadata.isBeingDeleted ? Phrase(", being deleted", "，正在删除") : "")
+        guard owner.kind == .deployment else {
+            return .box(
+                owner.title, title, .plain,
+                podLines(pods(of: owner, in: owner.namespace), withNode: true))
+        }
+        let sets = reader.items(.replicaSet, ownedBy: owner).sorted { $0.revision < $1.revision }
+            .map { ($0, reader.items(.pod, ownedBy: $0)) }
         let inUse = sets.filter { !$1.isEmpty || $0.revision == owner.revision }.suffix(4)
         let boxes = inUse.map { set, pods in
-            let images = Item(set.spec["template"] ?? [:], kind: Pod.kind).spec.list("containers").map { $0.text("image") }.joined(separator: ", ")
+            let images = Item(set.spec["template"] ?? [:], kind: Pod.kind).spec.list("containers")
+                .map { $0.text("image") }.joined(separator: ", ")
             let wanted = set.spec["replicas"].int ?? 0
             return Figure.Box(
-                id: set.title, title: Phrase("revision \(set.revision) wants \(wanted)", "修订版 \(set.revision) 需要 \(wanted) 个"),
-                content: [.text("\(set.title), \(images)", .faint)] + podLines(pods, withNode: inUse.count == 1))
+                id: set.title,
+                title: Phrase(
+                    "revision \(set.revision) wants \(wanted)", "修订版 \(set.revision) 需要 \(wanted) 个"
+                ),
+                content: [.text("\(set.title), \(images)", .faint)]
+                    + podLines(pods, withNode: inUse.count == 1))
         }
-        let empty = sets.filter { $1.isEmpty && $0.revision != owner.revision }.map { String($0.0.revision) }.joined(separator: ", ")
+        let empty = sets.filter { $1.isEmpty && $0.revision != owner.revision }.map {
+            String($0.0.revision)
+        }.joined(separator: ", ")
         return .box(
             owner.title, title, .plain,
-            (sets.count > 1 ? limits(of: owner, pods: sets.flatMap(\.1)) : []) + (boxes.isEmpty ? [] : [.boxes(boxes)])
-                + (empty.isEmpty ? [] : [.text(Phrase("Empty ReplicaSets, kept for a rollback: revision \(empty)", "为回滚保留的空 ReplicaSet：修订版 \(empty)"), .faint)]))
+            (sets.count > 1 ? limits(of: owner, pods: sets.flatMap(\.1)) : [])
+                + (boxes.isEmpty ? [] : [.boxes(boxes)])
+                + (empty.isEmpty
+                    ? []
+                    : [
+                        .text(
+                            Phrase(
+                                "Empty ReplicaSets, kept for a rollback: revision \(empty)",
+                                "为回滚保留的空 ReplicaSet：修订版 \(empty)"), .faint)
+                    ]))
     }
 
     private func limits(of item: Item, pods: [Item]) -> [Figure] {
         let deployment = Deployment(item.value)
         guard deployment.isRolling else { return [] }
-        let (wanted, surge, unavailable) = (deployment.spec.replicas, deployment.maxSurge, deployment.maxUnavailable)
-        let (existing, available) = (pods.count { Pod($0.value).isActive }, item.count("availableReplicas"))
+        let (wanted, surge, unavailable) = (
+            deployment.spec.replicas, deployment.maxSurge, deployment.maxUnavailable
+        )
+        let (existing, available) = (
+            pods.count { Pod($0.value).isActive }, item.count("availableReplicas")
+        )
         let (most, least) = (wanted + surge, wanted - unavailable)
         return [
             .gauges([
                 Figure.Gauge(
                     label: Phrase("pods", "现有"), part: existing, whole: most,
-                    reading: Phrase("\(existing); at most \(most) = \(wanted) + maxSurge \(surge)", "\(existing) 个；最多 \(most) = \(wanted) + maxSurge \(surge)")),
+                    reading: Phrase(
+                        "\(existing); at most \(most) = \(wanted) + maxSurge \(surge)",
+                        "\(existing) 个；最多 \(most) = \(wanted) + maxSurge \(surge)")),
                 Figure.Gauge(
                     label: Phrase("available", "可用"), part: available, whole: most,
-                    reading: Phrase("\(available); at least \(least) = \(wanted) - maxUnavailable \(unavailable)", "\(available) 个；至少 \(least) = \(wanted) - maxUnavailable \(unavailable)")),
+                    reading: Phrase(
+                        "\(available); at least \(least) = \(wanted) - maxUnavailable \(unavailable)",
+                        "\(available) 个；至少 \(least) = \(wanted) - maxUnavailable \(unavailable)")),
             ])
         ]
     }
@@ -128,15 +214,33 @@ extension SceneMaker {
         var links = claims.map { claim in
             let users = pods.filter { $0.claimNames.contains(claim.name) }.map(\.name)
             let name = Phrase("\(claim.title) (\(PersistentVolumeClaim(claim.value).requested))")
-            let use = users.isEmpty ? Phrase("no pod mounts it", "没有 pod 挂载") : Phrase("in ", "挂载于 ") + .list(Phrase.first(2, of: users.map { Phrase($0) }))
-            guard claim.status.text("phase") == "Bound", let volume = reader.item(.volume, claim.spec.text("volumeName")) else {
-                return Figure.Link(name, .list([Phrase(claim.status.text("phase")) + Phrase(": no volume", "：没有卷"), use]), .bad)
+            let use =
+                users.isEmpty
+                ? Phrase("no pod mounts it", "没有 pod 挂载")
+                : Phrase("in ", "挂载于 ") + .list(Phrase.first(2, of: users.map { Phrase($0) }))
+            guard claim.status.text("phase") == "Bound",
+                let volume = reader.item(.volume, claim.spec.text("volumeName"))
+            else {
+                return Figure.Link(
+                    name,
+                    .list([Phrase(claim.status.text("phase")) + Phrase(": no volume", "：没有卷"), use]
+                    ), .bad)
             }
             return Figure.Link(name, .list([Phrase(summary(volume)), use]), .good)
         }
-        for volume in withFreeVolumes ? reader.items(.volume) : [] where volume.status.text("phase") != "Bound" {
-            links.append(Figure.Link(Phrase("no claim", "没有声明"), "\(summary(volume)) \(volume.status.text("phase"))", .faint))
+        for volume in withFreeVolumes ? reader.items(.volume) : []
+        where volume.status.text("phase") != "Bound" {
+            links.append(
+                Figure.Link(
+                    Phrase("no claim", "没有声明"), "\(summary(volume)) \(volume.status.text("phase"))",
+                    .faint))
         }
-        return links.isEmpty ? [] : [.box("storage", Phrase("claims and volumes", "声明和卷"), .plain, Self.first(12, of: links))]
+        return links.isEmpty
+            ? []
+            : [
+                .box(
+                    "storage", Phrase("claims and volumes", "声明和卷"), .plain,
+                    Self.first(12, of: links))
+            ]
     }
 }

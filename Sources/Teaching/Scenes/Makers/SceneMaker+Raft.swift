@@ -8,33 +8,65 @@ extension SceneMaker {
     /// **Unit**: entries that are searched in each log, and rows that are shown.
     private static let (entriesMax, rowsMax) = (3000, 7)
     /// The cluster writes these keys all the time by itself.
-    private static let routineKeys = ["/registry/leases/", "/registry/masterleases/", "/registry/events/", "/registry/minions/", "compact_rev_key"]
+    private static let routineKeys = [
+        "/registry/leases/", "/registry/masterleases/", "/registry/events/", "/registry/minions/",
+        "compact_rev_key",
+    ]
 
     func raftScene() -> Scene {
         let title = Phrase("The members of etcd and their logs", "etcd 的成员及其日志")
         guard let sides = EtcdSides(cluster), let group = cluster.etcdGroup else {
             let fault = examiner.stopped(.etcd)?.cause
-            let state = fault ?? Phrase("It is its own quorum. If it stops, nothing can be written.", "它自己就构成法定人数；它一停止就无法写入。")
+            let state =
+                fault
+                ?? Phrase(
+                    "It is its own quorum. If it stops, nothing can be written.",
+                    "它自己就构成法定人数；它一停止就无法写入。")
             return Scene(
                 title: title,
                 figures: [
-                    .box("etcd", Phrase("one member", "只有一个成员"), fault == nil ? .good : .bad, [.text(state)]),
-                    .text(Phrase("For several members: kubarium --etcd-members 5, or lab 23", "要体验多个成员：kubarium --etcd-members 5，或 lab 23"), .faint),
+                    .box(
+                        "etcd", Phrase("one member", "只有一个成员"), fault == nil ? .good : .bad,
+                        [.text(state)]),
+                    .text(
+                        Phrase(
+                            "For several members: kubarium --etcd-members 5, or lab 23",
+                            "要体验多个成员：kubarium --etcd-members 5，或 lab 23"), .faint),
                 ])
         }
         let (count, quorum) = (sides.voters.count, sides.quorum)
         let boxes = sides.sides.map { side in
-            let members = side.compactMap { name in group.member(name)?.standing.map { Figure.text("\(name): " + Self.role(of: $0)) } }
+            let members = side.compactMap { name in
+                group.member(name)?.standing.map { Figure.text("\(name): " + Self.role(of: $0)) }
+            }
             let power =
                 side.count >= quorum
                 ? Phrase("a quorum: can elect a leader and commit", "达到法定人数：能选出 leader 并提交")
                 : Phrase("no quorum: commits nothing, and may hold old data", "不足法定人数：无法提交，数据可能过时")
-            return Figure.Box(id: side.joined(separator: ","), title: Phrase("\(side.count) of \(count)", "\(count) 个中的 \(side.count) 个"), tone: side.count >= quorum ? .good : .bad, content: members + [.text(power, .faint)])
+            return Figure.Box(
+                id: side.joined(separator: ","),
+                title: Phrase("\(side.count) of \(count)", "\(count) 个中的 \(side.count) 个"),
+                tone: side.count >= quorum ? .good : .bad, content: members + [.text(power, .faint)]
+            )
         }
-        var figures: [Figure] = [.text(Phrase("An entry counts when \(quorum) of the \(count) members have it.", "一条日志被 \(count) 个成员中的 \(quorum) 个保存后才生效。"))]
+        var figures: [Figure] = [
+            .text(
+                Phrase(
+                    "An entry counts when \(quorum) of the \(count) members have it.",
+                    "一条日志被 \(count) 个成员中的 \(quorum) 个保存后才生效。"))
+        ]
         if !boxes.isEmpty { figures.append(.boxes(boxes, isCut: true)) }
-        if !sides.down.isEmpty { figures.append(.text(Phrase("down: ", "已停止：") + Phrase(sides.down.joined(separator: ", ")), .bad)) }
-        return Scene(title: title, figures: figures + logs(of: sides.sides.joined().compactMap { name in group.member(name).map { (name, $0) } }))
+        if !sides.down.isEmpty {
+            figures.append(
+                .text(Phrase("down: ", "已停止：") + Phrase(sides.down.joined(separator: ", ")), .bad))
+        }
+        return Scene(
+            title: title,
+            figures: figures
+                + logs(
+                    of: sides.sides.joined().compactMap { name in
+                        group.member(name).map { (name, $0) }
+                    }))
     }
 
     private static func role(of standing: MemberStanding) -> Phrase {
@@ -49,28 +81,52 @@ extension SceneMaker {
 
     /// A row for each entry worth seeing, and a column for each member.
     private func logs(of members: [(name: String, member: EtcdMember)]) -> [Figure] {
-        let logs = members.map { (lines: Set($0.member.lastEntries(Self.entriesMax)), standing: $0.member.standing) }
-        let all = logs.reduce(into: Set<LogLine>()) { $0.formUnion($1.lines) }.sorted { ($0.index, $0.term) < ($1.index, $1.term) }
-        let written = all.filter { line in line.key.map { key in !Self.routineKeys.contains(where: key.hasPrefix) } ?? false }
+        let logs = members.map {
+            (lines: Set($0.member.lastEntries(Self.entriesMax)), standing: $0.member.standing)
+        }
+        let all = logs.reduce(into: Set<LogLine>()) { $0.formUnion($1.lines) }.sorted {
+            ($0.index, $0.term) < ($1.index, $1.term)
+        }
+        let written = all.filter { line in
+            line.key.map { key in !Self.routineKeys.contains(where: key.hasPrefix) } ?? false
+        }
         // Keys that somebody has put by hand come first, and then the objects that were written last.
-        let own = written.filter { $0.key?.hasPrefix("/registry/") == false }.suffix(Self.rowsMax - 2)
-        let objects = written.filter { $0.key?.hasPrefix("/registry/") == true && $0.index >= own.first?.index ?? 0 }.suffix(own.isEmpty ? 4 : 2)
+        let own = written.filter { $0.key?.hasPrefix("/registry/") == false }.suffix(
+            Self.rowsMax - 2)
+        let objects = written.filter {
+            $0.key.map { $0.hasPrefix("/registry/") && !$0.contains("/kube-system/") } == true
+                && $0.index >= own.first?.index ?? 0
+        }.suffix(own.isEmpty ? 4 : 2)
         var chosen = Set(own + objects)
         // An entry of another term at the same index will replace one that never counted.
         chosen.formUnion(all.filter { line in own.contains { $0.index == line.index } })
         let rows = all.filter(chosen.contains).suffix(Self.rowsMax + 2).map { line -> [Phrase] in
-            let key = line.key.map { Phrase($0.replacing("/registry/", with: "", maxReplacements: 1) + (line.value.map { " = " + $0 } ?? "")) }
-            let what = (line.isDeletion ? Phrase("delete ", "删除 ") : "") + (key ?? Phrase("(Raft's own entry)", "（Raft 自身的条目）"))
-            return ["\(line.index)", "\(line.term)", what] + logs.map { log -> Phrase in
-                let isCommitted = line.index <= log.standing?.commitIndex ?? 0
-                // A member that got a snapshot has the effect of an entry without the entry.
-                let isCompacted = isCommitted && !log.lines.contains { $0.index == line.index }
-                return isCompacted ? Phrase("yes", "有") : !log.lines.contains(line) ? "-" : isCommitted ? Phrase("yes", "有") : Phrase("open", "未决")
+            let key = line.key.map {
+                Phrase(
+                    $0.replacing("/registry/", with: "", maxReplacements: 1)
+                        + (line.value.map { " = " + $0 } ?? ""))
             }
+            let what =
+                (line.isDeletion ? Phrase("delete ", "删除 ") : "")
+                + (key ?? Phrase("(Raft's own entry)", "（Raft 自身的条目）"))
+            return ["\(line.index)", "\(line.term)", what]
+                + logs.map { log -> Phrase in
+                    let isCommitted = line.index <= log.standing?.commitIndex ?? 0
+                    // A member that got a snapshot has the effect of an entry without the entry.
+                    let isCompacted = isCommitted && !log.lines.contains { $0.index == line.index }
+                    return isCompacted
+                        ? Phrase("yes", "有")
+                        : !log.lines.contains(line)
+                            ? "-" : isCommitted ? Phrase("yes", "有") : Phrase("open", "未决")
+                }
         }
         if rows.isEmpty { return [] }
         return [
-            .table([[Phrase("index", "序号"), Phrase("term", "任期"), Phrase("entry", "条目")] + members.map { Phrase($0.name) }] + rows),
+            .table(
+                [
+                    [Phrase("index", "序号"), Phrase("term", "任期"), Phrase("entry", "条目")]
+                        + members.map { Phrase($0.name) }
+                ] + rows),
             .text(
                 Phrase(
                     "yes: committed. open: in its log, but not known to count; a leader of a later term may replace it. -: missing. Routine entries are left out.",

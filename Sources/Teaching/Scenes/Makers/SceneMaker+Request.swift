@@ -9,12 +9,25 @@ extension SceneMaker {
     static let apiServer = Phrase("API server", "API 服务器")
 
     func requestScene() throws(SceneRefusal) -> Scene {
-        guard let exchange = exchanges.last(where: { $0.request != nil }), let request = exchange.request else {
-            throw SceneRefusal(Phrase("no request has reached the API server yet; send one first: kubectl get nodes", "还没有请求到达 API 服务器；请先发送一个：kubectl get nodes"))
+        guard let exchange = exchanges.last(where: { $0.request != nil }),
+            let request = exchange.request
+        else {
+            throw SceneRefusal(
+                Phrase(
+                    "no request has reached the API server yet; send one first: kubectl get nodes",
+                    "还没有请求到达 API 服务器；请先发送一个：kubectl get nodes"))
         }
-        let client = Phrase("\(exchange.program) on \(exchange.host)", "\(exchange.host) 上的 \(exchange.program)")
-        let way = request.effect.proxy.map { Phrase("through kubectl proxy on \($0), which adds its credentials", "经过 \($0) 上的 kubectl proxy，由它加上凭据") }
-        var figures: [Figure] = [.box("client", client, .plain, [.text(typed(exchange.command))]), .arrow(way ?? "HTTPS"), serverBox(request)]
+        let client = Phrase(
+            "\(exchange.program) on \(exchange.host)", "\(exchange.host) 上的 \(exchange.program)")
+        let way = request.effect.proxy.map {
+            Phrase(
+                "through kubectl proxy on \($0), which adds its credentials",
+                "经过 \($0) 上的 kubectl proxy，由它加上凭据")
+        }
+        var figures: [Figure] = [
+            .box("client", client, .plain, [.text(typed(exchange.command))]),
+            .arrow(way ?? "HTTPS"), serverBox(request),
+        ]
         if let watch = request.trace?.steps.last(where: { $0.stage == "watch" }) {
             figures += watchers(watch.details, of: exchange)
         }
@@ -22,22 +35,40 @@ extension SceneMaker {
     }
 
     /// The API server, with what each of the `stations` has made of `request`.
-    func serverBox(_ request: Exchange.Request, stations: [Effect.Station] = Effect.Station.allCases) -> Figure {
+    func serverBox(
+        _ request: Exchange.Request, stations: [Effect.Station] = Effect.Station.allCases
+    ) -> Figure {
         let (effect, steps) = (request.effect, request.trace?.steps ?? [])
         let order = Effect.Station.allCases
         let links = stations.map { station -> Figure.Link in
-            let texts = steps.filter { $0.stage == station.rawValue || station == .authentication && $0.stage == "impersonation" }.map(\.text)
+            let texts = steps.filter {
+                $0.stage == station.rawValue
+                    || station == .authentication && $0.stage == "impersonation"
+            }.map(\.text)
             let name = Self.name(of: station)
-            if station == effect.refusedBy { return Figure.Link(name, Phrase(TextWidth.shortened(request.error, to: 160)), .bad) }
-            if !texts.isEmpty { return Figure.Link(name, Self.summary(texts, at: station, user: effect.user), .good) }
-            if let end = effect.refusedBy, order.firstIndex(of: station) ?? 0 > order.firstIndex(of: end) ?? 0 {
+            if station == effect.refusedBy {
+                return Figure.Link(name, Phrase(TextWidth.shortened(request.error, to: 160)), .bad)
+            }
+            if !texts.isEmpty {
+                return Figure.Link(name, Self.summary(texts, at: station, user: effect.user), .good)
+            }
+            if let end = effect.refusedBy,
+                order.firstIndex(of: station) ?? 0 > order.firstIndex(of: end) ?? 0
+            {
                 return Figure.Link(name, Phrase("not reached", "未到达"), .faint)
             }
-            if !request.isWrite, station == .admission || station == .validation { return Figure.Link(name, Phrase("only for writes", "只针对写入"), .faint) }
-            return station == .admission ? Figure.Link(name, Phrase("no plugin objects", "没有插件反对"), .good) : Figure.Link(name, Phrase("nothing to do", "无事可做"), .faint)
+            if !request.isWrite, station == .admission || station == .validation {
+                return Figure.Link(name, Phrase("only for writes", "只针对写入"), .faint)
+            }
+            return station == .admission
+                ? Figure.Link(name, Phrase("every plugin lets it pass", "所有插件都放行"), .good)
+                : Figure.Link(name, Phrase("nothing to do", "无事可做"), .faint)
         }
-        let line = Phrase("\(effect.method) \(TextWidth.shortened(effect.path, to: 130)): \(effect.status)")
-        return .box("kube-apiserver", Self.apiServer, effect.status >= 400 ? .bad : .plain, [.text(line), .links(links)])
+        let line = Phrase(
+            "\(effect.method) \(TextWidth.shortened(effect.path, to: 130)): \(effect.status)")
+        return .box(
+            "kube-apiserver", Self.apiServer, effect.status >= 400 ? .bad : .plain,
+            [.text(line), .links(links)])
     }
 
     private static func name(of station: Effect.Station) -> Phrase {
@@ -50,21 +81,28 @@ extension SceneMaker {
         }
     }
 
-    private static func summary(_ texts: [String], at station: Effect.Station, user: String) -> Phrase {
+    private static func summary(_ texts: [String], at station: Effect.Station, user: String)
+        -> Phrase
+    {
         if station == .authentication { return Phrase(user) }
         // The binding is enough of a reason; its role and its subject would take two more lines.
-        let short = texts.map { station == .authorization ? $0.replacing(/\sof (Cluster)?Role .*/, with: "") : $0 }
+        let short = texts.map {
+            station == .authorization ? $0.replacing(/\sof (Cluster)?Role .*/, with: "") : $0
+        }
         return .list(Phrase.first(4, of: short.map { Phrase(TextWidth.shortened($0, to: 120)) }))
     }
 
     private func watchers(_ clients: [String], of exchange: Exchange) -> [Figure] {
         var consequences = Consequences(of: exchange.command)
-        for entry in reader.history.entries where entry.id > exchange.command { consequences.follow(entry) }
+        for entry in reader.history.entries where entry.id > exchange.command {
+            consequences.follow(entry)
+        }
         let reconciles = consequences.reconciles(in: reader.history)
         let boxes = Consequences.Stage.allCases.compactMap { stage -> Figure.Box? in
             var seen: Set<Phrase> = []
             let deeds = reconciles.filter { $0.stage == stage }.flatMap { _, reconcile, wrote in
-                stage == .controllers ? wrote.compactMap(Self.deed) : [deed(at: stage, on: reconcile.subject)]
+                stage == .controllers
+                    ? wrote.compactMap(Self.deed) : [deed(at: stage, on: reconcile.subject)]
             }.filter { seen.insert($0).inserted }
             let title =
                 switch stage {
@@ -72,26 +110,47 @@ extension SceneMaker {
                 case .scheduler: Phrase("scheduler", "调度器")
                 case .kubelet: Phrase("kubelet")
                 }
-            return deeds.isEmpty ? nil : Figure.Box(id: stage.rawValue, title: title, content: Self.first(3, of: deeds.map { Figure.text($0) }))
+            return deeds.isEmpty
+                ? nil
+                : Figure.Box(
+                    id: stage.rawValue, title: title,
+                    content: Self.first(3, of: deeds.map { Figure.text($0) }))
         }
-        let told = Phrase("The write goes to each client that watches: \(clients.count).", "这次写入被发给每个正在 watch 的客户端：\(clients.count) 个。")
-        guard !boxes.isEmpty else { return [.text(told + Phrase(" No component has acted on it.", "没有组件因此行动。"), .faint)] }
-        return [.arrow(told + Phrase(" Each write of theirs goes the same way, and wakes the next.", "它们的写入也走同一条路，并唤醒下一个组件。")), .boxes(boxes)]
+        let told = Phrase(
+            "The write is sent to every watch that it fits (\(clients.count)).",
+            "这次写入被发给每个相关的 watch（\(clients.count) 个）。")
+        guard !boxes.isEmpty else {
+            return [.text(told + Phrase(" No component has acted on it.", "没有组件因此行动。"), .faint)]
+        }
+        return [
+            .arrow(
+                told
+                    + Phrase(
+                        " What a component then writes wakes the next in the same way.",
+                        "它们的写入也走同一条路，并唤醒下一个组件。")), .boxes(boxes),
+        ]
     }
 
     /// Nil for an update, which mostly reports a status.
     private static func deed(_ write: History.Write) -> Phrase? {
-        switch write.verb {
-        case .created: Phrase("create \(write.subject)", "创建 \(write.subject)")
-        case .deleted: Phrase("delete \(write.subject)", "删除 \(write.subject)")
+        let object = Phrase("\(write.subject.kind) \(write.subject.name)")
+        return switch write.verb {
+        case .created: Phrase("create ", "创建 ") + object
+        case .deleted: Phrase("delete ", "删除 ") + object
         case .updated: nil
         }
     }
 
     private func deed(at stage: Consequences.Stage, on subject: History.Subject) -> Phrase {
-        guard let pod = reader.item(subject) else { return Phrase("\(subject.name): gone by now", "\(subject.name)：已不存在") }
+        guard let pod = reader.item(subject) else {
+            return Phrase("\(subject.name): gone by now", "\(subject.name)：已不存在")
+        }
         let node = pod.spec.text("nodeName")
-        if stage == .scheduler { return node.isEmpty ? Phrase("no node for \(pod.name)", "\(pod.name) 没有合适的节点") : Phrase("\(pod.name) to \(node)", "\(pod.name) 分到 \(node)") }
+        if stage == .scheduler {
+            return node.isEmpty
+                ? Phrase("no node for \(pod.name)", "\(pod.name) 没有合适的节点")
+                : Phrase("\(pod.name) to \(node)", "\(pod.name) 分到 \(node)")
+        }
         return "\(pod.name): \(pod.status.text("phase"))"
     }
 }

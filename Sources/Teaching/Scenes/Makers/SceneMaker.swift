@@ -32,7 +32,9 @@ package struct SceneMaker {
             let focus = try item(subject(of: name) { _ in true })
             return ownersScene(in: focus.namespace, around: focus)
         case .versions:
-            if name.object == nil, let subject = contested(in: name.namespace) { return versionsScene(of: subject) }
+            if name.object == nil, let subject = contested(in: name.namespace) {
+                return versionsScene(of: subject)
+            }
             return versionsScene(of: try subject(of: name) { _ in true })
         case .loop: return try loopScene(of: subject(of: name, orLast: isReconciled))
         case .pod: return podScene(try item(subject(of: name, orLast: isPod)))
@@ -40,23 +42,37 @@ package struct SceneMaker {
         }
     }
 
-    private func isPod(_ subject: History.Subject) -> Bool { subject.kind == Pod.kind && reader.item(subject) != nil }
+    private func isPod(_ subject: History.Subject) -> Bool {
+        subject.kind == Pod.kind && reader.item(subject) != nil
+    }
 
     private func requireServer() throws(SceneRefusal) {
         guard cluster.apiServer == nil else { return }
-        throw SceneRefusal(Phrase("the API server does not run, so there are no objects to draw; ask: why", "API 服务器没有运行，没有对象可画；请输入：why"))
+        throw SceneRefusal(
+            Phrase(
+                "the API server does not run, so there are no objects to draw; ask: why",
+                "API 服务器没有运行，没有对象可画；请输入：why"))
     }
 
     /// The object that `name` has, or else the last that `fits`.
-    private func subject(of name: SceneName, orLast fits: (History.Subject) -> Bool) throws(SceneRefusal) -> History.Subject {
+    private func subject(of name: SceneName, orLast fits: (History.Subject) -> Bool)
+        throws(SceneRefusal) -> History.Subject
+    {
         try requireServer()
-        guard let object = name.object else { return try lastWritten(in: name.namespace, where: fits) }
-        guard let subject = object.subject(in: reader) else { throw Self.absent(object.description) }
+        guard let object = name.object else {
+            return try lastWritten(in: name.namespace, where: fits)
+        }
+        guard let subject = object.subject(in: reader) else {
+            throw Self.absent(object.description)
+        }
         return subject
     }
 
     private static func absent(_ title: String) -> SceneRefusal {
-        SceneRefusal(Phrase("there is no \(title); create it first, or name another", "\(title) 不存在；请先创建它，或指定别的对象"))
+        SceneRefusal(
+            Phrase(
+                "there is no \(title); create it first, or name another",
+                "\(title) 不存在；请先创建它，或指定别的对象"))
     }
 
     private func item(_ subject: History.Subject) throws(SceneRefusal) -> Item {
@@ -65,17 +81,26 @@ package struct SceneMaker {
     }
 
     /// The newest of the objects that commands have written and the pods that were created.
-    private func lastWritten(in namespace: String?, where fits: (History.Subject) -> Bool) throws(SceneRefusal) -> History.Subject {
+    private func lastWritten(in namespace: String?, where fits: (History.Subject) -> Bool)
+        throws(SceneRefusal) -> History.Subject
+    {
         let entries = reader.history.entries.reversed().lazy.filter { entry in
-            guard let write = entry.write, !["Event", "Lease"].contains(write.subject.kind) else { return false }
+            guard let write = entry.write, !["Event", "Lease"].contains(write.subject.kind) else {
+                return false
+            }
             let isTyped = if case .command = entry.cause { true } else { false }
             let place = write.subject.namespace
-            return namespace.map { $0 == place } ?? (isTyped || !place.isEmpty && !place.hasPrefix("kube-"))
+            return namespace.map { $0 == place }
+                ?? (isTyped || !place.isEmpty && !place.hasPrefix("kube-"))
                 && (isTyped || write.verb == .created && write.subject.kind == Pod.kind)
         }
         var tried: Set<History.Subject> = []
-        for subject in entries.compactMap(\.write?.subject) where tried.insert(subject).inserted && fits(subject) { return subject }
-        throw SceneRefusal(Phrase("there is nothing to draw yet; create an object, or name one", "还没有可画的内容；请先创建或指定一个对象"))
+        for subject in entries.compactMap(\.write?.subject)
+        where tried.insert(subject).inserted && fits(subject) { return subject }
+        throw SceneRefusal(
+            Phrase(
+                "there is nothing to draw yet; create an object, or name one",
+                "还没有可画的内容；请先创建或指定一个对象"))
     }
 
     // MARK: - Parts that several scenes have
@@ -90,19 +115,26 @@ package struct SceneMaker {
     static func line(of pod: Item, withNode: Bool = false) -> Figure {
         let (typed, node) = (Pod(pod.value), pod.spec.text("nodeName"))
         let status = typed.printedStatus
-        let state: Phrase = status != "Running" ? " \(status)" : typed.isReady ? "" : Phrase(" not ready", " 未就绪")
-        let tone: Tone = pod.metadata.isBeingDeleted || status == "Completed" ? .faint : typed.isReady ? .good : .bad
-        return .text(Phrase(pod.name) + state + (withNode && !node.isEmpty ? Phrase(" on \(node)", "，位于 \(node)") : ""), tone)
+        let state: Phrase =
+            status != "Running" ? " \(status)" : typed.isReady ? "" : Phrase(" not ready", " 未就绪")
+        let tone: Tone =
+            pod.metadata.isBeingDeleted || status == "Completed"
+            ? .faint : typed.isReady ? .good : .bad
+        return .text(
+            Phrase(pod.name) + state
+                + (withNode && !node.isEmpty ? Phrase(" on \(node)", "，位于 \(node)") : ""), tone)
     }
 
     /// The first `limit` of `figures`, and a line that counts the others.
     static func first(_ limit: Int, of figures: [Figure]) -> [Figure] {
-        figures.count > limit ? figures.prefix(limit) + [.text(.more(figures.count - limit), .faint)] : figures
+        figures.count > limit
+            ? figures.prefix(limit) + [.text(.more(figures.count - limit), .faint)] : figures
     }
 
     /// The same for links.
     static func first(_ limit: Int, of links: [Figure.Link]) -> [Figure] {
         if links.isEmpty { return [] }
-        return [.links(Array(links.prefix(limit)))] + (links.count > limit ? [.text(.more(links.count - limit), .faint)] : [])
+        return [.links(Array(links.prefix(limit)))]
+            + (links.count > limit ? [.text(.more(links.count - limit), .faint)] : [])
     }
 }

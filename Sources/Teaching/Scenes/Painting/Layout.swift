@@ -33,7 +33,8 @@ struct Layout {
 
     init(_ scene: Scene, in language: Language) {
         self.language = language
-        let top = write(scene.title, .plain, at: Point(x: 0, y: 0), width: Self.width, isTitle: true)
+        let top = write(
+            scene.title, .plain, at: Point(x: 0, y: 0), width: Self.width, isTitle: true)
         height = place(scene.figures, at: Point(x: 0, y: top), width: Self.width)
     }
 
@@ -44,36 +45,64 @@ struct Layout {
             return switch figure {
             case .text(let text, let tone): write(text, tone, at: point, width: width)
             case .boxes(let boxes, let isCut): place(boxes, isCut: isCut, at: point, width: width)
-            case .arrow(let label, let tone, let isUp): arrow(label, tone, isUp: isUp, at: point, width: width)
+            case .arrow(let label, let tone, let isUp):
+                arrow(label, tone, isUp: isUp, at: point, width: width)
             case .links(let links): place(links, at: point, width: width)
             case .gauges(let gauges): place(gauges, at: point, width: width)
             case .table(let rows): table(rows, at: point, width: width)
-            case .lanes(let left, let middle, let right, let messages): lanes([left, middle, right], messages, at: point, width: width)
+            case .lanes(let left, let middle, let right, let messages):
+                lanes([left, middle, right], messages, at: point, width: width)
             }
         }
     }
 
     private func columns(_ phrase: Phrase) -> Int { TextWidth.columns(phrase.text(in: language)) }
 
-    private mutating func write(_ phrase: Phrase, _ tone: Tone, at point: Point, width: Int, isTitle: Bool = false) -> Int {
+    private mutating func write(
+        _ phrase: Phrase, _ tone: Tone, at point: Point, width: Int, isTitle: Bool = false
+    ) -> Int {
         let indent = tone.sign == nil ? 0 : 2
         if let sign = tone.sign { marks.append(.text(point, sign, tone)) }
-        let lines = TextWidth.wrapWords(phrase.text(in: language), to: width - indent)
+        let words = phrase.text(in: language).split(separator: " ").map {
+            Self.broken($0, to: width - indent)
+        }
+        let lines = TextWidth.wrapWords(words.joined(separator: " "), to: width - indent)
         for (row, line) in lines.enumerated() {
-            marks.append(.text(Point(x: point.x + indent, y: point.y + row), line, tone, isTitle: isTitle))
+            marks.append(
+                .text(Point(x: point.x + indent, y: point.y + row), line, tone, isTitle: isTitle))
         }
         return point.y + lines.count
     }
 
-    private mutating func place(_ boxes: [Figure.Box], isCut: Bool, at origin: Point, width: Int) -> Int {
+    /// A name that is too long for a line gets blanks at its joints: behind a sign, or before a capital.
+    private static func broken(_ word: Substring, to width: Int) -> String {
+        guard word.count > width, word.allSatisfy(\.isASCII) else { return String(word) }
+        var pieces = [""]
+        for part in word.matches(of: /[A-Z]*[^A-Z\/.:=,-]*[\/.:=,-]*/).map(\.output) {
+            if pieces[pieces.count - 1].count + part.count > width { pieces.append("") }
+            pieces[pieces.count - 1] += part
+        }
+        return pieces.filter { !$0.isEmpty }.joined(separator: " ")
+    }
+
+    private mutating func place(_ boxes: [Figure.Box], isCut: Bool, at origin: Point, width: Int)
+        -> Int
+    {
         let gap = isCut ? 3 : 1
         let count = max(1, min(boxes.count, (width + gap) / (Self.narrowestBox + gap)))
         let each = (width - gap * (count - 1)) / count
         return stride(from: 0, to: boxes.count, by: count).reduce(origin.y) { top, start in
-            let row = boxes[start...].prefix(count).enumerated().map { (x: origin.x + $0.offset * (each + gap), box: $0.element) }
+            let row = boxes[start...].prefix(count).enumerated().map {
+                (x: origin.x + $0.offset * (each + gap), box: $0.element)
+            }
             let first = marks.count
-            let bottom = row.map { fill($0.box, at: Point(x: $0.x, y: top), width: each) }.max() ?? top
-            marks.insert(contentsOf: row.map { .frame(Point(x: $0.x, y: top), width: each, height: bottom - top + 1, $0.box.tone) }, at: first)
+            let bottom =
+                row.map { fill($0.box, at: Point(x: $0.x, y: top), width: each) }.max() ?? top
+            marks.insert(
+                contentsOf: row.map {
+                    .frame(
+                        Point(x: $0.x, y: top), width: each, height: bottom - top + 1, $0.box.tone)
+                }, at: first)
             for (x, _) in row.dropFirst() where isCut {
                 marks += (top...bottom).map { .text(Point(x: x - 2, y: $0), "╳", .bad) }
             }
@@ -86,27 +115,47 @@ struct Layout {
         let title = (box.tone.sign.map { $0 + " " } ?? "") + box.title.text(in: language)
         var top = origin.y + 1
         if TextWidth.columns(title) <= width - 4 {
-            marks.append(.text(Point(x: origin.x + 1, y: origin.y), " \(title) ", box.tone, isTitle: true))
+            marks.append(
+                .text(Point(x: origin.x + 1, y: origin.y), " \(title) ", box.tone, isTitle: true))
         } else {
-            top = write(box.title, box.tone, at: Point(x: origin.x + 2, y: top), width: width - 4, isTitle: true)
+            top = write(
+                box.title, box.tone, at: Point(x: origin.x + 2, y: top), width: width - 4,
+                isTitle: true)
         }
         return place(box.content, at: Point(x: origin.x + 2, y: top), width: width - 4)
     }
 
-    private mutating func arrow(_ label: Phrase, _ tone: Tone, isUp: Bool, at origin: Point, width: Int) -> Int {
-        let end = max(origin.y + 2, write(label, .plain, at: Point(x: origin.x + 5, y: origin.y), width: width - 5))
-        let (top, bottom) = (Point(x: origin.x + 3, y: origin.y), Point(x: origin.x + 3, y: end - 1))
+    private mutating func arrow(
+        _ label: Phrase, _ tone: Tone, isUp: Bool, at origin: Point, width: Int
+    ) -> Int {
+        let end = max(
+            origin.y + 2,
+            write(label, .plain, at: Point(x: origin.x + 5, y: origin.y), width: width - 5))
+        let (top, bottom) = (
+            Point(x: origin.x + 3, y: origin.y), Point(x: origin.x + 3, y: end - 1)
+        )
         marks.append(.line(isUp ? bottom : top, end: isUp ? top : bottom, tone, head: true))
         return end
     }
 
     private mutating func place(_ links: [Figure.Link], at origin: Point, width: Int) -> Int {
-        let left = min(links.map { columns($0.from) }.max() ?? 0, (width - 5) * 2 / 5)
+        let spare = width - 5 - (links.map { columns($0.to) }.max() ?? 0)
+        let left = max(
+            1, min(links.map { columns($0.from) }.max() ?? 0, max(spare, (width - 5) * 2 / 5)))
         return links.reduce(origin.y) { y, link in
-            let end = write(link.from, link.tone == .faint ? .faint : .plain, at: Point(x: origin.x, y: y), width: left)
+            let end = write(
+                link.from, link.tone == .faint ? .faint : .plain, at: Point(x: origin.x, y: y),
+                width: left)
             let start = origin.x + (end == y + 1 ? columns(link.from) : left) + 1
-            marks.append(.line(Point(x: start, y: y), end: Point(x: origin.x + left + 3, y: y), link.tone == .faint ? .faint : .plain, head: true))
-            return max(end, write(link.to, link.tone, at: Point(x: origin.x + left + 5, y: y), width: width - left - 5))
+            marks.append(
+                .line(
+                    Point(x: start, y: y), end: Point(x: origin.x + left + 3, y: y),
+                    link.tone == .faint ? .faint : .plain, head: true))
+            return max(
+                end,
+                write(
+                    link.to, link.tone, at: Point(x: origin.x + left + 5, y: y),
+                    width: width - left - 5))
         }
     }
 
@@ -117,12 +166,21 @@ struct Layout {
             let end = write(gauge.label, .plain, at: Point(x: origin.x, y: y), width: left)
             let share = gauge.whole > 0 ? min(1, Double(gauge.part) / Double(gauge.whole)) : 0
             // Anything shows as at least one cell, and only all of it as full.
-            let filled = share == 1 ? Self.barWidth : min(Self.barWidth - 1, Int((share * Double(Self.barWidth)).rounded(.up)))
-            marks.append(.bar(Point(x: origin.x + left + 1, y: y), width: Self.barWidth, filled: filled))
+            let filled =
+                share == 1
+                ? Self.barWidth
+                : min(Self.barWidth - 1, Int((share * Double(Self.barWidth)).rounded(.up)))
+            marks.append(
+                .bar(Point(x: origin.x + left + 1, y: y), width: Self.barWidth, filled: filled))
             guard room >= min(columns(gauge.reading), 20) else {
-                return write(gauge.reading, .plain, at: Point(x: origin.x + 2, y: end), width: width - 2)
+                return write(
+                    gauge.reading, .plain, at: Point(x: origin.x + 2, y: end), width: width - 2)
             }
-            return max(end, write(gauge.reading, .plain, at: Point(x: origin.x + width - room, y: y), width: room))
+            return max(
+                end,
+                write(
+                    gauge.reading, .plain, at: Point(x: origin.x + width - room, y: y), width: room)
+            )
         }
     }
 
@@ -135,35 +193,58 @@ struct Layout {
             var x = origin.x
             for (cell, room) in zip(row, widths) {
                 let text = TextWidth.shortened(cell.text(in: language), to: room)
-                marks.append(.text(Point(x: x, y: origin.y + index), text, .plain, isTitle: index == 0))
+                marks.append(
+                    .text(Point(x: x, y: origin.y + index), text, .plain, isTitle: index == 0))
                 x += room + 2
             }
         }
         return origin.y + rows.count
     }
 
-    private mutating func lanes(_ names: [Phrase], _ messages: [Figure.Message], at origin: Point, width: Int) -> Int {
+    private mutating func lanes(
+        _ names: [Phrase], _ messages: [Figure.Message], at origin: Point, width: Int
+    ) -> Int {
         let (left, middle, right) = (origin.x + 1, origin.x + width / 2, origin.x + width - 2)
         let heads = names.map { TextWidth.shortened($0.text(in: language), to: width / 3 - 1) }
-        for (head, x) in zip(heads, [left, middle - TextWidth.columns(heads[1]) / 2, right + 1 - TextWidth.columns(heads[2])]) {
+        for (head, x) in zip(
+            heads,
+            [
+                left, middle - TextWidth.columns(heads[1]) / 2,
+                right + 1 - TextWidth.columns(heads[2]),
+            ])
+        {
             marks.append(.text(Point(x: x, y: origin.y), head, .plain, isTitle: true))
         }
         let bottom = messages.reduce(origin.y + 1) { y, message in
             let (party, store) = message.isLeft ? (left + 1, middle - 1) : (right - 1, middle + 1)
-            let (near, far, room) = (min(party, store) + 1, message.isLeft ? middle + 2 : left + 2, right - middle - 3)
+            let (near, far, room) = (
+                min(party, store) + 1, message.isLeft ? middle + 2 : left + 2, right - middle - 3
+            )
             let row = write(message.caption, .faint, at: Point(x: near, y: y), width: room)
             let (from, to) = message.course == .read ? (store, party) : (party, store)
             let tone: Tone = message.course == .bounce ? .bad : .plain
             marks.append(.line(Point(x: from, y: row), end: Point(x: to, y: row), tone, head: true))
-            marks.append(.text(Point(x: near + 2, y: row), " \(TextWidth.shortened(message.label.text(in: language), to: room - 6)) ", tone))
+            marks.append(
+                .text(
+                    Point(x: near + 2, y: row),
+                    " \(TextWidth.shortened(message.label.text(in: language), to: room - 6)) ", tone
+                ))
             guard message.course == .bounce else {
-                return max(row + 1, write(message.result, .plain, at: Point(x: far, y: row), width: room))
+                return max(
+                    row + 1, write(message.result, .plain, at: Point(x: far, y: row), width: room))
             }
-            marks.append(.line(Point(x: store, y: row + 1), end: Point(x: party, y: row + 1), .plain, head: true))
+            marks.append(
+                .line(
+                    Point(x: store, y: row + 1), end: Point(x: party, y: row + 1), .plain,
+                    head: true))
             marks.append(.text(Point(x: near + 2, y: row + 1), " 409 Conflict ", .bad))
             return max(row + 2, write(message.result, .bad, at: Point(x: far, y: row), width: room))
         }
-        marks += [left, middle, right].map { .line(Point(x: $0, y: origin.y + 1), end: Point(x: $0, y: max(origin.y + 2, bottom - 1)), .faint, head: false) }
+        marks += [left, middle, right].map {
+            .line(
+                Point(x: $0, y: origin.y + 1), end: Point(x: $0, y: max(origin.y + 2, bottom - 1)),
+                .faint, head: false)
+        }
         return max(origin.y + 3, bottom)
     }
 }

@@ -5,13 +5,14 @@ extension Scene {
     package func svg(in language: Language) -> String {
         let layout = Layout(self, in: language)
         let (width, height) = (SVG.x(Layout.width) + SVG.margin, SVG.y(layout.height) + SVG.margin)
-        return ([
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 \(width) \(height)\" width=\"\(width)\" height=\"\(height)\" "
-                + "role=\"img\" font-family=\"monospace\" font-size=\"15\" xml:space=\"preserve\">",
-            "<title>\(SVG.escaped(title.text(in: language)))</title>",
-            "<desc>\(SVG.escaped(sentences(in: language).joined(separator: "\n")))</desc>",
-            "<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>",
-        ] + layout.marks.map(SVG.element) + ["</svg>", ""]).joined(separator: "\n")
+        return
+            ([
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 \(width) \(height)\" width=\"\(width)\" height=\"\(height)\" "
+                    + "role=\"img\" font-family=\"monospace\" font-size=\"15\" xml:space=\"preserve\">",
+                "<title>\(SVG.escaped(title.text(in: language)))</title>",
+                "<desc>\(SVG.escaped(sentences(in: language).joined(separator: "\n")))</desc>",
+                "<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>",
+            ] + layout.marks.map(SVG.element) + ["</svg>", ""]).joined(separator: "\n")
     }
 }
 
@@ -30,13 +31,15 @@ private enum SVG {
         switch mark {
         case .frame(let point, let width, let height, let tone):
             let (x, y) = centre(point)
-            return "<rect x=\"\(x)\" y=\"\(y)\" width=\"\((width - 1) * cellWidth)\" height=\"\((height - 1) * cellHeight)\" rx=\"6\" "
+            return
+                "<rect x=\"\(x)\" y=\"\(y)\" width=\"\((width - 1) * cellWidth)\" height=\"\((height - 1) * cellHeight)\" rx=\"6\" "
                 + "fill=\"\(ink(tone, plain: "#3b6ea5"))\" fill-opacity=\"0.06\" stroke=\"\(ink(tone, plain: "#3b6ea5"))\" stroke-width=\"\(tone == .bad ? 2 : 1)\"/>"
         case .text(let point, let text, let tone, let isTitle):
             if text.isEmpty { return "" }
             let length = TextWidth.columns(text) * cellWidth
             // A text with a blank before it lies on a line, and hides that.
-            let label = "<rect x=\"\(x(point.x))\" y=\"\(y(point.y) + 2)\" width=\"\(length)\" height=\"\(cellHeight - 4)\" rx=\"4\" fill=\"#fff\"/>"
+            let label =
+                "<rect x=\"\(x(point.x))\" y=\"\(y(point.y) + 2)\" width=\"\(length)\" height=\"\(cellHeight - 4)\" rx=\"4\" fill=\"#fff\"/>"
             return (text.hasPrefix(" ") ? label : "")
                 + "<text x=\"\(x(point.x))\" y=\"\(y(point.y) + 16)\" textLength=\"\(length)\" fill=\"\(ink(tone))\"\(isTitle ? " font-weight=\"bold\"" : "")>"
                 + "\(escaped(text))</text>"
@@ -50,8 +53,10 @@ private enum SVG {
             let (x1, y1) = (centre(start).x, centre(start).y - dy * cellHeight / 2)
             let (x2, y2) = (centre(end).x + dx * 3, centre(end).y + dy * cellHeight / 2)
             let cross = "M\(x2 - 5) \(y2 - 5)l10 10m0 -10l-10 10"
-            let tip = "M\(x2 - dx * 7 - dy * 5) \(y2 - dy * 7 - dx * 5)L\(x2) \(y2)L\(x2 - dx * 7 + dy * 5) \(y2 - dy * 7 + dx * 5)"
-            return "<path d=\"M\(x1) \(y1)L\(x2) \(y2)\(hasHead ? tone == .bad ? cross : tip : "")\" fill=\"none\" stroke=\"\(ink(tone))\" stroke-width=\"1.5\"/>"
+            let tip =
+                "M\(x2 - dx * 7 - dy * 5) \(y2 - dy * 7 - dx * 5)L\(x2) \(y2)L\(x2 - dx * 7 + dy * 5) \(y2 - dy * 7 + dx * 5)"
+            return
+                "<path d=\"M\(x1) \(y1)L\(x2) \(y2)\(hasHead ? tone == .bad ? cross : tip : "")\" fill=\"none\" stroke=\"\(ink(tone))\" stroke-width=\"1.5\"/>"
         }
     }
 

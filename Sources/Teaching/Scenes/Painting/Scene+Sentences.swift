@@ -5,7 +5,8 @@ extension Scene {
     package func sentences(in language: Language) -> [String] {
         ([title] + Self.sentences(of: figures)).map { sentence in
             let text = sentence.text(in: language)
-            return ".?!。：:".contains(text.last ?? ".") ? text : text + Phrase(".", "。").text(in: language)
+            return ".?!。：:".contains(text.last ?? ".")
+                ? text : text + Phrase(".", "。").text(in: language)
         }
     }
 
@@ -16,23 +17,39 @@ extension Scene {
             switch figure {
             case .text(let text, let tone): return [tone.word + text]
             case .boxes(let boxes, let isCut):
-                return (isCut && boxes.count > 1 ? [Phrase("Nothing passes between the following groups", "以下各组之间互不相通")] : []) + boxes.flatMap(sentences(of:))
+                return
+                    (isCut && boxes.count > 1
+                    ? [Phrase("Nothing passes between the following groups", "以下各组之间互不相通")] : [])
+                    + boxes.flatMap(sentences(of:))
             case .arrow(let label, let tone, let isUp):
-                let (above, below) = (titles(figures[..<index].reversed()), titles(figures[index...]))
+                let (above, below) = (
+                    titles(figures[..<index].reversed()), titles(figures[index...])
+                )
                 let (from, to) = isUp ? (below, above) : (above, below)
-                return [tone.word + Phrase("From ", "从 ") + from + Phrase(" to ", " 到 ") + to + colon + label]
+                return [
+                    tone.word + Phrase("From ", "从 ") + from + Phrase(" to ", " 到 ") + to + colon
+                        + label
+                ]
             case .links(let links): return links.map { $0.tone.word + $0.from + colon + $0.to }
             case .gauges(let gauges): return gauges.map { $0.label + colon + $0.reading }
-            case .table(let rows): return rows.dropFirst().map { row in .list(zip(rows[0], row).map { $0 + colon + $1 }) }
+            case .table(let rows):
+                return rows.dropFirst().map { row in
+                    .list(zip(rows[0], row).map { $0 + colon + $1 })
+                }
             case .lanes(let left, _, let right, let messages):
                 return messages.map { message in
                     let verb =
                         switch message.course {
                         case .read: Phrase(" reads ", " 读到 ")
                         case .write: Phrase(" writes ", " 写入 ")
-                        case .bounce: Phrase(" gets 409 Conflict for a write ", " 的写入得到 409 Conflict：")
+                        case .bounce:
+                            Phrase(" gets 409 Conflict for a write ", " 的写入得到 409 Conflict：")
                         }
-                    return .list([(message.isLeft ? left : right) + verb + message.label, message.caption, message.result].filter { !$0.isEmpty })
+                    return .list(
+                        [
+                            (message.isLeft ? left : right) + verb + message.label, message.caption,
+                            message.result,
+                        ].filter { !$0.isEmpty })
                 }
             }
         }
@@ -40,7 +57,8 @@ extension Scene {
 
     private static func sentences(of box: Figure.Box) -> [Phrase] {
         let hasBoxes = box.content.contains { if case .boxes = $0 { true } else { false } }
-        return [box.tone.word + box.title + (box.content.isEmpty ? "" : Phrase(":", "："))] + sentences(of: box.content)
+        return [box.tone.word + box.title + (box.content.isEmpty ? "" : Phrase(":", "："))]
+            + sentences(of: box.content)
             + (hasBoxes ? [Phrase("End of ", "以上属于 ") + box.title] : [])
     }
 

@@ -105,7 +105,7 @@ struct ErrorReader {
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
             if PromptCommands.withoutProgram.contains(word) { return .wordNotAlone(word) }
- if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
+            if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
             if isInside, ContainerWords.names.contains(word) { return .wordNotAlone(word) }
             if isInside, word == "bash" { return .notInImage(word) }
             return .unknownCommand(word, near: nearest(word, Self.programs))

@@ -20,9 +20,9 @@ package struct ProgressBook: Sendable, Hashable {
     package var labs: [String: [String: Mark]] = [:]
 
     /// The questions whose first answer was right, by the lab's name.
- private var understood: [String: Set<String>] = [:]
+    private var understood: [String: Set<String>] = [:]
 
- package init() {}
+    package init() {}
 
     package var isEmpty: Bool { labs.isEmpty && understood.isEmpty }
 
@@ -30,14 +30,18 @@ package struct ProgressBook: Sendable, Hashable {
         if labs[lab]?[step] != .done { labs[lab, default: [:]][step] = mark }
     }
 
-    package mutating func noteUnderstood(_ question: String, of lab: String) { understood[lab, default: []].insert(question) }
+    package mutating func noteUnderstood(_ question: String, of lab: String) {
+        understood[lab, default: []].insert(question)
+    }
 
     /// How many of the lab's questions were answered right at the first try.
-    package func understood(in lab: Lab) -> Int { lab.questions.count { understood[lab.name]?.contains($0.name) == true } }
+    package func understood(in lab: Lab) -> Int {
+        lab.questions.count { understood[lab.name]?.contains($0.name) == true }
+    }
 
     /// Takes in what another book has; of two marks the better one stays.
     package mutating func merge(_ other: ProgressBook) {
- understood.merge(other.understood) { $0.union($1) }
+        understood.merge(other.understood) { $0.union($1) }
         for (lab, steps) in other.labs {
             for (step, mark) in steps { note(mark, step, of: lab) }
         }
@@ -73,7 +77,9 @@ package struct ProgressBook: Sendable, Hashable {
         book["kubarium"] = .int(1)
         book["labs"] = .object(all)
         if !understood.isEmpty {
-            book["understood"] = .object(Object(understood.sorted { $0.key < $1.key }.map { ($0, Value(texts: $1.sorted())) }))
+            book["understood"] = .object(
+                Object(
+                    understood.sorted { $0.key < $1.key }.map { ($0, Value(texts: $1.sorted())) }))
         }
         return String(decoding: JSONWriter.pretty(.object(book)), as: UTF8.self)
     }
@@ -89,9 +95,9 @@ package struct ProgressBook: Sendable, Hashable {
             case .object(let all) = value["labs"]
         else { throw Damage(description: "this is not a progress file of Kubarium") }
         for (lab, names) in value["understood"].object ?? Object() {
- understood[lab] = Set((names.array ?? []).compactMap(\.string))
- }
- for (lab, steps) in all {
+            understood[lab] = Set((names.array ?? []).compactMap(\.string))
+        }
+        for (lab, steps) in all {
             guard case .object(let marks) = steps else {
                 throw Damage(description: "labs.\(lab) is not an object")
             }

@@ -33,8 +33,9 @@ package struct ProgressReport {
         let steps = texts.steps(done, of: lab.steps.count).padding(to: 12)
         let points = texts.points(book.points(of: lab), of: lab.points)
         return "\(mark) \(lab.name.padding(to: nameWidth)) \(steps) \(points)"
- + (done == 0 || lab.questions.isEmpty ? "" : "  " + texts.understood(book.understood(in: lab), of: lab.questions.count))
- }
+            + (done == 0 || lab.questions.isEmpty
+                ? "" : "  " + texts.understood(book.understood(in: lab), of: lab.questions.count))
+    }
 
     private func line(of step: Lab.Step, _ points: Int, _ lab: Lab, _ spent: [String]) -> String {
         let isSpent = spent.contains(Spent.solution(step.name).key(in: lab))

@@ -11,9 +11,9 @@ package final class LabProgress: Sendable {
     private struct State {
         var scorecard: Scorecard?
         var quiz = Quiz([])
- /// Follows the lab's optional steps, once the learner has opened them.
- var optional: LabProgress?
- var book = ProgressBook()
+        /// Follows the lab's optional steps, once the learner has opened them.
+        var optional: LabProgress?
+        var book = ProgressBook()
         /// The keys of what is `Spent`.
         var spent: Set<String>
         var requests: [PromptRequest] = []
@@ -26,12 +26,12 @@ package final class LabProgress: Sendable {
         var hasJustEnded = false
     }
     private let simulation: Simulation
- private let state: Confined<State>
+    private let state: Confined<State>
 
     /// `spent`: steps that bring no points any more, as in a recording.
     package init(_ simulation: Simulation, spent: [String] = []) {
         self.simulation = simulation
- state = Confined(simulation, State(spent: Set(spent)))
+        state = Confined(simulation, State(spent: Set(spent)))
     }
 
     package var lab: Lab? { state.value.scorecard?.lab }
@@ -88,9 +88,14 @@ package final class LabProgress: Sendable {
     package var understanding: Understanding? {
         lab.map { lab in
             let hints = lab.spendable.count { item in
-                if case .hint = item { state.value.spent.contains(item.key(in: lab)) } else { false }
+                if case .hint = item {
+                    state.value.spent.contains(item.key(in: lab))
+                } else {
+                    false
+                }
             }
-            return Understanding(understood: book.understood(in: lab), questions: lab.questions.count, hints: hints)
+            return Understanding(
+                understood: book.understood(in: lab), questions: lab.questions.count, hints: hints)
         }
     }
 
@@ -100,7 +105,8 @@ package final class LabProgress: Sendable {
         let before = book.understood(in: lab)
         let lines = changeQuiz { $0.take(typed, texts, in: view) }
         let now = book.understood(in: lab)
-        return Self.marked(lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
+        return Self.marked(
+            lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
     }
 
     /// Changes the quiz, and enters its results. A question that was missed once stays so after `undo`.
@@ -110,7 +116,8 @@ package final class LabProgress: Sendable {
         state.value.quiz = quiz
         guard let lab else { return result }
         state.value.spent.formUnion(quiz.missed.map { Spent.question($0).key(in: lab) })
-        for name in quiz.right where !state.value.spent.contains(Spent.question(name).key(in: lab)) {
+        for name in quiz.right where !state.value.spent.contains(Spent.question(name).key(in: lab))
+        {
             state.value.book.noteUnderstood(name, of: lab.name)
         }
         return result
@@ -153,7 +160,9 @@ package final class LabProgress: Sendable {
                 expected: scorecard.nextCommand ?? $0, typed: $0, output: result.output,
                 labFiles: scorecard.lab.textFiles, file: files)
         }
-        if !result.record.writes.isEmpty { changeQuiz { $0.closePrediction(before: scorecard.stepIndex) } }
+        if !result.record.writes.isEmpty {
+            changeQuiz { $0.closePrediction(before: scorecard.stepIndex) }
+        }
         let event = scorecard.take(command, result, written: written, in: view)
         state.value.scorecard = scorecard
         switch event {
@@ -179,7 +188,10 @@ package final class LabProgress: Sendable {
             let isSpent = state.value.spent.contains(Spent.solution(step.name).key(in: lab))
             state.value.book.note(isSpent ? .shown : .done, step.name, of: lab.name)
             (state.value.givenHints, state.value.reached) = ([], nil)
-            text += (lab.isOptional ? texts.optionalStepDone(step.name) : texts.stepDone(step.name, index + 1, of: lab.steps.count)) + "\n"
+            text +=
+                (lab.isOptional
+                    ? texts.optionalStepDone(step.name)
+                    : texts.stepDone(step.name, index + 1, of: lab.steps.count)) + "\n"
             text += Self.marked(changeQuiz { $0.reveal(after: index, texts, in: view) })
             changeQuiz { $0.ask(before: index + 1, in: view) }
             text += Self.quoted(lab.prose(before: index + 1)) + task(at: index + 1, texts)
@@ -208,8 +220,11 @@ package final class LabProgress: Sendable {
     private func doneText(_ lab: Lab, _ texts: Texts) -> String {
         if lab.isOptional { return "## \(texts.optionalDone)\n" }
         let open = state.value.quiz.open.map { $0 + 1 }
-        let score = [understanding.map(texts.summary) ?? "", open.isEmpty ? "" : texts.stillOpen(open)]
-        return texts.labDone(lab, points: book.points(of: lab)) + "\n" + Self.marked(score.filter { !$0.isEmpty })
+        let score = [
+            understanding.map(texts.summary) ?? "", open.isEmpty ? "" : texts.stillOpen(open),
+        ]
+        return texts.labDone(lab, points: book.points(of: lab)) + "\n"
+            + Self.marked(score.filter { !$0.isEmpty })
     }
 
     /// Whether the lab has been finished since this was asked last.
@@ -296,7 +311,7 @@ package final class LabProgress: Sendable {
             ?? fitting.last
         guard let next else { return "## \(texts.noHint)\n" }
         state.value.givenHints.insert(next)
- state.value.spent.insert(Spent.hint(step: step.name, next).key(in: lab))
+        state.value.spent.insert(Spent.hint(step: step.name, next).key(in: lab))
         return "## " + texts.hint(hints[next].text) + "\n"
     }
 

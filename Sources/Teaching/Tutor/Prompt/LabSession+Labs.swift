@@ -110,8 +110,11 @@ extension LabSession {
     var endOfLab: String {
         guard !isReplaying, let lab = progress.lab else { return "" }
         let next = readableLabs.first { $0.number > lab.number }
-        return [howToHandIn(lab), lab.optionalPart.map { texts.offerOptional($0.steps.count) }, next.map(texts.nextLab), aside.map { _ in texts.exitBringsBack }]
-            .compactMap { $0.map { "## \($0)\n" } }.joined()
+        return [
+            howToHandIn(lab), lab.optionalPart.map { texts.offerOptional($0.steps.count) },
+            next.map(texts.nextLab), aside.map { _ in texts.exitBringsBack },
+        ]
+        .compactMap { $0.map { "## \($0)\n" } }.joined()
     }
 
     /// Opens the lab behind the open one; without one, the first that is not done.

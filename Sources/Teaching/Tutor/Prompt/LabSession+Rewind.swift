@@ -98,7 +98,9 @@ extension LabSession {
         var attempt = state.attempt
         if !isUndo { (attempt.number, attempt.goesOn) = (nil, true) }
         let rewind = Rewind(
-            index: index, instant: instant, entries: Array(log[..<index]) + outside + (isUndo ? Self.answers(in: log[index...], at: instant) : []),
+            index: index, instant: instant,
+            entries: Array(log[..<index]) + outside
+                + (isUndo ? Self.answers(in: log[index...], at: instant) : []),
             spent: progress.spent, message: "## " + texts.tookBack(count, what) + "\n",
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
@@ -122,7 +124,7 @@ extension LabSession {
         session.onTerminal = nil
         replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
         state.attempt.provedSteps = progress.lab.map(progress.book.doneSteps) ?? 0
- state.attempt.provedAnswers = progress.understanding?.understood ?? 0
+        state.attempt.provedAnswers = progress.understanding?.understood ?? 0
         say(rewind.message)
         rewindWorkspace(rewind.files)
         save()
@@ -155,9 +157,17 @@ extension LabSession {
 
     /// `undo` takes back a command, not the answers that came after it. One whose question is not open
     /// any more has no effect.
-    private static func answers(in entries: ArraySlice<InputLogEntry>, at instant: SimulatedInstant) -> [InputLogEntry] {
-        entries.filter { if case .word(let line) = $0.input { line.hasPrefix(PromptCommands.answer + " #") } else { false } }
-            .map { InputLogEntry(instant: instant, input: $0.input) }
+    private static func answers(in entries: ArraySlice<InputLogEntry>, at instant: SimulatedInstant)
+        -> [InputLogEntry]
+    {
+        entries.filter {
+            if case .word(let line) = $0.input {
+                line.hasPrefix(PromptCommands.answer + " #")
+            } else {
+                false
+            }
+        }
+        .map { InputLogEntry(instant: instant, input: $0.input) }
     }
 
     /// The last of the entries for each path that came from outside: no word of ours takes back what

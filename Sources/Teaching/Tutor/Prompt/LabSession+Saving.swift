@@ -62,7 +62,8 @@ extension LabSession {
         guard !state.storage.isKept, lab != nil || seat != nil, hasBegun else { return }
         let steps = lab.map(progress.book.doneSteps) ?? 0
         let answers = progress.understanding?.understood ?? 0
- let isFurther = steps > state.attempt.provedSteps || steps > 0 && answers > state.attempt.provedAnswers
+        let isFurther =
+            steps > state.attempt.provedSteps || steps > 0 && answers > state.attempt.provedAnswers
         let text = isFurther ? proof.rendered : nil
         if let text, let lab { handInStep(text, of: lab) }
         if let attempts = store?.attempts(at: lab) {

@@ -7,7 +7,7 @@ package import Transcript
 extension LabSession {
     /// What to type in the open step, from its start.
     func showSolution() {
- let progress = progress.active
+        let progress = progress.active
         guard let lab = progress.lab else { return say("## \(texts.noLab)\n") }
         guard let step = progress.step else { return say("## \(texts.nothingOpen)\n") }
         let commands = Solution(lab).commands(of: step)
@@ -28,7 +28,7 @@ extension LabSession {
 
     /// Types the open step's solution, and waits for what the step waits for.
     func skip() {
- let progress = progress.active
+        let progress = progress.active
         guard let lab = progress.lab else { return say("## \(texts.noLab)\n") }
         guard let step = progress.step else { return say("## \(texts.nothingOpen)\n") }
         let index = progress.stepIndex

@@ -48,7 +48,9 @@ extension LabSession {
     private func answer(_ typed: String) {
         let before = progress.understanding
         say(progress.answer(typed, texts, in: SessionConsole(session)))
-        guard let lab = progress.lab, progress.step == nil, progress.understanding != before, let stamp = nextStamp(lab), stamp.hasPrefix(Stamp.mark) else { return }
+        guard let lab = progress.lab, progress.step == nil, progress.understanding != before,
+            let stamp = nextStamp(lab), stamp.hasPrefix(Stamp.mark)
+        else { return }
         say(stamp)
     }
 

@@ -207,8 +207,8 @@ package final class LabSession {
         shutDownDropped()
         guard case .line(let line) = input else { return feed(input, to: terminal) }
         takeFilesIn()
- if session.control.language != texts.language { feed(.language(texts.language), to: "") }
- guard let standing = session.existingTerminal(terminal), let prompt = standing.prompt,
+        if session.control.language != texts.language { feed(.language(texts.language), to: "") }
+        guard let standing = session.existingTerminal(terminal), let prompt = standing.prompt,
             prompt != "> ", let request = PromptCommands.request(in: line, for: standing.reader)
         else { return feed(input, to: terminal) }
         onShown(.echo(prompt + line + "\n", isPlayed: false))
@@ -220,7 +220,9 @@ package final class LabSession {
     /// An answer as the recording has it: with its question's number, so that it can outlast an `undo`.
     private func numbered(_ answer: PromptRequest) -> String {
         let value = answer.arguments.joined()
-        guard let number = progress.currentQuestion, !value.isEmpty, !value.hasPrefix("#") else { return "\(answer.word) \(value)".trimmed }
+        guard let number = progress.currentQuestion, !value.isEmpty, !value.hasPrefix("#") else {
+            return "\(answer.word) \(value)".trimmed
+        }
         return "\(answer.word) #\(number) \(value)"
     }
 
@@ -288,10 +290,14 @@ package final class LabSession {
     func noteStart() {
         guard let lab = progress.lab else { return }
         session.control.scene = progress.scene
-        let now = SessionState.Start(index: session.inputLog.count, instant: session.simulation.now, lab: lab.name, step: progress.active.step?.name)
+        let now = SessionState.Start(
+            index: session.inputLog.count, instant: session.simulation.now, lab: lab.name,
+            step: progress.active.step?.name)
         if state.labStart == nil { state.labStart = now }
         let old = state.stepStart
-        if old?.lab != now.lab || old?.step != now.step || state.labStart?.index == now.index { state.stepStart = now }
+        if old?.lab != now.lab || old?.step != now.step || state.labStart?.index == now.index {
+            state.stepStart = now
+        }
     }
 
     // MARK: - Commands that are over
@@ -379,13 +385,14 @@ package final class LabSession {
         let done = progress.stepIndex
         guard let lab = progress.lab, done > state.stamper.steps else { return say(news) }
         guard let stamp = nextStamp(lab) else { return say(news) }
-let line = texts.stepDone(lab.steps[done - 1].name, done, of: lab.steps.count) + "\n"
+        let line = texts.stepDone(lab.steps[done - 1].name, done, of: lab.steps.count) + "\n"
         say(news.replacing(line, with: line + stamp))
     }
 
     /// The stamp for all that has come in since the last one; nil where none is shown.
     func nextStamp(_ lab: Lab) -> String? {
-        let stamp = state.stamper.next(lab, in: session, plan: state.plan, progress: progress, texts)
+        let stamp = state.stamper.next(
+            lab, in: session, plan: state.plan, progress: progress, texts)
         // A seat hands in by itself, and a kept cluster cannot be replayed.
         return seat == nil && !state.storage.isKept ? stamp : nil
     }

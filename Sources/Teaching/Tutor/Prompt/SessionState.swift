@@ -34,8 +34,8 @@ struct SessionState {
         var instant: SimulatedInstant
         var lab: String
         /// The name of the open step; nil once all are done.
- var step: String?
- }
+        var step: String?
+    }
 
     /// How the session is saved. It is not part of the recording, so it outlives `undo`.
     struct Attempt: Codable {
@@ -45,8 +45,8 @@ struct SessionState {
         var number: Int?
         /// How many steps were done when the last proof was saved.
         var provedSteps = 0
- /// How many questions were understood then.
- var provedAnswers = 0
+        /// How many questions were understood then.
+        var provedAnswers = 0
         /// Whether it carries on an earlier attempt, and so is more than a look.
         var goesOn = false
         var hasLearnersSeed = false

@@ -16,8 +16,9 @@ extension Stamp {
     private static let groupLength = 16
 
     private enum Kind: Int {
-        case told, line, word, open, endOfFile, interrupt, lab, editor, noEditor, suspend, english, chinese
- }
+        case told, line, word, open, endOfFile, interrupt, lab, editor, noEditor, suspend, english,
+            chinese
+    }
 
     /// The stamp's line, which continues the chain at `link`, and moves `link` behind itself.
     func text(after link: inout Link) -> String {
@@ -44,7 +45,8 @@ extension Stamp {
                 writer.add(edit.removed)
                 writer.add(edit.inserted)
                 for line in edit.lines { writer.add(line) }
-            case .told, .open, .endOfFile, .interrupt, .suspend, .lab, .language, .editor(nil): break
+            case .told, .open, .endOfFile, .interrupt, .suspend, .lab, .language, .editor(nil):
+                break
             }
         }
         link.checksum = Self.checksum(Writer.bytes(of: link.checksum) + writer.bytes)
@@ -93,8 +95,8 @@ extension Stamp {
         case .interrupt: .interrupt
         case .suspend: .suspend
         case .lab: .lab
- case .language(let language): language == .english ? .english : .chinese
- case .editor(let edit): edit == nil ? .noEditor : .editor
+        case .language(let language): language == .english ? .english : .chinese
+        case .editor(let edit): edit == nil ? .noEditor : .editor
         }
     }
 
@@ -197,8 +199,8 @@ extension Stamp {
             case .suspend: return .suspend
             case .lab: return .lab
             case .english: return .language(.english)
- case .chinese: return .language(.chinese)
- case .noEditor: return .editor(nil)
+            case .chinese: return .language(.chinese)
+            case .noEditor: return .editor(nil)
             case .editor:
                 var edit = Edit(removed: try numbers(), inserted: try numbers(), lines: [])
                 for _ in edit.inserted { edit.lines.append(try text()) }

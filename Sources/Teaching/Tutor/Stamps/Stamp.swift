@@ -34,7 +34,7 @@ package struct Stamp: Equatable, Sendable {
         case told, open, endOfFile, interrupt, suspend, lab
         case line(Text)
         case word(Text)
- case language(Language)
+        case language(Language)
         /// Nil if the editor has failed.
         case editor(Edit?)
     }

@@ -30,7 +30,8 @@ struct Stamper {
             return "## \(texts.noStampAfterUpdate(lab))\n"
         }
         let keys = Set(progress.spent)
- let spent = lab.spendable.enumerated().filter { keys.contains($1.key(in: lab)) }.map(\.offset)
+        let spent = lab.spendable.enumerated().filter { keys.contains($1.key(in: lab)) }.map(
+            \.offset)
         var stamp = Stamp(steps: steps, pace: plan.pace, spent: spent, entries: [])
         for entry in session.inputLog[entries...] where !isBroken {
             guard let input = input(entry.input, session.editor) else { continue }
@@ -53,7 +54,7 @@ struct Stamper {
         case .interrupt: return .interrupt
         case .suspend: return .suspend
         case .lab: return .lab
- case .language(let language): return .language(language)
+        case .language(let language): return .language(language)
         // Kubarium's words are spelled out: `lab 3` may stand on another screen, and `solution` must
         // count even if it is cut out.
         case .line(let line):

@@ -96,8 +96,8 @@ extension Session {
         _ method: String, _ key: Key?, _ endpoint: EtcdEndpoint, _ outcome: Effect.Outcome
     ) {
         TypedWork.note(.etcd(endpoint: endpoint.hostAndPort, outcome))
- TypedWork.report(
- .etcd(
+        TypedWork.report(
+            .etcd(
                 method: method, key: key?.description ?? "", endpoint: endpoint.hostAndPort, outcome
             ))
     }

@@ -50,7 +50,7 @@ package struct SessionCompletion: CompletionContext {
         case "partition": ["--one-way"] + etcdMembers
         case "crash", "restart": etcdMembers
         case "timeline": ["--svg"]
- case "draw": SceneName.Kind.allCases.map(\.rawValue)
+        case "draw": SceneName.Kind.allCases.map(\.rawValue)
         case "reset": ["lab"]
         case "lab": labs
         case "ssh": session.cluster.machines.map(\.plan.name)

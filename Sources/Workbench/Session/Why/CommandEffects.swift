@@ -45,7 +45,9 @@ package struct CommandEffects {
     }
 
     private mutating func follow(_ entry: History.Entry) {
-        guard case .command(let text) = entry.action else { return consequences?.follow(entry) ?? () }
+        guard case .command(let text) = entry.action else {
+            return consequences?.follow(entry) ?? ()
+        }
         (command, consequences) = ((text, entry.instant), Consequences(of: entry.id))
     }
 }

@@ -17,27 +17,37 @@ struct WhyProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(call.arguments, table: "n,namespace= all")
-        let story = HistoryText(chain: CausalChain(reader.history), secondsFromUTC: call.process.machine.secondsFromUTC)
-        if options.operands.isEmpty, !options.has("n") { return try await explainLastFailure(story, call) }
+        let story = HistoryText(
+            chain: CausalChain(reader.history), secondsFromUTC: call.process.machine.secondsFromUTC)
+        if options.operands.isEmpty, !options.has("n") {
+            return try await explainLastFailure(story, call)
+        }
         guard let name = ObjectName(options.operands, namespace: options["n"]) else {
             throw AppletFailure("", status: 2, showsUsage: true)
         }
         let examiner = Examiner(reader)
         guard let subject = name.subject(in: reader) else {
-            if let outage = examiner.outage { return try await say(outage.lines(in: control.language), call) }
+            if let outage = examiner.outage {
+                return try await say(outage.lines(in: control.language), call)
+            }
             return try await call.fail(
                 Phrase(
-                    "why: there is no \(name), and no recent write to it is recorded. ", "why：\(name) 不存在，最近也没有对它的写入。"
+                    "why: there is no \(name), and no recent write to it is recorded. ",
+                    "why：\(name) 不存在，最近也没有对它的写入。"
                 ).text(in: control.language) + "\n"
-                    + Phrase("Check the name with: ", "请这样核对名称：").text(in: control.language) + "kubectl get \(name.kind) -A")
+                    + Phrase("Check the name with: ", "请这样核对名称：").text(in: control.language)
+                    + "kubectl get \(name.kind) -A")
         }
         // A pipe is no screen: what reads it looks for a line, and must get them all.
-        let isShort = !options.has("all") && call.process.streams.isOutputTerminal && reader.cluster.topology.has(.shortStories)
+        let isShort =
+            !options.has("all") && call.process.streams.isOutputTerminal
+            && reader.cluster.topology.has(.shortStories)
         let isElsewhere = !options.has("n") && !["", "default"].contains(subject.namespace)
         let heading = isElsewhere ? ["\(subject) in namespace \(subject.namespace):"] : []
         let entries = CausalChain(reader.history).entries(leadingTo: subject)
         return try await say(
-            heading + story.lines(entries, height: isShort ? Self.storyHeight - heading.count : .max)
+            heading
+                + story.lines(entries, height: isShort ? Self.storyHeight - heading.count : .max)
                 + examiner.conclusion(about: subject).lines(in: control.language), call)
     }
 
@@ -49,9 +59,13 @@ struct WhyProgram: Applet {
             let none = Phrase(
                 "No request or connection of yours has failed. For an object: why KIND/NAME",
                 "你的请求和连接都没有失败。要了解某个对象，请输入：why KIND/NAME")
-            return try await say(examiner.outage?.lines(in: control.language) ?? [none.text(in: control.language)], call)
+            return try await say(
+                examiner.outage?.lines(in: control.language) ?? [none.text(in: control.language)],
+                call)
         }
-        let typed = reader.history[exchange.command].map { story.lines([$0], height: Self.storyHeight) } ?? []
+        let typed =
+            reader.history[exchange.command].map { story.lines([$0], height: Self.storyHeight) }
+            ?? []
         return try await say(typed + conclusion.lines(in: control.language), call)
     }
 

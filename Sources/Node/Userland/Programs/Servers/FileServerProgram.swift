@@ -21,11 +21,13 @@ struct FileServerProgram: Applet {
                 "can't change directory to '\(options["h"] ?? ".")': \(FileError.notFound.text)")
         }
         let port = Int(options["p"]?.split(separator: ":").last ?? "80") ?? 0
-        guard (1...65_535).contains(port) else {
+        let address =
+            options["p"]?.halves(at: ":").map { $0.0.isEmpty ? .any : IPv4Address($0.0) } ?? .any
+        guard let address, (1...65_535).contains(port) else {
             throw AppletFailure("bad address '\(options["p"] ?? "")'")
         }
         let listener: Listener
-        do throws(SocketError) { listener = try process.listen(port) } catch {
+        do throws(SocketError) { listener = try process.listen(port, on: address) } catch {
             throw AppletFailure("bind: \(error.text)")
         }
         guard options.has("f") || isInBackground else {

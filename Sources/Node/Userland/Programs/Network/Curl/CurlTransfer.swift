@@ -181,7 +181,7 @@ struct CurlTransfer {
                 chain: session.peerCertificateChain, hostname: url.host, now: call.simulation.now)
         } catch {
             TypedWork.note(.distrust(error.opensslText))
- if case .nameMismatch = error { throw CurlFailure(60, "SSL: \(error.opensslText)") }
+            if case .nameMismatch = error { throw CurlFailure(60, "SSL: \(error.opensslText)") }
             throw CurlFailure(60, "SSL certificate problem: \(error.opensslText)")
         }
     }

@@ -1,0 +1,95 @@
+import Cluster
+import Foundation
+import Session
+import Testing
+
+@testable import Labs
+@testable import Tutor
+
+@Suite("Profiles")
+struct ProfileTests {
+    private func window(_ text: String) throws -> Desk.Window {
+        var recording = SessionRecording(seed: 3)
+        recording.profile = try Profile(parsing: text)
+        let library = LabLibrary(root: RealLab.root, language: .english)
+        return Desk.Window(
+            try LabSession(
+                LabWorkbench(library: library, texts: Texts(.english)), recording: recording))
+    }
+
+    @Test("the commands of the document that need earlier objects find them")
+    func document() throws {
+        let window = try window(
+            String(contentsOfFile: RealLab.root + "/labs/profiles/document.yaml", encoding: .utf8))
+        let pods = window.type("timeout 5 kubectl get po --watch").split(separator: "\n")
+        #expect(
+            pods == ["NAME      READY   STATUS    RESTARTS   AGE"]
+                + (0...2).map { "kubia-\($0)   1/1     Running   0          19h" })
+        window.type("kubectl proxy &")
+        for path in ["jobs", "namespaces/default/jobs/batch-job"] {
+            #expect(
+                window.type("curl 127.0.0.1:8001/apis/batch/v1/" + path).contains(
+                    #""name": "batch-job""#))
+        }
+        func keys(_ prefix: String) -> [String] {
+            window.type("etcdctl get --keys-only --prefix " + prefix).split(separator: "\n").map(
+                String.init)
+        }
+        #expect(
+            keys("/registry/pods/default") == (0...2).map { "/registry/pods/default/kubia-\($0)" })
+        let kinds =
+            ["apiservers.operator.tigera.io"]
+            + ["bgpconfigurations", "bgppeers", "blockaffinities"].map {
+                $0 + ".crd.projectcalico.org"
+            }
+        #expect(
+            Array(keys("/registry").prefix(4))
+                == kinds.map { "/registry/apiextensions.k8s.io/customresourcedefinitions/" + $0 })
+        #expect(
+            window.type("etcdctl get /registry/pods/default/kubia-1").contains(
+                "f:statefulset.kubernetes.io/pod-name"))
+    }
+
+    @Test(
+        "a profile's machines and objects outlast undo and a lab, and its recording needs no file")
+    func own() throws {
+        let window = try window(
+            """
+            kind: Profile
+            machines: [boss, hand]
+            addOns: [default-storageclass]
+            ---
+            {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+            ---
+            {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: shop}, spec: {containers: [{name: c, image: nginx}]}}
+            """)
+        let look =
+            "kubectl get pod web -n shop -o jsonpath='{.spec.nodeName} '; kubectl get storageclass -o name | wc -l"
+        #expect(window.type(look) == "hand 1\n")
+        #expect(window.type("kubectl delete pod web -n shop", "undo", look).hasSuffix("hand 1\n"))
+        #expect(
+            window.type("lab 3", "kubectl get nodes,storageclass -o name").hasSuffix(
+                "node/server6-node2\n"))
+        #expect(window.type("exit", look).hasSuffix("hand 1\n"))
+        let recording = window.labSession.recording
+        #expect(try RecordingText.parse(RecordingText(recording).rendered) == recording)
+    }
+
+    @Test(
+        "a faulty profile is refused by name",
+        arguments: [
+            ("machines: [a]", "kind: Profile"), ("kind: Profile\nnodes: 3", "unknown field nodes"),
+            ("kind: Profile\nmachines: [A_]", "host names"),
+            ("kind: Profile\nmachines: [a, a]", "same name"),
+            ("kind: Profile\naddOns: [x]", "no add-on"), ("kind: Profile\nage: 49h", "up to 48h"),
+            ("kind: Profile\netcdMembers: 9", "1 to 7"),
+            ("kind: Profile\n---\n{apiVersion: a/v1, kind: B}", "no kind of Kubernetes"),
+            (
+                "kind: Profile\n---\n{apiVersion: v1, kind: Pod, metadata: {name: p}}",
+                "the profile's Pod p"
+            ),
+        ])
+    func refusals(_ text: String, _ message: String) {
+        #expect { try window(text) } throws: { "\($0)".contains(message) }
+    }
+}

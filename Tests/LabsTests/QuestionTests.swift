@@ -1,0 +1,268 @@
+import Cluster
+import Foundation
+import Phrases
+import Session
+import Synchronization
+import Testing
+import Transcript
+
+@testable import Authoring
+@testable import Grading
+@testable import Labs
+@testable import Tutor
+
+@Suite("Questions")
+struct QuestionTests {
+    private static func lab(_ body: String) throws -> Lab {
+        let step =
+            "```step one\ndo: Do.\ngoal: configmap/one is there\nsolution: kubectl create cm one\n```\n"
+        return try LabParser.parse(
+            "title: T\nformat: 3\n\n" + body + step, file: "lab.md", name: "01-t",
+            transcript: Transcript(parsing: ""))
+    }
+
+    private struct NoCluster: ClusterView {
+        func holds(_ condition: StateCondition) -> ConditionOutcome { .differs("none") }
+        func value(of reference: FieldReference) -> String? { nil }
+    }
+
+    @Test(
+        "an answer counts in any usual spelling, and one that hedges is not judged",
+        arguments: [
+            (
+                "answer: 3\nwrong 2: x", ["3", "three", "3 pods", "３", "三个", "It will be 3."],
+                ["2", "two pods", "两个"], ["many", "2 or 3", "a"]
+            ),
+            (
+                "answer: 0\nwrong 1: x", ["0", "none", "no pods", "一个也没有", "zero"],
+                ["one", "1 line"], ["0 1 2"]
+            ),
+            (
+                "answer: 300s\nwrong 50s: x", ["300", "5m", "5 minutes", "五分钟", "300 秒"],
+                ["50", "50 seconds"], ["soon"]
+            ),
+            ("answer: 5Gi\nwrong 2Gi: x", ["5Gi", "5 GB", "5120Mi", "5"], ["2gi"], ["big"]),
+            (
+                "answer: no\nwrong yes: x", ["no", "N", "No, it stays.", "不会", "否", "it will not"],
+                ["yes", "Y", "会", "是的"], ["maybe", "3"]
+            ),
+            (
+                "answer: server6-node2\nwrong server5-node1: x",
+                [
+                    "server6-node2", "node2", "on node/server6-node2", "\"SERVER6-NODE2\"",
+                    "在 node2 上",
+                ],
+                ["node1", "the node server5-node1"],
+                ["node1 node2", "not node2", "node2 or the master"]
+            ),
+            (
+                "answer: v1.36.2\nwrong v1.36.4: x", ["1.36.2", "V1.36.2"], ["1.36.4"],
+                ["v1.36.2 v1.36.4"]
+            ),
+            (
+                "option: the file\noption: only the variable\noption: both\nanswer: b\nwrong a: x",
+                ["b", "B)", "option b", "the variable", "b. the variable", "选 b"],
+                ["a", "file"], ["d", "a b", "the", "2"]
+            ),
+        ])
+    func spellings(_ lines: String, right: [String], mistaken: [String], unclear: [String]) throws {
+        let lab = try Self.lab(
+            "```question q\nask: On which node, and how many pods?\n\(lines)\nbecause: So.\n```\n")
+        let key = AnswerKey(lab.questions[0], in: NoCluster())
+        for (answers, judgement) in [
+            (right, AnswerKey.Judgement.right), (mistaken, .wrong(mistake: 0)), (unclear, .unclear),
+        ] {
+            for answer in answers { #expect(key.judge(answer) == judgement, "\(answer)") }
+        }
+    }
+
+    @Test(
+        "a malformed question is refused with its line",
+        arguments: [
+            ("```question q\nask: A?\n```\n", "lab.md:4: the question q needs"),
+            ("```question q\ntell: A\n```\n", "lab.md:5: unknown line"),
+            (
+                "```question q\nask: A?\noption: x\noption: y\nanswer: c\nbecause: B.\n```\n",
+                "name them by the letters"
+            ),
+            (
+                "```question q\nask: A?\nanswer: 1\nbecause: B.\nproof after two: pod/a is there\n```\n",
+                "no such step"
+            ),
+            ("```question q\nask: A?\nanswer: ${pod}\n```\n", "lab.md:6: not a text"),
+        ])
+    func malformed(_ body: String, _ message: String) {
+        #expect { try Self.lab(body) } throws: { "\($0)".contains(message) }
+    }
+
+    @Test(
+        "lint finds an answer without proof, a proof that fails, and a wrong answer that is right")
+    func lint() throws {
+        let console = SessionConsole(
+            try LabWorkbench(library: nil, texts: Texts(.english)).session(seed: 3, pace: .instant)
+                .session)
+        func findings(_ lines: String) throws -> String {
+            let lint = QuestionLint(
+                try Self.lab("```question q\nask: A?\n\(lines)\nbecause: B.\n```\n"),
+                Texts(.english))
+            return (lint.textFindings + lint.findings(afterSteps: 0, in: console, seed: 3)).map(
+                \.message
+            ).joined()
+        }
+        #expect(try findings("answer: count ${node/* .items[*].metadata.name}\nwrong 2: x") == "")
+        #expect(
+            try findings("answer: count ${node/* .items[*].metadata.name}\nwrong 3: x").contains(
+                "3 is not told"))
+        #expect(try findings("answer: 3\nwrong 2: x").contains("nothing proves"))
+        #expect(
+            try findings("answer: 3\nwrong 2: x\nproof: pod/a is there").contains(
+                "there is no pod/a"))
+        #expect(try findings("answer: ${pod/a .spec.nodeName}\nwrong 2: x").contains("no value"))
+    }
+
+    @Test("each lab has three to five questions, and all but the last a picture")
+    func coverage() throws {
+        for lab in try LabLibrary(root: RealLab.root, language: .english).labs() {
+            #expect((3...5).contains(lab.questions.count), "\(lab.name)")
+            #expect(lab.scene(at: lab.steps.count) != nil || lab.number == 35, "\(lab.name)")
+        }
+    }
+
+    /// A real lab at the prompt, with its whole screen.
+    private final class Learner {
+        let labSession: LabSession
+        let lab: Lab
+        private let shown = Locked((all: "", new: ""))
+
+        init(_ number: String, _ language: Language = .english) throws {
+            let library = LabLibrary(root: RealLab.root, language: language)
+            lab = try library.lab(number)
+            labSession = try LabSession(
+                LabWorkbench(library: library, texts: Texts(language)),
+                recording: SessionRecording(seed: lab.seed)
+            ) { [shown] piece in
+                let text =
+                    switch piece {
+                    case .output(let bytes): String(decoding: bytes, as: UTF8.self)
+                    case .echo(let text, _), .own(let text): text
+                    }
+                shown.withLock { $0 = ($0.all + text, $0.new + text) }
+            }
+            labSession.columns = { 1000 }
+            _ = labSession.open(lab)
+        }
+
+        var screen: String { shown.withLock { $0.all } }
+
+        @discardableResult
+        func type(_ lines: String...) -> String {
+            for line in lines {
+                let session = labSession.session
+                session.advance(until: { false }, limit: .seconds(2))
+                labSession.type(.line(line), at: "")
+                session.advance(until: { session.terminal("").isWaiting }, limit: .seconds(600))
+                labSession.finished(at: "")
+            }
+            return shown.withLock { exchange(&$0.new, with: "") }
+        }
+
+        /// What an English teacher gives the proof and the screen.
+        var graded: [Verdict] {
+            let workbench = LabWorkbench(
+                library: LabLibrary(root: RealLab.root, language: .english), texts: Texts(.english))
+            return [labSession.proof.rendered, screen].map {
+                verdict(ofProof: $0, in: lab, workbench)
+            }
+        }
+    }
+
+    @Test(
+        "the cluster decides a prediction, only a first answer counts, and undo gives no second chance"
+    )
+    func predictions() throws {
+        let learner = try Learner("16")
+        #expect(
+            learner.type("kubectl apply -f volumes.yaml").contains(
+                "Predict (1 of 4): Which volume will it get?"))
+        #expect(!learner.type("answer it's small").contains("Not so"))
+        let reveal = learner.type("kubectl apply -f photos.yaml", "kubectl get pvc")
+        #expect(
+            reveal.contains("You predicted: it's small. Not so. A volume must have")
+                && reveal.contains("The answer: medium."))
+        #expect(
+            learner.type(
+                "undo", "answer #1 medium", "kubectl apply -f photos.yaml", "kubectl get pvc"
+            ).contains("step claim done"))
+        #expect(
+            learner.type("kubectl apply -f others.yaml", "answer small").contains(
+                "no question is open"))
+        #expect(
+            learner.labSession.progress.understanding
+                == Understanding(understood: 0, questions: 4, hints: 0))
+    }
+
+    @Test("a prediction follows the learner's own cluster")
+    func ownCluster() throws {
+        let learner = try Learner("16")
+        learner.type(
+            #"sed 's/example/exact/; s/1Gi/2Gi/' example.yaml | kubectl create -f -"#,
+            "kubectl apply -f volumes.yaml", "answer exact")
+        #expect(
+            learner.type("kubectl apply -f photos.yaml", "kubectl get pvc").contains(
+                "You predicted: exact. Right."))
+    }
+
+    @Test(
+        "questions and hints leave the points alone, and reach the teacher by proof and by screen",
+        arguments: Language.allCases)
+    func score(_ language: Language) throws {
+        let learner = try Learner("3", language)
+        learner.type(
+            "hint", "hint", "kubectl create -f dow.yaml", "sleep 10",
+            "kubectl exec downward -- env", "draw", "why pod/downward")
+        learner.type("kubectl label pod downward a=b", "answer no", "undo")
+        learner.type(
+            "kubectl get pod downward -o wide", "answer 10.244.244.211", "answer 192.168.2.206")
+        learner.type(
+            "kubectl exec -it downward -- sh", "env", "hint", "exit", "undo",
+            "kubectl exec -it downward -- sh", "env", "exit")
+        learner.type("skip", "answer blue", "answer", "answer 8Mi")
+        let score = Understanding(understood: 3, questions: 4, hints: 3)
+        #expect(learner.labSession.progress.understanding == score)
+        for verdict in learner.graded {
+            #expect(verdict.points == 10 && verdict.understanding == score, "\(verdict)")
+        }
+        let row = GradeReport.Row(
+            Submission(learner: "ann", lab: "3", path: "a"), learner.graded[0])
+        #expect(
+            GradeFormat.table.text(GradeReport(rows: [row]), Texts(.english)).contains(
+                "understood 3 of 4, 3 hints"))
+        #expect(
+            GradeFormat.csv.text(GradeReport(rows: [row]), Texts(.english)).hasSuffix(",3,4,3\r\n"))
+        #expect(
+            try ProgressBook(parsing: learner.labSession.progress.book.rendered).understood(
+                in: learner.lab) == 3)
+    }
+
+    @Test("optional steps open after the end, have their own hints and reset, and change no score")
+    func optional() throws {
+        let learner = try Learner("22")
+        #expect(learner.type("optional").contains("open when the lab is done"))
+        for _ in learner.lab.steps.dropLast() { learner.type("skip") }
+        #expect(
+            learner.type("etcdctl del --prefix /registry/pods/default/", "check").contains(
+                "2 more steps without points"))
+        #expect(learner.type("optional", "hint").contains("hint: mkdir makes"))
+        #expect(
+            learner.type("mkdir shop; echo 1 > shop/tea").contains("optional: tree is finished"))
+        #expect(
+            learner.type("etcdctl put /shop 1", "reset").contains("back at the start of step flat"))
+        #expect(learner.type("skip").contains("the optional steps are done"))
+        let points = learner.labSession.progress.book.points(of: learner.lab)
+        for verdict in learner.graded {
+            #expect(
+                verdict.outcome == .passed && verdict.points == points
+                    && verdict.understanding?.hints == 0)
+        }
+    }
+}

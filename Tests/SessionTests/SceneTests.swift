@@ -1,0 +1,353 @@
+import API
+import Cluster
+import Diagnosis
+import Encoding
+import Phrases
+import Scenes
+import Simulation
+import Testing
+
+@testable import Session
+
+@Suite("Scenes")
+struct SceneTests {
+    private func console(etcdMembers: Int = 1, seed: UInt64 = 4) throws -> SessionConsole {
+        let topology = Topology(nodeCount: 3, etcdMembers: etcdMembers)
+        return SessionConsole(
+            try LearnerSession(.init(simulation: Simulation(seed: seed), topology: topology)))
+    }
+
+    /// Each scene that has something to show fits 80 columns in both languages, and loses no text.
+    static func drawEverything(_ console: SessionConsole) {
+        let maker = SceneMaker(ClusterReader(console.session.cluster))
+        for kind in SceneName.Kind.allCases {
+            guard let name = try? SceneName([kind.rawValue]), let scene = try? maker.scene(name)
+            else { continue }
+            for language in Language.allCases {
+                let lines = scene.lines(in: language)
+                #expect(lines.allSatisfy { TextWidth.columns($0) <= 80 }, "\(kind)")
+                var painted = Dictionary(lines.joined().map { ($0, 1) }, uniquingKeysWith: +)
+                for character in texts(in: scene.value(in: language)).joined()
+                where character != " " { painted[character, default: 0] -= 1 }
+                #expect(painted.values.allSatisfy { $0 >= 0 }, "\(lines.joined(separator: "\n"))")
+                // A text that ran over an edge would have replaced it.
+                for (left, right) in [("┌", "┐"), ("└", "┘"), ("╔", "╗"), ("╚", "╝")] {
+                    #expect(
+                        lines.allSatisfy {
+                            $0.ranges(of: left).count == $0.ranges(of: right).count
+                        }, "\(kind)")
+                }
+            }
+        }
+    }
+
+    /// The texts that a layout must show in full.
+    private static func texts(in value: Value) -> [String] {
+        let own = ["title", "text", "from", "to", "reading", "caption", "result"].compactMap {
+            value[$0].string
+        }
+        return own
+            + ["figures", "boxes", "links", "gauges", "messages"].flatMap(value.list).flatMap(texts)
+    }
+
+    private func told(_ words: String, _ console: SessionConsole) -> [String] {
+        console.type("draw \(words) --sentences")
+    }
+
+    @Test("pod shows what the process has, not what the object says")
+    func pod() throws {
+        let console = try console()
+        let field = #"fieldRef: {fieldPath: "metadata.labels['"'"'t'"'"']"}"#
+        let container =
+            "{name: c, image: nginx, env: [{name: T, valueFrom: {\(field)}}, {name: S, valueFrom: {secretKeyRef: {name: s, key: k}}}, "
+            + "{name: M, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: 1Mi}}}], "
+            + "resources: {limits: {memory: 1Gi}}, volumeMounts: [{name: v, mountPath: /v}]}"
+        console.type("kubectl create secret generic s --from-literal=k=hidden")
+        console.type(
+            PlantedFault.command(
+                "pod p containers: [\(container)], volumes: [{name: v, downwardAPI: {items: [{path: t, \(field)}]}}]"
+            ))
+        console.type("sleep 20; kubectl label pod p t=new; sleep 120")
+        let lines = told("pod p", console)
+        #expect(
+            lines.contains(#"Problem: metadata.labels['t']: T=, but the field is "new" by now."#))
+        #expect(
+            lines.contains(
+                "metadata.labels['t']: t: " + console.type("kubectl exec p -- cat /v/t").joined()
+                    + "."))
+        #expect(
+            lines.contains(
+                "limits.memory 1Gi / 1Mi: M="
+                    + console.type("kubectl exec p -- printenv M").joined() + "."))
+        #expect(lines.contains("secret/s: k: S.") && !lines.joined().contains("hidden"))
+        #expect(lines.contains("nginx listens on 0.0.0.0:80."))
+        Self.drawEverything(console)
+    }
+
+    @Test(
+        "pod follows each way of calling the API server, also through an ambassador on another port"
+    )
+    func wayOut() throws {
+        let console = try console()
+        let proxy = "{name: a, image: bitnami/kubectl, command: [kubectl, proxy, --port=9000]}"
+        let main = #"{name: m, image: curlimages/curl, command: [sleep, "9999"]}"#
+        console.type(
+            PlantedFault.command("pod p containers: [\(main)]") + "; "
+                + PlantedFault.command("pod q containers: [\(proxy), \(main)]") + "; sleep 30")
+        let token = #"-H "Authorization: Bearer $(cat token)""#
+        for (options, problems) in [
+            ("", ["ca.crt"]), ("-k", ["ca.crt", "token"]), ("--cacert ca.crt", ["token"]),
+            ("-k " + token, ["ca.crt"]), ("--cacert ca.crt " + token, []),
+        ] {
+            console.type(
+                "kubectl exec p -- sh -c 'cd /var/run/secrets/kubernetes.io/serviceaccount; curl -s \(options) https://kubernetes/version'"
+            )
+            let found = told("pod p", console).compactMap {
+                $0.firstMatch(of: /^Problem: (ca\.crt|token):/).map { String($0.1) }
+            }
+            #expect(found == problems, "\(options)")
+        }
+        console.type("kubectl exec q -c m -- curl -s localhost:9000/api/v1/pods")
+        let lines = told("pod q", console)
+        #expect(
+            lines.contains {
+                $0.hasPrefix(
+                    "From container m (curlimages/curl) to container a (bitnami/kubectl): plain HTTP to 127.0.0.1:9000"
+                )
+            })
+        #expect(
+            lines.contains("OK: authentication: system:serviceaccount:default:default.")
+                && lines.contains("GET /api/v1/pods: 403."))
+        Self.drawEverything(console)
+    }
+
+    @Test("request marks the station that refused, and follows a write to the kubelet")
+    func request() throws {
+        let console = try console()
+        let refusals = [
+            "authentication":
+                "curl -sk https://192.168.2.204:6443/api -H 'Authorization: Bearer x'",
+            "authorization": "kubectl get pods --as=bob",
+            "admission": "kubectl run p --image=nginx -n nowhere",
+            "validation": "kubectl run P --image=nginx", "storage": "kubectl create ns default",
+        ]
+        for (station, line) in refusals.sorted(by: <) {
+            console.type(line)
+            #expect(
+                told("request", console).compactMap {
+                    $0.firstMatch(of: /^Problem: ([a-z]+):/).map { String($0.1) }
+                } == [station])
+        }
+        console.type("kubectl create deploy web --image=nginx; sleep 20")
+        let lines = told("request", console)
+        let pod = console.type("kubectl get pods -o jsonpath='{..metadata.name} {..nodeName}'")
+            .joined().parts(between: " ")
+        #expect(
+            ["create Pod \(pod[0]).", "\(pod[0]) to \(pod[1]).", "\(pod[0]): Running."].allSatisfy(
+                lines.contains), "\(lines)")
+    }
+
+    @Test("loop shows failed syncs, and a controller that is stopped")
+    func loop() throws {
+        let console = try console()
+        console.type(
+            "kubectl create quota q --hard=pods=1; sleep 1; kubectl create deploy web --image=nginx --replicas=2; sleep 20"
+        )
+        let failing = told("loop $(kubectl get rs -o name)", console).joined()
+        #expect(failing.contains("Failures in a row") && failing.contains("exceeded quota: q"))
+        console.type(
+            "mv /etc/kubernetes/manifests/kube-controller-manager.yaml ~; sleep 30; kubectl scale deploy web --replicas=5"
+        )
+        let stopped = told("loop", console).joined()
+        #expect(
+            stopped.contains("spec wants 5 pods, its status reports 1 ready")
+                && stopped.contains("kube-controller-manager is stopped"))
+    }
+
+    @Test(
+        "owners has the pods and endpoints that kubectl lists, through random changes",
+        arguments: 1...UInt64(2))
+    func owners(seed: UInt64) throws {
+        let console = try console(seed: seed)
+        var random = SeededGenerator(seed: seed)
+        console.type(PlantedFault.command("site"))
+        let moves = [
+            "scale deploy web --replicas=3", "scale deploy web --replicas=1",
+            "set image deploy web nginx=nosuch", "set image deploy web nginx=httpd",
+            "rollout undo deploy web",
+            "label $(kubectl get pods -o name | tail -1) app=other --overwrite",
+            "delete $(kubectl get pods -o name | tail -1)",
+        ]
+        for move in moves.shuffled(using: &random) {
+            console.type("kubectl \(move); sleep 40")
+            let lines = told("owners", console)
+            let drawn = lines.compactMap {
+                $0.firstMatch(of: /^(OK|Problem): (web-[-a-z0-9]+|client)/).map {
+                    "\($0.2) \($0.1 == "OK")"
+                }
+            }
+            let listed = console.type("kubectl get pods --no-headers").map {
+                "\($0.prefix { $0 != " " }) \($0.contains(" 1/1 "))"
+            }
+            #expect(drawn.sorted() == listed.sorted(), "\(move)")
+            let ready = lines.compactMap {
+                $0.firstMatch(of: /^OK: endpoint ([0-9.]+):/).map { String($0.1) }
+            }
+            let addresses = console.type(
+                "kubectl get endpoints web -o jsonpath='{.subsets[*].addresses[*].ip}' 2> /dev/null"
+            )
+            #expect(
+                ready.sorted()
+                    == addresses.joined().parts(between: " ", omittingEmpty: true).sorted(),
+                "\(move)")
+            Self.drawEverything(console)
+        }
+        console.type(
+            "kubectl create deploy \(String(repeating: "long-name-", count: 4))x --image=nginx --replicas=30; sleep 20"
+        )
+        #expect(told("owners", console).contains("and 22 more."))
+        #expect(!told("owners deploy/web", console).joined().contains("long-name"))
+        Self.drawEverything(console)
+    }
+
+    @Test("versions shows the stale write that bounces, also where one terminal plays both writers")
+    func versions() throws {
+        let console = try console()
+        let version = {
+            console.type("kubectl get cm c -o jsonpath={.metadata.resourceVersion}").joined()
+        }
+        console.type("kubectl create cm c --from-literal=k=1; kubectl get cm c -o yaml > old.yaml")
+        let old = version()
+        console.type(#"kubectl patch cm c -p '{"data":{"k":"2"}}'"#)
+        console.type("kubectl replace -f old.yaml")
+        let (new, lines) = (version(), told("versions", console))
+        #expect(
+            lines.contains {
+                $0.hasPrefix("another writer writes patch") && $0.hasSuffix("now v\(new), k: 2.")
+            })
+        #expect(
+            lines.contains {
+                $0.hasPrefix("first terminal gets 409 Conflict for a write based on v\(old)")
+                    && $0.contains("has v\(new)")
+            })
+        Self.drawEverything(console)
+    }
+
+    @Test("raft gives a quorum to exactly the members at which a write succeeds")
+    func raft() throws {
+        let console = try console(etcdMembers: 5)
+        console.type("unset ETCDCTL_ENDPOINTS")
+        for (index, fault) in [
+            "partition etcd2,etcd5", "partition etcd1,etcd2 etcd3,etcd4", "heal; crash etcd1",
+            "partition etcd4,etcd5",
+        ].enumerated() {
+            console.type(fault + "; sleep 5")
+            let writing = (1...5).map { "etcd\($0)" }.filter {
+                console.type(
+                    "etcdctl --endpoints=https://\($0):2379 --command-timeout=1s put k\(index) \($0)"
+                ) == ["OK"]
+            }
+            let scene = try JSONParser.parse(console.type("draw raft --json").joined())
+            let sides = scene.list("figures").flatMap { $0.list("boxes") }.filter {
+                $0.text("tone") == "good"
+            }
+            #expect(sides.flatMap { $0.text("id").parts(between: ",") } == writing, "\(fault)")
+            if let last = writing.last {
+                let row =
+                    told("raft", console).first { $0.contains("entry: k\(index) = \(last);") } ?? ""
+                #expect(
+                    row.matches(of: /(etcd\d): yes/).map { String($0.1) } == writing, "\(fault)")
+            }
+            Self.drawEverything(console)
+        }
+    }
+
+    @Test("packet ends at the pod that answered, in each mode of kube-proxy")
+    func packet() throws {
+        let console = try console()
+        console.type(
+            "kubectl create deploy web --image=busybox --replicas=3 -- sh -c 'hostname > /tmp/index.html; httpd -f -h /tmp'"
+        )
+        console.type(
+            "kubectl expose deploy web --port=80; kubectl run client --image=busybox -- sleep 9999; sleep 20"
+        )
+        for (mode, sign) in [
+            ("iptables", "chain KUBE-SEP-"), ("nftables", "chain endpoint-"), ("ipvs", "IPVS"),
+            ("userspace", "a second connection"),
+        ] {
+            let k = "kubectl -n kube-system"
+            if mode == "userspace" {
+                console.type(
+                    "\(k) set image ds/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.25.16")
+            }
+            console.type(
+                "\(k) get cm kube-proxy -o yaml | sed 's/mode: .*/mode: \(mode)/' | \(k) replace -f -; \(k) delete pods -l k8s-app=kube-proxy; sleep 20"
+            )
+            let answer = console.type("kubectl exec client -- wget -qO- web").joined()
+            let lines = told("packet", console)
+            #expect(
+                lines.contains { $0.hasPrefix("OK: pod/\(answer) on ") }
+                    && lines.joined().contains(sign), "\(lines)")
+            #expect(lines.joined().contains("asks 10.96.0.10:53"))
+            Self.drawEverything(console)
+        }
+        console.type("iptables -I OUTPUT -d 192.168.2.205 -j REJECT; curl 192.168.2.205")
+        #expect(
+            told("packet", console).suffix(2) == [
+                "Problem: it ends at server4-master:",
+                "A packet rule in the chain OUTPUT on server4-master rejects it.",
+            ])
+    }
+
+    @Test("scheduler has the requests that describe shows, and marks the chosen node")
+    func scheduler() throws {
+        let console = try console()
+        console.type(
+            PlantedFault.command("box a resources: {requests: {cpu: 3}}") + "; "
+                + PlantedFault.command("box b resources: {requests: {cpu: 2}}"))
+        let (full, chosen) = (
+            console.type("kubectl get pod a -o jsonpath={.spec.nodeName}").joined(),
+            console.type("kubectl get pod b -o jsonpath={.spec.nodeName}").joined()
+        )
+        let taken = console.type("kubectl describe node \(full) | awk '$1 == \"cpu\" {print $2}'")
+            .joined()
+        let lines = told("scheduler", console)
+        #expect(lines.drop { $0 != "Problem: \(full):" }.dropFirst().first == "cpu: \(taken) of 4.")
+        #expect(lines.contains("Problem: Insufficient cpu.") && lines.contains("OK: \(chosen):"))
+    }
+
+    @Test("drawing changes nothing that a later command shows")
+    func harmless() throws {
+        let screens = try [
+            "true",
+            "for s in pod request loop owners versions raft packet scheduler; do draw $s; done; why deploy/web; why",
+        ].map { look in
+            let console = try console()
+            console.type(PlantedFault.command("site") + "; kubectl exec client -- curl -s web")
+            console.type(look)
+            return console.type(
+                "kubectl exec client -- curl -s web > /dev/null; kubectl get all,events -o yaml; kubectl logs -l app=web"
+            )
+        }
+        #expect(screens[0] == screens[1])
+    }
+
+    @Test("a user's text stays text in a picture, and a mistake gets advice")
+    func output() throws {
+        let console = try console()
+        console.type(
+            #"kubectl create cm c --from-literal=k=1; kubectl patch cm c -p '{"data":{"k":"<script>&\u001b[2J"}}'"#
+        )
+        #expect(console.type("draw versions --svg v.svg") == ["a picture is in v.svg"])
+        let svg = console.type("cat v.svg").joined()
+        #expect(svg.contains("&lt;script&gt;&amp; [2J") && !svg.contains("<script"))
+        #expect(
+            console.type("draw pods").first?.hasPrefix(
+                "draw: there is no scene pods; there are: pod, request") == true)
+        #expect(console.type("draw raft now") == ["draw: usage: draw raft"])
+        #expect(
+            console.type("draw pod nosuch").first?.hasPrefix("draw: there is no pod/nosuch") == true
+        )
+        #expect(console.type("draw").first?.hasPrefix("draw pod [NAME]") == true)
+    }
+}

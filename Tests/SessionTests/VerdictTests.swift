@@ -1,0 +1,137 @@
+import Encoding
+import Foundation
+import Phrases
+import Simulation
+import Testing
+
+@testable import Session
+
+/// One case of `testdata/faults.txt`.
+struct PlantedFault: CustomTestStringConvertible, Sendable {
+    let testDescription: String
+    let lines: [String]
+
+    static let all: [PlantedFault] = {
+        let file =
+            URL(fileURLWithPath: #filePath).deletingLastPathComponent().path
+            + "/testdata/faults.txt"
+        let text = (try? String(contentsOfFile: file, encoding: .utf8)) ?? ""
+        return text.components(separatedBy: "\n== ").dropFirst().map { part in
+            let lines = part.split(separator: "\n").map(String.init)
+            return PlantedFault(testDescription: lines[0], lines: Array(lines.dropFirst()))
+        }
+    }()
+
+    /// The command that a line stands for.
+    static func command(_ line: String) -> String {
+        let words = line.split(separator: " ", maxSplits: 2).map(String.init)
+        func create(_ kind: String, _ spec: String) -> String {
+            "echo '{apiVersion: v1, kind: \(kind), metadata: {name: \(words[1])}, spec: {\(spec)}}' | kubectl create -f -"
+        }
+        switch words[0] {
+        case "site":
+            return
+                "kubectl create deploy web --image=nginx --replicas=2; kubectl expose deploy web --port=80; "
+                + "kubectl run client --image=curlimages/curl -- sleep 9999; sleep 20"
+        case "pod": return create("Pod", words[2])
+        case "box": return create("Pod", "containers: [{name: c, image: nginx, \(words[2])}]")
+        case "claim":
+            return create(
+                "PersistentVolumeClaim",
+                "accessModes: [ReadWriteOnce], resources: {requests: {storage: \(words[2])}}")
+        case "volume":
+            let parts = words[2].split(separator: " ")
+            return create(
+                "PersistentVolume",
+                "capacity: {storage: \(parts[0])}, accessModes: [\(parts[1])], hostPath: {path: /tmp/\(words[1])}"
+            )
+        default: return line
+        }
+    }
+}
+
+@Suite("The verdict of why")
+struct VerdictTests {
+    @Test("the file has at least 40 different faults")
+    func count() {
+        #expect(Set(PlantedFault.all.flatMap(\.lines).filter { $0.hasPrefix("! ") }).count >= 40)
+    }
+
+    /// A broken cluster is also the best place to try every scene off the labs' path.
+    @Test(
+        "it names the planted cause in five lines, and every scene can be drawn then",
+        arguments: PlantedFault.all)
+    func cause(_ fault: PlantedFault) throws {
+        let session = try LearnerSession(.init(simulation: Simulation(seed: 5)))
+        defer { session.shutDown() }
+        let console = SessionConsole(session)
+        var verdict: [String] = []
+        for line in fault.lines {
+            let flat = verdict.joined(separator: " ").split(separator: " ").joined(separator: " ")
+            let rest = String(line.dropFirst()).trimmed
+            switch line.first {
+            case "?": verdict = ask("why " + rest, console)
+            case "!": #expect(flat.splitOnce("cause ")?.1.contains(rest) == true, "\(flat)")
+            case "=": #expect(flat.contains(rest) && !flat.contains("cause "), "\(flat)")
+            default: console.type(PlantedFault.command(line))
+            }
+        }
+        SceneTests.drawEverything(console)
+    }
+
+    /// The English verdict, once the whole answer has been checked in both languages.
+    private func ask(_ line: String, _ console: SessionConsole) -> [String] {
+        let verdicts = [Language.chinese, .english].map { language in
+            console.session.feed(.language(language), to: "")
+            let lines = console.type(line)
+            let verdict = lines.drop { line in
+                !["now ", "cause ", "现状 ", "原因 "].contains(where: line.hasPrefix)
+            }
+            #expect(lines.count <= 22, "\(lines)")
+            #expect(
+                (1...5).contains(verdict.count)
+                    && verdict.allSatisfy { TextWidth.columns($0) <= 80 }, "\(verdict)")
+            return Array(verdict)
+        }
+        #expect(verdicts[0] != verdicts[1])
+        return verdicts[1]
+    }
+
+    @Test("plain why passes over attempts that a program got past, and works in a container")
+    func lastFailure() throws {
+        let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
+        console.type(PlantedFault.command("site"))
+        console.type(
+            "kubectl create cm a --dry-run=client -o yaml | kubectl apply -f -; kubectl delete cm a"
+        )
+        console.type("kubectl exec client -- curl -s web.default")
+        #expect(
+            console.type("why").first?.hasPrefix("No request or connection of yours has failed")
+                == true)
+        console.type("kubectl exec -it client -- sh")
+        console.type("curl -s -m 2 web:81")
+        console.type("curl -s web")
+        #expect(console.type("why").contains("cause  service/web has no port 81; it has 80."))
+    }
+
+    @Test("a long story fits a screen, and --all or a pipe gives the rest")
+    func story() throws {
+        let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
+        console.type("kubectl create deploy web --image=nginx --replicas=4; sleep 20")
+        let (short, all) = (console.type("why deploy/web"), console.type("why deploy/web --all"))
+        #expect(short.count <= 18 && short.contains { $0.hasSuffix("--all shows everything") })
+        #expect(short.first == all.first && short.last == all.last && all.count > 60)
+        #expect(console.type("why deploy/web | cat") == all)
+    }
+
+    @Test("a container restarts while the API server is down")
+    func restartWithoutServer() throws {
+        let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
+        console.type(
+            PlantedFault.command(
+                "pod p containers: [{name: c, image: nginx}], nodeName: server5-node1"))
+        console.type("sleep 20; mv /etc/kubernetes/manifests/kube-apiserver.yaml ~; sleep 30")
+        console.type("ssh server5-node1 'crictl stop $(crictl ps -q --name ^c$)'; sleep 30")
+        #expect(console.type("ssh server5-node1 crictl ps -q --name '^c$'").count == 1)
+    }
+}
