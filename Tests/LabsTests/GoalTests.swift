@@ -1,3 +1,4 @@
+import Phrases
 @testable import Tutor
 import Session
 import Simulation
@@ -217,7 +218,7 @@ struct GoalTests {
         let lab = try LabParser.parse(
             text, file: "lab.md", name: "09-sample", transcript: Transcript())
         let (progress, view) = (LabProgress(Simulation(seed: 1)), EmptyView())
-        progress.open(lab)
+        progress.open(lab, in: view)
         #expect(progress.settle(Texts(.english), in: view).isEmpty)
         #expect(view.asked == ["pod/web is Running", "pod/db is Running"])
     }

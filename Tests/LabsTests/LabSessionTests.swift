@@ -1,3 +1,4 @@
+import Phrases
 @testable import Tutor
 @testable import ScreenImport
 @testable import Grading

@@ -1,3 +1,4 @@
+import Phrases
 import Labs
 import Session
 import Testing

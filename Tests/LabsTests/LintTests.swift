@@ -1,3 +1,4 @@
+import Phrases
 @testable import Authoring
 import Foundation
 import Session

@@ -1,3 +1,4 @@
+import Phrases
 import Cluster
 import Foundation
 import Session

@@ -233,7 +233,7 @@ struct QuestionTests {
             #expect(verdict.points == 10 && verdict.understanding == score, "\(verdict)")
         }
         let row = GradeReport.Row(
-            Submission(learner: "ann", lab: "3", path: "a"), learner.graded[0])
+            Submission(learner: "ann", path: "a", lab: "3"), learner.graded[0])
         #expect(
             GradeFormat.table.text(GradeReport(rows: [row]), Texts(.english)).contains(
                 "understood 3 of 4, 3 hints"))

@@ -1,3 +1,4 @@
+import Phrases
 import Authoring
 import Labs
 import Session

@@ -1,3 +1,4 @@
+import Phrases
 import Simulation
 
 @testable import Authoring

@@ -1,3 +1,4 @@
+import Phrases
 import ScreenImport
 import Authoring
 import Foundation

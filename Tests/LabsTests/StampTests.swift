@@ -1,3 +1,4 @@
+import Phrases
 import Userland
 import Grading
 import Labs

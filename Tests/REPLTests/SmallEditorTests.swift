@@ -1,3 +1,4 @@
+import Phrases
 import Editors
 import Labs
 import Testing

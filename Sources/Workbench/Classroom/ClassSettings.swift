@@ -1,3 +1,4 @@
+import Phrases
 import Foundation
 package import Labs
 
