@@ -66,12 +66,12 @@ struct ProfileTests {
             """)
         let look =
             "kubectl get pod web -n shop -o jsonpath='{.spec.nodeName} '; kubectl get storageclass -o name | wc -l"
-        #expect(window.type(look) == "hand 1\n")
-        #expect(window.type("kubectl delete pod web -n shop", "undo", look).hasSuffix("hand 1\n"))
+        #expect(window.type(look) == "hand 2\n")
+        #expect(window.type("kubectl delete pod web -n shop", "undo", look).hasSuffix("hand 2\n"))
         #expect(
             window.type("lab 3", "kubectl get nodes,storageclass -o name").hasSuffix(
                 "node/server6-node2\n"))
-        #expect(window.type("exit", look).hasSuffix("hand 1\n"))
+        #expect(window.type("exit", look).hasSuffix("hand 2\n"))
         let recording = window.labSession.recording
         #expect(try RecordingText.parse(RecordingText(recording).rendered) == recording)
     }

@@ -1,7 +1,7 @@
 # The cluster that the commands of the document on the components of Kubernetes assume.
 kind: Profile
 machines: [server4-master, server5-node1, server6-node2]
-age: 19h
+age: 19h10m
 ---
 apiVersion: v1
 kind: Service

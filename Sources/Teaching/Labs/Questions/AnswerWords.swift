@@ -5,7 +5,7 @@ struct AnswerWords {
 
     /// Words that add nothing to an answer.
     private static let fillers = Set(
-        "a an the it its is are will be gets get on in at to of i think option answer called named 是 在 的 个 选 我 觉 得 它 上 叫"
+        "a an the it its s ll is are will be gets get on in at to of i think option answer called named 是 在 的 个 选 我 觉 得 它 上 叫"
             .split(separator: " ").map(String.init))
     private static let yes: Set = [
         "y", "yes", "yeah", "yep", "true", "是", "会", "能", "对", "有", "可", "要",

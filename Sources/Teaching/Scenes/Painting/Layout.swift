@@ -77,8 +77,11 @@ struct Layout {
     /// A name that is too long for a line gets blanks at its joints: behind a sign, or before a capital.
     private static func broken(_ word: Substring, to width: Int) -> String {
         guard word.count > width, word.allSatisfy(\.isASCII) else { return String(word) }
+        let parts = word.matches(of: /[^\/.:=,-]*[\/.:=,-]*/).map(\.output).flatMap { part in
+            part.count > width ? part.matches(of: /[A-Z]*[^A-Z]*/).map(\.output) : [part]
+        }
         var pieces = [""]
-        for part in word.matches(of: /[A-Z]*[^A-Z\/.:=,-]*[\/.:=,-]*/).map(\.output) {
+        for part in parts {
             if pieces[pieces.count - 1].count + part.count > width { pieces.append("") }
             pieces[pieces.count - 1] += part
         }

@@ -1,3 +1,4 @@
+import Encoding
 package import Phrases
 
 extension Scene {
@@ -8,7 +9,7 @@ extension Scene {
         return
             ([
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 \(width) \(height)\" width=\"\(width)\" height=\"\(height)\" "
-                    + "role=\"img\" font-family=\"monospace\" font-size=\"15\" xml:space=\"preserve\">",
+                    + "role=\"img\" font-family=\"monospace\" font-size=\"15\">",
                 "<title>\(SVG.escaped(title.text(in: language)))</title>",
                 "<desc>\(SVG.escaped(sentences(in: language).joined(separator: "\n")))</desc>",
                 "<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>",
@@ -35,14 +36,15 @@ private enum SVG {
                 "<rect x=\"\(x)\" y=\"\(y)\" width=\"\((width - 1) * cellWidth)\" height=\"\((height - 1) * cellHeight)\" rx=\"6\" "
                 + "fill=\"\(ink(tone, plain: "#3b6ea5"))\" fill-opacity=\"0.06\" stroke=\"\(ink(tone, plain: "#3b6ea5"))\" stroke-width=\"\(tone == .bad ? 2 : 1)\"/>"
         case .text(let point, let text, let tone, let isTitle):
-            if text.isEmpty { return "" }
-            let length = TextWidth.columns(text) * cellWidth
-            // A text with a blank before it lies on a line, and hides that.
-            let label =
-                "<rect x=\"\(x(point.x))\" y=\"\(y(point.y) + 2)\" width=\"\(length)\" height=\"\(cellHeight - 4)\" rx=\"4\" fill=\"#fff\"/>"
-            return (text.hasPrefix(" ") ? label : "")
-                + "<text x=\"\(x(point.x))\" y=\"\(y(point.y) + 16)\" textLength=\"\(length)\" fill=\"\(ink(tone))\"\(isTitle ? " font-weight=\"bold\"" : "")>"
-                + "\(escaped(text))</text>"
+            let words = text.trimmed
+            if words.isEmpty { return "" }
+            // A text between blanks lies on a line, and hides that.
+            let isLabel = text.hasPrefix(" ")
+            let ground =
+                "<rect x=\"\(x(point.x))\" y=\"\(y(point.y) + 2)\" width=\"\(TextWidth.columns(text) * cellWidth)\" height=\"\(cellHeight - 4)\" rx=\"4\" fill=\"#fff\"/>"
+            return (isLabel ? ground : "")
+                + "<text x=\"\(x(point.x + (isLabel ? 1 : 0)))\" y=\"\(y(point.y) + 16)\" textLength=\"\(TextWidth.columns(words) * cellWidth)\" fill=\"\(ink(tone))\"\(isTitle ? " font-weight=\"bold\"" : "")>"
+                + "\(escaped(words))</text>"
         case .bar(let point, let width, let filled):
             return [(width, "#d9dee5"), (filled, "#3b6ea5")].map { cells, colour in
                 "<rect x=\"\(x(point.x))\" y=\"\(y(point.y) + 5)\" width=\"\(cells * cellWidth)\" height=\"12\" fill=\"\(colour)\"/>"

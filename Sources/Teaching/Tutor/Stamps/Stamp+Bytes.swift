@@ -25,6 +25,7 @@ extension Stamp {
         var writer = Writer()
         writer.add(steps * Pace.allCases.count + (Pace.allCases.firstIndex(of: pace) ?? 0))
         writer.add(spent)
+        let start = writer.bytes.count
         var terminal = ""
         for entry in entries {
             // An editor's text is asked for when the editor starts, so it needs no time.
@@ -49,8 +50,9 @@ extension Stamp {
                 break
             }
         }
-        link.checksum = Self.checksum(Writer.bytes(of: link.checksum) + writer.bytes)
-        let letters = Array(Base64.encode(writer.bytes + Writer.bytes(of: link.checksum)))
+        let own = Self.checksum(after: link, of: writer.bytes[...])
+        link.checksum = Self.checksum(after: link, of: writer.bytes[start...])
+        let letters = Array(Base64.encode(writer.bytes + Writer.bytes(of: own)))
             .filter { $0 != "=" }
         let groups = stride(from: 0, to: letters.count, by: Self.groupLength).map {
             String(letters[$0...].prefix(Self.groupLength))
@@ -68,14 +70,17 @@ extension Stamp {
     package init?(_ bytes: [UInt8], after link: inout Link) {
         let body = Array(bytes.dropLast(3))
         var next = link
-        next.checksum = Self.checksum(Writer.bytes(of: link.checksum) + body)
-        guard bytes.suffix(3).elementsEqual(Writer.bytes(of: next.checksum)) else { return nil }
+        guard
+            bytes.suffix(3).elementsEqual(
+                Writer.bytes(of: Self.checksum(after: link, of: body[...])))
+        else { return nil }
         var reader = Reader(rest: body[...])
         do {
             let head = try reader.number().quotientAndRemainder(dividingBy: Pace.allCases.count)
             self.init(
                 steps: head.quotient, pace: Pace.allCases[head.remainder],
                 spent: try reader.numbers(), entries: [])
+            next.checksum = Self.checksum(after: link, of: reader.rest)
             while !reader.rest.isEmpty {
                 let entry = try reader.entry(after: next.instant, at: entries.last?.terminal ?? "")
                 entries.append(entry)
@@ -83,6 +88,12 @@ extension Stamp {
             }
         } catch { return nil }
         link = next
+    }
+
+    /// A stamp's own checksum covers all its bytes, and the chain only its entries. After `undo` the
+    /// earlier stamps are made again with all that is spent by then, and must give the same links.
+    private static func checksum(after link: Link, of bytes: ArraySlice<UInt8>) -> Int {
+        checksum(Writer.bytes(of: link.checksum) + bytes)
     }
 
     private static func kind(of input: Input) -> Kind {

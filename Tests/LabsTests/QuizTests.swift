@@ -12,7 +12,7 @@ import Transcript
 @testable import Tutor
 
 @Suite("Questions")
-struct QuestionTests {
+struct QuizTests {
     private static func lab(_ body: String) throws -> Lab {
         let step =
             "```step one\ndo: Do.\ngoal: configmap/one is there\nsolution: kubectl create cm one\n```\n"
@@ -201,15 +201,11 @@ struct QuestionTests {
                 == Understanding(understood: 0, questions: 4, hints: 0))
     }
 
-    @Test("a prediction follows the learner's own cluster")
+    @Test("an answer is compared with the learner's own cluster")
     func ownCluster() throws {
-        let learner = try Learner("16")
-        learner.type(
-            #"sed 's/example/exact/; s/1Gi/2Gi/' example.yaml | kubectl create -f -"#,
-            "kubectl apply -f volumes.yaml", "answer exact")
-        #expect(
-            learner.type("kubectl apply -f photos.yaml", "kubectl get pvc").contains(
-                "You predicted: exact. Right."))
+        let learner = try Learner("3")
+        learner.type("kubectl cordon server6-node2", "skip", "skip", "skip")
+        #expect(learner.type("answer 192.168.2.205").contains("Right."))
     }
 
     @Test(
