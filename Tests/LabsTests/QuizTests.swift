@@ -30,7 +30,8 @@ struct QuizTests {
         "an answer counts in any usual spelling, and one that hedges is not judged",
         arguments: [
             (
-                "answer: 3\nwrong 2: x", ["3", "three", "3 pods", "３", "三个", "It will be 3."],
+                "answer: 3\nwrong 2: x",
+                ["3", "three", "3 pods", "３", "三个", "It will be 3.", "3 (it was 2)"],
                 ["2", "two pods", "两个"], ["many", "2 or 3", "a"]
             ),
             (
@@ -41,6 +42,7 @@ struct QuizTests {
                 "answer: 300s\nwrong 50s: x", ["300", "5m", "5 minutes", "五分钟", "300 秒"],
                 ["50", "50 seconds"], ["soon"]
             ),
+            ("answer: 8\nwrong 8388608: x", ["8"], ["8Mi"], ["big"]),
             ("answer: 5Gi\nwrong 2Gi: x", ["5Gi", "5 GB", "5120Mi", "5"], ["2gi"], ["big"]),
             (
                 "answer: no\nwrong yes: x", ["no", "N", "No, it stays.", "不会", "否", "it will not"],
@@ -53,7 +55,7 @@ struct QuizTests {
                     "在 node2 上",
                 ],
                 ["node1", "the node server5-node1"],
-                ["node1 node2", "not node2", "node2 or the master"]
+                ["node1 node2", "not node2", "second worker", "node2 or the master"]
             ),
             (
                 "answer: v1.36.2\nwrong v1.36.4: x", ["1.36.2", "V1.36.2"], ["1.36.4"],
@@ -201,6 +203,21 @@ struct QuizTests {
                 == Understanding(understood: 0, questions: 4, hints: 0))
     }
 
+    @Test("a right answer still counts after undo has taken back the step that led to its question")
+    func rightAnswerStays() throws {
+        let learner = try Learner("16")
+        learner.type(
+            "kubectl apply -f volumes.yaml", "answer medium", "kubectl apply -f photos.yaml",
+            "kubectl get pvc", "undo", "undo")
+        #expect(learner.labSession.progress.understanding?.understood == 1)
+        learner.type("kubectl apply -f volumes.yaml", "answer small")
+        #expect(learner.type("answer medium").contains("is noted and stays"))
+        #expect(
+            learner.type("kubectl apply -f photos.yaml", "kubectl get pvc").contains(
+                "your first try"))
+        #expect(learner.graded.map(\.understanding?.understood) == [1, 1])
+    }
+
     @Test("an answer is compared with the learner's own cluster")
     func ownCluster() throws {
         let learner = try Learner("3")
@@ -222,7 +239,7 @@ struct QuizTests {
         learner.type(
             "kubectl exec -it downward -- sh", "env", "hint", "exit", "undo",
             "kubectl exec -it downward -- sh", "env", "exit")
-        learner.type("skip", "answer blue", "answer", "answer 8Mi")
+        learner.type("skip", "answer blue", "answer", "answer 8")
         let score = Understanding(understood: 3, questions: 4, hints: 3)
         #expect(learner.labSession.progress.understanding == score)
         for verdict in learner.graded {
@@ -250,7 +267,8 @@ struct QuizTests {
                 "2 more steps without points"))
         #expect(learner.type("optional", "hint").contains("hint: mkdir makes"))
         #expect(
-            learner.type("mkdir shop; echo 1 > shop/tea").contains("optional: tree is finished"))
+            learner.type("mkdir shop; echo 1 > shop/tea", "echo 1 > shop").contains(
+                "optional: tree is finished"))
         #expect(
             learner.type("etcdctl put /shop 1", "reset").contains("back at the start of step flat"))
         #expect(learner.type("skip").contains("the optional steps are done"))

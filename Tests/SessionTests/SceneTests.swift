@@ -262,6 +262,19 @@ struct SceneTests {
         }
     }
 
+    @Test("raft shows an entry that a later leader has overwritten")
+    func raftLoss() throws {
+        let console = try console(etcdMembers: 5)
+        console.type("unset ETCDCTL_ENDPOINTS")
+        let leader = try #require(told("raft", console).joined().firstMatch(of: /(etcd\d): LEADER/))
+            .1
+        console.type(
+            "partition \(leader); etcdctl --endpoints=https://\(leader):2379 put colour red; sleep 5; heal; sleep 5"
+        )
+        let row = told("raft", console).first { $0.contains("colour = red") } ?? ""
+        #expect(row.contains("\(leader): lost") && !row.contains("yes"), "\(row)")
+    }
+
     @Test("packet ends at the pod that answered, in each mode of kube-proxy")
     func packet() throws {
         let console = try console()

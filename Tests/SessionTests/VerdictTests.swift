@@ -124,6 +124,24 @@ struct VerdictTests {
         #expect(console.type("why deploy/web | cat") == all)
     }
 
+    @Test("drain gives up at its --timeout while a budget keeps a pod, and evicts the others")
+    func drainTimeout() throws {
+        let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
+        for name in ["a", "b"] {
+            console.type(
+                PlantedFault.command(
+                    "pod \(name) containers: [{name: c, image: nginx}], nodeName: server5-node1"))
+        }
+        console.type(
+            "kubectl label pod a keep=1; kubectl create pdb a --selector=keep=1 --min-available=1; sleep 20"
+        )
+        let lines = console.type(
+            "kubectl drain server5-node1 --force --ignore-daemonsets --timeout=6s")
+        #expect(lines.contains("pod/b evicted"))
+        #expect(
+            lines.last == #"error when evicting pods/"a" -n "default": global timeout reached: 6s"#)
+    }
+
     @Test("a container restarts while the API server is down")
     func restartWithoutServer() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))

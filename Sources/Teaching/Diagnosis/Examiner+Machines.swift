@@ -35,6 +35,18 @@ extension Examiner {
         return quorumFault(of: sides.sides.max { $0.count < $1.count } ?? [], sides)
     }
 
+    /// Why a request can fail although etcd has a quorum.
+    var minority: Conclusion? {
+        guard let sides = EtcdSides(cluster),
+            let side = sides.sides.first(where: { $0.count < sides.quorum })
+        else { return nil }
+        let names = side.joined(separator: ", ")
+        return Conclusion(
+            Phrase(
+                "The network cuts \(names) off from etcd's quorum. A call that goes there, or meets an election, times out.",
+                "网络把 \(names) 与 etcd 的多数派隔开了。发往那里或遇上选举的调用会超时。"), see: "draw raft")
+    }
+
     /// Why the members of `side` cannot commit a write; nil if they can.
     func quorumFault(of side: [String], _ sides: EtcdSides) -> Conclusion? {
         guard side.count < sides.quorum else { return nil }

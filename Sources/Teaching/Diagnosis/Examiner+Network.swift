@@ -140,12 +140,21 @@ extension Examiner {
         let (target, host) = (journey.target, journey.end.host)
         let service = service(dialledIn: journey)
         let pod = reader.pod(at: target.address.description)
-        if let service, journey.rewrites.isEmpty,
-            !service.spec.list("ports").contains(where: {
+        if let service, journey.rewrites.isEmpty {
+            let ports = service.spec.list("ports").filter {
                 [$0["port"].int, $0["nodePort"].int].contains(journey.dialled.port)
-            })
-        {
-            return Self.noSuchPort(String(journey.dialled.port), of: service)
+            }
+            let (port, sent) = (journey.dialled.port, journey.transport.rawValue)
+            guard let served = ports.first?.text("protocol") else {
+                return Self.noSuchPort(String(port), of: service)
+            }
+            if !ports.contains(where: { $0.text("protocol") == sent }) {
+                return Conclusion(
+                    Phrase(
+                        "Port \(port) of \(service.title) has the protocol \(served), and this was \(sent).",
+                        "\(service.title) 的端口 \(port) 使用 \(served) 协议，而这次用的是 \(sent)。"),
+                    see: "kubectl get \(service.argument)")
+            }
         }
         switch journey.end {
         case .accepted: return Conclusion(fine: "\(target)")

@@ -16,6 +16,10 @@ extension Examiner {
             "The request \(what) got \(effect.status) at the station \(station).",
             "请求 \(what) 在 \(station) 一站得到 \(effect.status)。")
         if effect.status >= 500, let outage { return outage }
+        if effect.status >= 500, let cut = minority { return cut.explaining(symptom) }
+        if effect.status == 429, let budget = budget(keeping: effect) {
+            return budget.explaining(symptom)
+        }
         let reason =
             switch effect.refusedBy {
             case .authentication:
@@ -29,6 +33,55 @@ extension Examiner {
                 conflict(of: request) ?? absence(of: effect) ?? Conclusion(Phrase(request.error))
             }
         return reason.explaining(symptom)
+    }
+
+    /// The verdict on a budget of the pod that `eviction` is about, if that allows no disruption.
+    private func budget(keeping eviction: Effect.Request) -> Conclusion? {
+        guard let pod = reader.item(.pod, eviction.name, in: eviction.namespace) else { return nil }
+        return reader.items(.budget, in: pod.namespace).lazy.filter { Self.selects($0, pod) }
+            .compactMap { examine($0).fault }.first
+    }
+
+    func examine(binding: Item) -> Conclusion {
+        let reference = binding.value["roleRef"] ?? [:]
+        let role = Self.role(of: binding)
+        let state = Phrase(
+            "\(binding.title) grants the rules of \(role).", "\(binding.title) 授予 \(role) 的规则。")
+        if reader.item(role) != nil { return Conclusion(fine: state) }
+        return Conclusion(
+            Phrase(
+                "\(role) does not exist, so the binding allows nothing.",
+                "\(role) 不存在，所以这个绑定不允许任何操作。"),
+            see: "kubectl get \(reference.text("kind").lowercased())s"
+        ).explaining(state)
+    }
+
+    private static func role(of binding: Item) -> History.Subject {
+        let reference = binding.value["roleRef"] ?? [:]
+        let kind = reference.text("kind")
+        return History.Subject(
+            kind: kind, namespace: kind == "Role" ? binding.namespace : "",
+            name: reference.text("name"))
+    }
+
+    /// For a user whom no binding names: a subject with the same name, of another kind or namespace.
+    private func namesake(of user: String) -> Phrase? {
+        let short = user.parts(between: ":").last ?? user
+        for binding in reader.items(.roleBinding) + reader.items(.clusterRoleBinding)
+        where !binding.namespace.hasPrefix("kube-") {
+            guard
+                let subject = binding.value.list("subjects").first(where: {
+                    $0.text("name") == short
+                })
+            else { continue }
+            let other =
+                "\(subject.text("kind")) " + (subject["namespace"].string.map { $0 + "/" } ?? "")
+                + short
+            return Phrase(
+                " \(binding.title) names the \(other), which is someone else.",
+                "\(binding.title) 提到的是 \(other)，那是另一个身份。")
+        }
+        return nil
     }
 
     /// The cause in an admission plugin's `message`.
@@ -81,13 +134,11 @@ extension Examiner {
                             " \($0.title) counts only in \($0.namespace).",
                             "\($0.title) 只在 \($0.namespace) 中有效。")
                     }
+                        ?? namesake(of: user)
                         ?? Phrase(" No binding names this user.", "没有任何绑定提到这个用户。")),
                 see: see)
         }
-        let reference = binding.value["roleRef"] ?? [:]
-        let subject = History.Subject(
-            kind: reference.text("kind"), namespace: binding.namespace, name: reference.text("name")
-        )
+        let subject = Self.role(of: binding)
         guard let role = reader.item(subject) else {
             return Conclusion(
                 lack

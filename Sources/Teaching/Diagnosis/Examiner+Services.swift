@@ -146,6 +146,16 @@ extension Examiner {
         {
             return nil
         }
+        let other: PacketRules.Transport = transport == .tcp ? .udp : .tcp
+        if network.listening(other).contains(where: { $0.port == number }) {
+            return Conclusion(
+                Phrase(
+                    "Its protocol is \(transport.rawValue), but \(pod.title) listens for \(other.rawValue) on \(number).",
+                    "它的协议是 \(transport.rawValue)，但 \(pod.title) 在 \(number) 上监听的是 \(other.rawValue)。"
+                ),
+                see: "kubectl describe \(service.argument)"
+            ).explaining(symptom)
+        }
         return Conclusion(
             Phrase("Its targetPort is \(number), but ", "它的 targetPort 是 \(number)，但 ")
                 + Self.listeners(listening, of: pod.title, wanted: number),
@@ -234,9 +244,9 @@ extension Examiner {
                     see: "kubectl get services -n \(ingress.namespace)"
                 ).explaining(symptom)
             }
-            let ports = service.spec.list("ports")
-            guard ports.contains(where: { $0.text("name") == port || $0["port"].int == Int(port) })
-            else { return Self.noSuchPort(port, of: service).explaining(symptom) }
+            guard service.has(port: port) else {
+                return Self.noSuchPort(port, of: service).explaining(symptom)
+            }
             if let fault = endpointFault(of: service) { return fault.explaining(symptom) }
         }
         let state = Phrase(

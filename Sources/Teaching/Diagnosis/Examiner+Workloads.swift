@@ -13,6 +13,12 @@ extension Examiner {
             Self.state(of: deployment, available, of: wanted)
             + (old > 0 ? Phrase(" Old pods: \(old).", "旧版本的 pod：\(old) 个。") : "")
         if !Self.isObserved(deployment) { return lagging(deployment).explaining(state) }
+        let sets = reader.items(.replicaSet, ownedBy: deployment).sorted {
+            $0.revision > $1.revision
+        }
+        if let fault = sets.lazy.compactMap({ examine($0).fault }).first {
+            return fault.explaining(state)
+        }
         if deployment.spec["paused"] == true {
             return Conclusion(
                 Phrase(
@@ -20,12 +26,6 @@ extension Examiner {
                 ),
                 see: "kubectl rollout resume \(deployment.argument)"
             ).explaining(state)
-        }
-        let sets = reader.items(.replicaSet, ownedBy: deployment).sorted {
-            $0.revision > $1.revision
-        }
-        if let fault = sets.lazy.compactMap({ examine($0).fault }).first {
-            return fault.explaining(state)
         }
         return available == wanted && old == 0
             ? Conclusion(fine: state) : lagging(deployment).explaining(state)
@@ -94,11 +94,40 @@ extension Examiner {
             state) ?? Conclusion(fine: state)
     }
 
+    func examine(budget: Item) -> Conclusion {
+        let (allowed, healthy, needed) = (
+            budget.count("disruptionsAllowed"), budget.count("currentHealthy"),
+            budget.count("desiredHealthy")
+        )
+        let state = Phrase(
+            "\(budget.title) allows \(allowed) of its pods to be evicted.",
+            "\(budget.title) 允许驱逐它的 \(allowed) 个 pod。")
+        if allowed > 0 { return Conclusion(fine: state) }
+        if !Self.isObserved(budget) { return lagging(budget).explaining(state) }
+        guard reader.items(.pod, in: budget.namespace).contains(where: { Self.selects(budget, $0) })
+        else {
+            return Conclusion(
+                Phrase("Its selector fits no pod.", "它的选择器没有选中任何 pod。"),
+                see: "kubectl describe \(budget.argument)"
+            ).explaining(state)
+        }
+        return Conclusion(
+            Phrase(
+                "\(budget.title) needs \(needed) ready pods and has \(healthy), so none may go.",
+                "\(budget.title) 需要 \(needed) 个就绪的 pod，现有 \(healthy) 个，所以一个也不能驱逐。"),
+            see: "kubectl get \(budget.argument)"
+        ).explaining(state)
+    }
+
+    static func selects(_ budget: Item, _ pod: Item) -> Bool {
+        budget.spec["selector"].map { LabelSelector($0).selects(pod.metadata) } ?? false
+    }
+
     private static func suspended(_ item: Item) -> Conclusion {
         Conclusion(
-            Phrase(
-                "\(item.title) is suspended: its spec.suspend is true.",
-                "\(item.title) 已挂起：spec.suspend 为 true。"))
+            Phrase("It is suspended: its spec.suspend is true.", "它已挂起：spec.suspend 为 true。")
+        )
+        .explaining(Phrase("\(item.title) starts nothing.", "\(item.title) 不会启动任何东西。"))
     }
 
     private static func state(of item: Item, _ ready: Int, of wanted: Int) -> Phrase {

@@ -1,3 +1,4 @@
+import Encoding
 import API
 import Cluster
 import Phrases
@@ -21,10 +22,7 @@ package struct Examiner: Sendable {
     /// The verdict on an object, which may be gone.
     package func conclusion(about subject: History.Subject) -> Conclusion {
         if let outage { return outage }
-        guard let item = reader.item(subject) else {
-            return Conclusion(fine: Phrase("\(subject) has been deleted.", "\(subject) 已被删除。"))
-        }
-        return examine(item)
+        return reader.item(subject).map { examine($0) } ?? examine(gone: subject)
     }
 
     func examine(_ item: Item) -> Conclusion {
@@ -40,6 +38,8 @@ package struct Examiner: Sendable {
         case .ingress: examine(ingress: item)
         case .claim: examine(claim: item)
         case .volume: examine(volume: item)
+        case .budget: examine(budget: item)
+        case .roleBinding, .clusterRoleBinding: examine(binding: item)
         default: examine(other: item)
         }
     }
@@ -78,6 +78,25 @@ package struct Examiner: Sendable {
     }
 
     // MARK: - Deletions
+
+    private func examine(gone subject: History.Subject) -> Conclusion {
+        let state = Phrase("\(subject) has been deleted.", "\(subject) 已被删除。")
+        let writes = CausalChain(reader.history).life(of: subject).compactMap(\.write)
+        let first = writes.first { write in
+            write.verb == .deleted || (write.new as? Value)["metadata"]["deletionTimestamp"] != nil
+        }
+        guard let first else { return Conclusion(fine: state) }
+        let node = (writes.last?.old as? Value)["spec"]["nodeName"].string ?? ""
+        if subject.kind == Pod.kind, !node.isEmpty, reader.item(.node, node) == nil {
+            return Conclusion(
+                Phrase(
+                    "Its node \(node) does not exist, and the pod garbage collector removes such pods.",
+                    "它的节点 \(node) 不存在，pod 垃圾收集器会删除这样的 pod。"), see: "kubectl get nodes"
+            ).explaining(state)
+        }
+        return Conclusion(
+            fine: state + Phrase(" The request came from \(first.user).", "请求来自 \(first.user)。"))
+    }
 
     private func examine(deleted item: Item) -> Conclusion {
         let symptom = Phrase("\(item.title) is being deleted.", "\(item.title) 正在删除。")

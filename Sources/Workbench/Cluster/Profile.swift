@@ -68,7 +68,9 @@ package struct Profile: Hashable, Sendable {
                     "machines is a list of host names: up to 40 small letters, digits and dashes")
             }
             machines = words
-        case "etcdMembers": etcdMembers = value.int ?? 0
+        case "etcdMembers":
+            guard let count = value.int else { throw ClusterError("etcdMembers is a number") }
+            etcdMembers = count
         case "addOns":
             guard let words, words.count == value.array?.count else {
                 throw ClusterError("addOns is a list of names")

@@ -87,6 +87,11 @@ package final class EtcdMember: ProcessBacked {
         state.value.process?.group?.lastEntries(count) ?? []
     }
 
+    /// The last entries that a later leader has overwritten in the log of the running process.
+    package var replacedEntries: [LogLine] {
+        state.value.process?.group?.state.value.replaced ?? []
+    }
+
     /// The ids of the members that vote, as far as this one knows; empty while no process runs.
     package var voters: [UInt64] { state.value.process?.group?.voters ?? [] }
 

@@ -31,7 +31,11 @@ final class GroupLog: Sendable {
         var leaderlessTicks = 0
         /// Leases that this leader has proposed to revoke.
         var expiring: Set<Int64> = []
+        /// The last entries of this member that a later leader has overwritten.
+        var replaced: [LogLine] = []
     }
+
+    private static let replacedMax = 500
 
     let id: UInt64
     private let snapshotCount: Int
@@ -150,7 +154,7 @@ final class GroupLog: Sendable {
             if case .installSnapshot(let snapshot) = step.body, let contents {
                 state.value.arrived[snapshot.position.index] = contents
             }
-            state.value.node.step(step)
+            take(step)
             pump()
         case .renewLease(let lease, let request):
             let seconds =
@@ -165,6 +169,22 @@ final class GroupLog: Sendable {
                 state.value.renewals[request] = .some(seconds ?? -1)
             }
             progress.wakeAll()
+        }
+    }
+
+    private func take(_ message: Message<LoggedCommand>) {
+        var open: [Entry<LoggedCommand>] = []
+        if case .append = message.body,
+            state.value.node.log.entries.last?.term ?? message.term < message.term
+        {
+            let log = state.value.node.log
+            open = log.entries.filter { $0.index > log.commitIndex }
+        }
+        state.value.node.step(message)
+        let lost = open.filter { state.value.node.log.term(at: $0.index) != $0.term }.map(
+            LogLine.init)
+        if !lost.isEmpty {
+            state.value.replaced = (state.value.replaced + lost).suffix(Self.replacedMax)
         }
     }
 

@@ -17,6 +17,7 @@ package struct Item: Sendable {
         case ingress = "Ingress", ingressClass = "IngressClass", secret = "Secret"
         case claim = "PersistentVolumeClaim", volume = "PersistentVolume", storageClass =
             "StorageClass"
+        case budget = "PodDisruptionBudget"
         case role = "Role", clusterRole = "ClusterRole"
         case roleBinding = "RoleBinding", clusterRoleBinding = "ClusterRoleBinding"
     }
@@ -38,6 +39,7 @@ package struct Item: Sendable {
         switch kind {
         case .claim: "pvc/\(name)"
         case .volume: "pv/\(name)"
+        case .budget: "pdb/\(name)"
         default: subject.description
         }
     }
@@ -82,6 +84,11 @@ package struct Item: Sendable {
 
     /// A Service's selector.
     package var selector: [String: String] { spec["selector"].stringMap ?? [:] }
+
+    /// Whether a Service has a port with this name or number.
+    package func has(port: String) -> Bool {
+        spec.list("ports").contains { $0.text("name") == port || $0["port"].int == Int(port) }
+    }
 
     /// An Ingress's hosts and paths, each with the Service and the port behind it.
     package var backends: [(route: String, service: String, port: String)] {

@@ -83,9 +83,12 @@ package struct Scorecard {
             return commands?.take(command, output: output, exitCode: result.exitCode, result.record)
                 ?? .other
         }
-        // An editor shows what the learner has written.
+        // An editor shows what the learner has written, and a drawing what a step asks to find out.
+        let isGiven =
+            command?.isEditor == true
+            || result.record.runs.contains { $0.arguments.first == "draw" }
         let turn = Turn(
-            input: command?.input ?? [], output: command?.isEditor == true ? [] : output,
+            input: command?.input ?? [], output: isGiven ? [] : output,
             record: result.record)
         defer { typed.add(turn.input, turn.record, written: written) }
         guard step != nil else { return .other }

@@ -66,7 +66,7 @@ package struct AnswerKey: Sendable {
                 words.isOnly(AnswerWords($0), besides: AnswerWords(question.text))
             }
             let mentions = (right + wrong.joined()).contains { words.contains(AnswerWords($0)) }
-            if words.isEmpty || named.isEmpty && (mentions || words.isSentence) { return .unclear }
+            if words.isEmpty || named.isEmpty && (mentions || words.isPhrase) { return .unclear }
             fits = named.contains
         }
         return right.contains(where: fits)

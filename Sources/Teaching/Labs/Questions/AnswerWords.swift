@@ -23,7 +23,8 @@ struct AnswerWords {
         let scalars = typed.lowercased().unicodeScalars.map {
             (0xFF01...0xFF5E).contains($0.value) ? Unicode.Scalar($0.value - 0xFEE0) ?? $0 : $0
         }
-        text = String(String.UnicodeScalarView(scalars))
+        // A remark in brackets after the answer is no second answer.
+        text = String(String.UnicodeScalarView(scalars)).replacing(/(\S)\s*\([^()]*\)\W*$/) { $0.1 }
         words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Han}/).map {
             String($0.output).replacing(/^v(?=\d+\.\d)/, with: "")
         }
@@ -33,8 +34,11 @@ struct AnswerWords {
 
     var isEmpty: Bool { words.isEmpty }
 
-    /// Whether it has too many words to be a value.
-    var isSentence: Bool { text.split(separator: " ").count > 4 || text.count { !$0.isASCII } > 8 }
+    /// Whether it has too many words to be one value.
+    var isPhrase: Bool {
+        let values = text.split(separator: " ").count { !AnswerWords(String($0)).meant.isEmpty }
+        return values > 1 || text.count { !$0.isASCII } > 8
+    }
 
     /// `b`, `option b`, or `b) the kubelet`.
     var letter: String? {
@@ -133,9 +137,10 @@ struct Amount {
 
     var hasUnit: Bool { factor != nil }
 
-    /// A number without a unit has that of the other.
-    func equals(_ other: Amount) -> Bool {
-        guard let factor, let otherFactor = other.factor else { return number == other.number }
-        return number * factor == other.number * otherFactor
+    /// Without a unit of its own, it has that of the `expected` amount. A bare expected number is in seconds or bytes.
+    func equals(_ expected: Amount) -> Bool {
+        guard let factor else { return number == expected.number }
+        guard let other = expected.factor else { return number * factor == expected.number }
+        return number * factor == expected.number * other
     }
 }

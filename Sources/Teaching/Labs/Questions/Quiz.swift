@@ -20,18 +20,27 @@ package struct Quiz {
     private var standings: [Standing]
     /// The question that was shown last, while it is open: a plain answer goes to it.
     package private(set) var current: Int?
-    /// The names of the questions whose first answer was right.
-    package private(set) var right: Set<String> = []
-    /// The names of those that were answered wrongly, or whose action came before the prediction.
-    package private(set) var missed: Set<String> = []
+    /// By a question's name, whether its first answer was right; one that came too late was not.
+    /// **Invariant**: an entry never changes.
+    package private(set) var results: [String: Bool] = [:]
 
     package init(_ questions: [LabQuestion]) {
         (self.questions, standings) = (questions, questions.map { _ in .unasked })
     }
 
+    /// Takes a result from before an `undo`.
+    package mutating func note(isRight: Bool, for name: String) {
+        results[name] = results[name] ?? isRight
+    }
+
     /// The places of the questions that wait for an answer.
     package var open: [Int] {
         standings.indices.filter { if case .open = standings[$0] { true } else { false } }
+    }
+
+    /// Those of them whose answer can still count.
+    package var counting: [Int] {
+        open.filter { results[questions[$0].name] == nil }
     }
 
     /// Asks the question that stands before the step at `place`, if there is one.
@@ -62,6 +71,14 @@ package struct Quiz {
         let (named, value) = (
             parts.flatMap { Int($0.1) }.map { $0 - 1 }, parts.map { String($0.2) } ?? typed
         )
+        let predicted = standings.indices.filter {
+            if case .predicted = standings[$0] { true } else { false }
+        }
+        if let index = named ?? (current == nil && !value.isEmpty ? predicted.last : nil),
+            predicted.contains(index)
+        {
+            return [texts.alreadyPredicted(index + 1)] + others(than: index, texts)
+        }
         guard let index = named ?? current ?? open.last else { return [texts.noOpenQuestion] }
         guard standings.indices.contains(index), case .open(let asked, let tries) = standings[index]
         else {
@@ -87,15 +104,24 @@ package struct Quiz {
             return [texts.predictionNoted]
         }
         if key.right.isEmpty { return [texts.cannotJudge] }
-        if tries == 0 { note(judgement, of: question) }
-        guard case .wrong(let mistake) = judgement, tries == 0 else {
+        let isLate = results[question.name] != nil
+        note(isRight: judgement == .right, for: question.name)
+        let number = index == current ? nil : index + 1
+        var lines: [String]
+        if case .wrong(let mistake) = judgement, tries == 0 {
+            standings[index] = .open(asked, tries: 1)
+            lines = [
+                texts.notRight + (mistake.map { question.mistakes[$0].reply } ?? ""),
+                texts.tryAgain(number: number),
+            ]
+        } else {
             settle(index, .closed)
-            return verdict(judgement, on: question, key, texts) + others(than: index, texts)
+            lines =
+                verdict(judgement, on: question, key, texts)
+                + (isLate && tries == 0 ? [texts.answeredBefore] : []) + others(than: index, texts)
         }
-        (standings[index], current) = (.open(asked, tries: 1), index)
-        return [
-            texts.notRight + (mistake.map { question.mistakes[$0].reply } ?? ""), texts.tryAgain,
-        ]
+        if let number { lines[0] = "#\(number): " + lines[0] }
+        return lines
     }
 
     /// The learner has begun the action of the step at `place`: its prediction can no longer be given.
@@ -104,7 +130,7 @@ package struct Quiz {
             let index = questions.firstIndex(where: { $0.place == place && $0.kind == .prediction }
             ), case .open = standings[index]
         else { return }
-        missed.insert(questions[index].name)
+        note(isRight: false, for: questions[index].name)
         settle(index, .closed)
     }
 
@@ -120,13 +146,11 @@ package struct Quiz {
         let (question, key) = (questions[index], AnswerKey(questions[index], in: view))
         if key.right.isEmpty { return [texts.youPredicted(value) + texts.cannotJudge] }
         let judgement = key.judge(value)
-        note(judgement, of: question)
+        let isLate = results[question.name] != nil
+        note(isRight: judgement == .right, for: question.name)
         let lines = verdict(judgement, on: question, key, texts)
         return [texts.youPredicted(value) + lines[0]] + lines.dropFirst()
-    }
-
-    private mutating func note(_ judgement: AnswerKey.Judgement, of question: LabQuestion) {
-        if judgement == .right { right.insert(question.name) } else { missed.insert(question.name) }
+            + (isLate ? [texts.answeredBefore] : [])
     }
 
     private mutating func settle(_ index: Int, _ standing: Standing) {
@@ -148,7 +172,7 @@ package struct Quiz {
     }
 
     private func others(than index: Int, _ texts: Texts) -> [String] {
-        let numbers = open.filter { $0 != index }.map { $0 + 1 }
+        let numbers = counting.filter { $0 != index }.map { $0 + 1 }
         return numbers.isEmpty ? [] : [texts.stillOpen(numbers)]
     }
 }

@@ -10,12 +10,14 @@ package struct Understanding: Hashable, Sendable {
     }
 }
 
-/// What a learner cannot get back by `undo`.
+/// What `undo` does not take back.
 package enum Spent: Hashable, Sendable {
     /// The solution of the step with this name was shown.
     case solution(String)
     /// The question with this name was answered wrongly, or not in time.
     case question(String)
+    /// The question with this name was answered right at the first try.
+    case understood(String)
     /// The hint at this place of the step was shown.
     case hint(step: String, Int)
 
@@ -24,6 +26,7 @@ package enum Spent: Hashable, Sendable {
         switch self {
         case .solution(let step): "\(lab.name)/\(step)"
         case .question(let name): "\(lab.name)/?\(name)"
+        case .understood(let name): "\(lab.name)/!\(name)"
         case .hint(let step, let place): "\(lab.name)/\(step)/hint-\(place + 1)"
         }
     }
@@ -32,7 +35,8 @@ package enum Spent: Hashable, Sendable {
 extension Lab {
     /// All that can be spent in it. A stamp names each by its place here.
     package var spendable: [Spent] {
-        steps.map { .solution($0.name) } + questions.map { .question($0.name) }
+        steps.map { .solution($0.name) }
+            + questions.flatMap { [Spent.question($0.name), .understood($0.name)] }
             + steps.flatMap { step in step.hints.indices.map { .hint(step: step.name, $0) } }
     }
 }

@@ -34,8 +34,21 @@ extension Texts {
     }
     var right: String { pick("Right. ", "正确。") }
     var notRight: String { pick("Not so. ", "不对。") }
-    var tryAgain: String {
-        pick("Answer once more if you like; only a first answer counts.", "可以再答一次；只有第一次回答计分。")
+    func tryAgain(number: Int?) -> String {
+        let word = "answer" + (number.map { " #\($0)" } ?? "")
+        return pick(
+            "You may try once more with: \(word) ...; only a first answer counts.",
+            "可以用 \(word) ... 再答一次；只有第一次回答计分。")
+    }
+    var answeredBefore: String {
+        pick(
+            "Your score keeps the result of your first try at this question.", "计分仍以你第一次面对这道题的结果为准。"
+        )
+    }
+    func alreadyPredicted(_ number: Int) -> String {
+        pick(
+            "your prediction for question \(number) is noted and stays; do the step",
+            "问题 \(number) 的预测已经记下，不能更改；请完成这一步")
     }
 
     var cannotJudge: String {

@@ -30,13 +30,15 @@ extension Texts {
     package var noSolution: String {
         pick("there is no solution for the open step", "当前步骤没有参考解答")
     }
-    package func solution(_ step: String, points: Int) -> String {
-        pick(
+    package func solution(_ step: String, points: Int?) -> String {
+        guard let points else { return pick("solution of step \(step)", "步骤 \(step) 的参考解答") }
+        return pick(
             "solution of step \(step); you will not get its \(counted(points, "point"))",
             "步骤 \(step) 的参考解答；你将得不到它的 \(points) 分")
     }
-    package func skipping(_ step: String, points: Int) -> String {
-        pick(
+    package func skipping(_ step: String, points: Int?) -> String {
+        guard let points else { return pick("step \(step) is done for you", "代为完成步骤 \(step)") }
+        return pick(
             "step \(step) is done for you; you do not get its \(counted(points, "point"))",
             "代为完成步骤 \(step)；你得不到它的 \(points) 分")
     }

@@ -90,6 +90,7 @@ extension SceneMaker {
 
     /// Pods in trouble come first if not all can be shown.
     private func podLines(_ pods: [Item], withNode: Bool) -> [Figure] {
+        if pods.isEmpty { return [.text(Phrase("no pods", "没有 pod"), .faint)] }
         let order =
             pods.count > Self.podsMax
             ? pods.filter { !Pod($0.value).isReady } + pods.filter { Pod($0.value).isReady } : pods
@@ -98,11 +99,17 @@ extension SceneMaker {
 
     private func box(ofIngress ingress: Item) -> Figure {
         let links = ingress.backends.map { route, name, port in
-            reader.item(.service, name, in: ingress.namespace) == nil
-                ? Figure.Link(
+            guard let service = reader.item(.service, name, in: ingress.namespace) else {
+                return Figure.Link(
                     Phrase(route), Phrase("service/\(name) does not exist", "service/\(name) 不存在"),
                     .bad)
-                : Figure.Link(Phrase(route), "service/\(name):\(port)")
+            }
+            return service.has(port: port)
+                ? Figure.Link(Phrase(route), "service/\(name):\(port)")
+                : Figure.Link(
+                    Phrase(route),
+                    Phrase("service/\(name) has no port \(port)", "service/\(name) 没有端口 \(port)"),
+                    .bad)
         }
         return .box(
             ingress.title, Phrase(ingress.title), .plain, Self.first(Self.podsMax, of: links))
@@ -141,8 +148,13 @@ extension SceneMaker {
 
     private func box(ofWorkload owner: Item) -> Figure {
         let wanted = owner.spec["replicas"].int.map { Phrase(" wants \($0)", " 需要 \($0) 个") } ?? ""
+        let maker =
+            owner.metadata.value.list("ownerReferences").first.map { reference -> Phrase in
+                let name = "\(reference.text("kind").lowercased())/\(reference.text("name"))"
+                return Phrase(" of \(name)", "（属于 \(name)）")
+            } ?? ""
         let title =
-            Phrase(owner.title) + wanted
+            Phrase(owner.title) + maker + wanted
             + (owner.metadata.isBeingDeleted ? Phrase(", being deleted", "，正在删除") : "")
         guard owner.kind == .deployment else {
             return .box(

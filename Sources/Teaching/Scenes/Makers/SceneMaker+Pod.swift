@@ -29,15 +29,24 @@ extension SceneMaker {
             !variables(of: $0, $1, pod).isEmpty || !downwardMounts(of: $0, pod).isEmpty
         }
         let showsWayOut = call != nil || ambassador != nil || !hasFields
-        var inside: [Figure] = []
+        var inside = pod.spec.list("initContainers").map {
+            box(of: $0, reader.process(of: $0.text("name"), in: pod), in: pod, more: [])
+        }
         let others = containers.indices.filter { $0 != ambassador }
         for index in others {
             let (spec, process) = containers[index]
             let account =
                 showsWayOut && ambassador == nil && index == others.last
                 ? credentials(of: process, pod, in: call) : []
-            let command =
+            var command =
                 index == others.last ? call.map { [Figure.text(typed($0.command))] } ?? [] : []
+            if ambassador != nil, process?.files.exists(Self.accountPath) == true {
+                command.insert(
+                    .text(
+                        Phrase(
+                            "has the same three files, and need not read them", "也有同样的三个文件，但不必读取它们"),
+                        .faint), at: 0)
+            }
             inside.append(box(of: spec, process, in: pod, more: account + command))
         }
         if let ambassador, let process = containers[ambassador].1,
@@ -69,17 +78,17 @@ extension SceneMaker {
     }
 
     private func source(of pod: Item) -> [Figure] {
-        let labels =
-            pod.metadata.labels.isEmpty
-            ? []
-            : [
-                Figure.text(
-                    Phrase("labels now: ", "当前标签：") + Phrase(pod.metadata.labels.selectorText))
-            ]
+        let fields = [
+            ("metadata.name", pod.name), ("metadata.namespace", pod.namespace),
+            ("metadata.labels", pod.metadata.labels.selectorText),
+            ("spec.nodeName", pod.spec.text("nodeName")),
+            ("status.podIP", pod.status.text("podIP")),
+        ].filter { !$1.isEmpty }.map { Phrase("\($0): \($1)") }
         return [
             .box(
                 "object/\(pod.title)",
-                Phrase("the pod object in the API server", "API 服务器中的 pod 对象"), .plain, labels),
+                Phrase("the pod object in the API server", "API 服务器中的 pod 对象"), .plain,
+                [.text(.list(fields))]),
             .arrow(
                 Phrase(
                     "The kubelet copies its fields into the containers, which send no request.",
@@ -104,7 +113,15 @@ extension SceneMaker {
         -> Figure
     {
         let name = container.text("name")
-        var content: [Figure] = process == nil ? [.text(Phrase("does not run", "没有在运行"), .bad)] : []
+        let status =
+            (pod.status.list("initContainerStatuses") + pod.status.list("containerStatuses")).first
+        { $0.text("name") == name }
+        let absent: Figure =
+            status["state"]["terminated"]["exitCode"] == 0
+            ? .text(Phrase("has ended well", "已正常结束"), .faint)
+            : .text(Phrase("does not run", "没有在运行"), .bad)
+        let isInit = pod.spec.list("initContainers").contains(container)
+        var content = process == nil ? [absent] : []
         for socket in process.map(Self.sockets)?.prefix(4) ?? [] {
             let reach =
                 socket.local.address.isLoopback
@@ -134,7 +151,8 @@ extension SceneMaker {
         content += Self.first(Self.linksMax, of: otherMounts(of: container, pod))
         return .box(
             "\(pod.title)/\(name)",
-            Phrase("container ", "容器 ") + "\(name) (\(container.text("image")))", .plain,
+            (isInit ? Phrase("init container ", "init 容器 ") : Phrase("container ", "容器 "))
+                + "\(name) (\(container.text("image")))", .plain,
             content + more)
     }
 

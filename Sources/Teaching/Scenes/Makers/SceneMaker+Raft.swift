@@ -1,3 +1,5 @@
+import Simulation
+import Encoding
 import Cluster
 import Diagnosis
 import Etcd
@@ -82,9 +84,13 @@ extension SceneMaker {
     /// A row for each entry worth seeing, and a column for each member.
     private func logs(of members: [(name: String, member: EtcdMember)]) -> [Figure] {
         let logs = members.map {
-            (lines: Set($0.member.lastEntries(Self.entriesMax)), standing: $0.member.standing)
+            (
+                lines: Set($0.member.lastEntries(Self.entriesMax)),
+                lost: Set($0.member.replacedEntries), standing: $0.member.standing
+            )
         }
-        let all = logs.reduce(into: Set<LogLine>()) { $0.formUnion($1.lines) }.sorted {
+        let all = logs.reduce(into: Set<LogLine>()) { $0.formUnion($1.lines.union($1.lost)) }.sorted
+        {
             ($0.index, $0.term) < ($1.index, $1.term)
         }
         let written = all.filter { line in
@@ -93,13 +99,17 @@ extension SceneMaker {
         // Keys that somebody has put by hand come first, and then the objects that were written last.
         let own = written.filter { $0.key?.hasPrefix("/registry/") == false }.suffix(
             Self.rowsMax - 2)
-        let objects = written.filter {
-            $0.key.map { $0.hasPrefix("/registry/") && !$0.contains("/kube-system/") } == true
-                && $0.index >= own.first?.index ?? 0
+        let typed = Set(exchanges.flatMap(\.requests).filter(\.isWrite).map(\.effect.name))
+        let objects = written.filter { line in
+            line.key.map {
+                $0.hasPrefix("/registry/") && typed.contains($0.parts(between: "/").last ?? "")
+            } == true
+                && line.index >= own.first?.index ?? 0
         }.suffix(own.isEmpty ? 4 : 2)
         var chosen = Set(own + objects)
         // An entry of another term at the same index will replace one that never counted.
-        chosen.formUnion(all.filter { line in own.contains { $0.index == line.index } })
+        chosen.formUnion(
+            all.filter { line in own.contains { $0.index == line.index && $0.term < line.term } })
         let rows = all.filter(chosen.contains).suffix(Self.rowsMax + 2).map { line -> [Phrase] in
             let key = line.key.map {
                 Phrase(
@@ -111,6 +121,7 @@ extension SceneMaker {
                 + (key ?? Phrase("(Raft's own entry)", "（Raft 自身的条目）"))
             return ["\(line.index)", "\(line.term)", what]
                 + logs.map { log -> Phrase in
+                    if log.lost.contains(line) { return Phrase("lost", "丢弃") }
                     let isCommitted = line.index <= log.standing?.commitIndex ?? 0
                     // A member that got a snapshot has the effect of an entry without the entry.
                     let isCompacted = isCommitted && !log.lines.contains { $0.index == line.index }
@@ -129,8 +140,8 @@ extension SceneMaker {
                 ] + rows),
             .text(
                 Phrase(
-                    "yes: committed. open: in its log, but not known to count; a leader of a later term may replace it. -: missing. Routine entries are left out.",
-                    "有：已提交。未决：在日志中但尚未生效，可能被更高任期的 leader 覆盖。-：没有。例行条目已省略。"), .faint),
+                    "yes: committed. open: in its log, but not known to count; a leader of a later term may replace it. lost: replaced so. -: missing. Routine entries are left out.",
+                    "有：已提交。未决：在日志中但尚未生效，可能被更高任期的 leader 覆盖。丢弃：已被覆盖。-：没有。例行条目已省略。"), .faint),
         ]
     }
 }

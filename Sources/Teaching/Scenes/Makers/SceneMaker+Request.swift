@@ -49,6 +49,13 @@ extension SceneMaker {
             if station == effect.refusedBy {
                 return Figure.Link(name, Phrase(TextWidth.shortened(request.error, to: 160)), .bad)
             }
+            if station == .authentication, effect.user == "system:anonymous" {
+                return Figure.Link(
+                    name,
+                    Phrase(
+                        "no credentials: goes on as system:anonymous",
+                        "没有凭据：以 system:anonymous 的身份继续"))
+            }
             if !texts.isEmpty {
                 return Figure.Link(name, Self.summary(texts, at: station, user: effect.user), .good)
             }

@@ -6,7 +6,8 @@ import Simulation
 
 /// `draw versions`: who has read and written one object, and which write came too late.
 extension SceneMaker {
-    private static let messagesMax = 8
+    /// **Unit**: messages, and columns.
+    private static let (messagesMax, captionMax) = (8, 72)
 
     /// A read or a write, before it has a lane.
     private struct Access {
@@ -106,7 +107,9 @@ extension SceneMaker {
         )
         if case .command(let id)? = entry.cause {
             let own = exchanges.filter { $0.command == id }
-            (writer, caption) = (Self.writer(at: own.first?.terminal ?? ""), typed(id))
+            (writer, caption) = (
+                Self.writer(at: own.first?.terminal ?? ""), typed(id, limit: Self.captionMax)
+            )
             request = own.flatMap(\.requests).first { $0.isWrite && $0.historyMark > entry.id }
         }
         let label =
@@ -126,7 +129,7 @@ extension SceneMaker {
         let result =
             write.verb == .deleted
             ? Phrase("gone", "已删除")
-            : Phrase("now v\(write.revision)\(change)", "现在是 v\(write.revision)\(change)")
+            : Phrase("etcd has v\(write.revision)\(change)", "etcd 中是 v\(write.revision)\(change)")
         return Access(
             place: entry.id * 2 + 1, writer: writer, course: .write, caption: caption, label: label,
             result: result, revision: write.revision)
@@ -151,15 +154,22 @@ extension SceneMaker {
         let requests = exchange.requests.filter {
             Self.subject(of: $0.effect) == subject && $0.historyMark > writes.first?.id ?? 0
         }
-        let (writer, caption) = (Self.writer(at: exchange.terminal), typed(exchange.command))
+        let (writer, caption) = (
+            Self.writer(at: exchange.terminal), typed(exchange.command, limit: Self.captionMax)
+        )
         if let read = requests.last, !exchange.requests.contains(where: \.isWrite),
             read.effect.status == 200,
-            let revision = writes.last(where: { $0.id < read.historyMark })?.write?.revision
+            let write = writes.last(where: { $0.id < read.historyMark })?.write
         {
+            let value =
+                subject.kind == ConfigMap.kind
+                ? (write.new as? Value)["data"].stringMap?.min { $0.key < $1.key } : nil
+            let shown =
+                value.map { ", " + TextWidth.shortened("\($0.key): \($0.value)", to: 20) } ?? ""
             return [
                 Access(
                     place: read.historyMark * 2, writer: writer, course: .read, caption: caption,
-                    label: "v\(revision)", result: "", revision: revision)
+                    label: "v\(write.revision)\(shown)", result: "", revision: write.revision)
             ]
         }
         return requests.compactMap { request in
@@ -169,8 +179,8 @@ extension SceneMaker {
                 place: request.historyMark * 2, writer: writer, course: .bounce, caption: caption,
                 label: Phrase("based on v\(offered)", "基于 v\(offered)"),
                 result: Phrase(
-                    "has v\(stored), not v\(offered): nothing is written",
-                    "现为 v\(stored) 而非 v\(offered)：不予写入"), revision: stored)
+                    "etcd has v\(stored), not v\(offered): nothing is written",
+                    "etcd 中是 v\(stored) 而非 v\(offered)：不予写入"), revision: stored)
         }
     }
 }

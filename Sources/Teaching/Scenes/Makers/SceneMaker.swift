@@ -106,9 +106,9 @@ package struct SceneMaker {
     // MARK: - Parts that several scenes have
 
     /// The first line of the command with this id, as a caption.
-    func typed(_ command: Int) -> Phrase {
+    func typed(_ command: Int, limit: Int = 140) -> Phrase {
         guard case .command(let line)? = reader.history[command]?.action else { return "" }
-        return Phrase("$ " + TextWidth.shortened(line, to: 72))
+        return Phrase("$ " + TextWidth.shortened(line, to: limit))
     }
 
     /// A pod in one line: its name and its state.

@@ -43,7 +43,10 @@ package final class LabProgress: Sendable {
     /// **Order**: sorted.
     package internal(set) var spent: [String] {
         get { state.value.spent.sorted() }
-        set { state.value.spent = Set(newValue) }
+        set {
+            state.value.spent = Set(newValue)
+            changeQuiz { _ in }
+        }
     }
 
     package func open(_ lab: Lab, in view: any ClusterView) {
@@ -81,9 +84,6 @@ package final class LabProgress: Sendable {
 
     // MARK: - Questions
 
-    /// The number of the question that a plain answer goes to.
-    var currentQuestion: Int? { state.value.quiz.current.map { $0 + 1 } }
-
     /// The questions understood and the hints taken in this session of the open lab.
     package var understanding: Understanding? {
         lab.map { lab in
@@ -109,16 +109,24 @@ package final class LabProgress: Sendable {
             lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
     }
 
-    /// Changes the quiz, and enters its results. A question that was missed once stays so after `undo`.
+    /// Changes the quiz, and enters its results. They are `Spent`, so `undo` changes none.
     private func changeQuiz<Result>(_ change: (inout Quiz) -> Result) -> Result {
         var quiz = state.value.quiz
+        guard let lab else { return change(&quiz) }
+        func key(_ name: String, _ isRight: Bool) -> String {
+            (isRight ? Spent.understood(name) : .question(name)).key(in: lab)
+        }
+        for name in lab.questions.map(\.name) {
+            for isRight in [false, true] where state.value.spent.contains(key(name, isRight)) {
+                quiz.note(isRight: isRight, for: name)
+            }
+        }
         let result = change(&quiz)
         state.value.quiz = quiz
-        guard let lab else { return result }
-        state.value.spent.formUnion(quiz.missed.map { Spent.question($0).key(in: lab) })
-        for name in quiz.right where !state.value.spent.contains(Spent.question(name).key(in: lab))
-        {
-            state.value.book.noteUnderstood(name, of: lab.name)
+        for name in lab.questions.map(\.name) {
+            guard let isRight = quiz.results[name] else { continue }
+            state.value.spent.insert(key(name, isRight))
+            if isRight { state.value.book.noteUnderstood(name, of: lab.name) }
         }
         return result
     }
@@ -219,7 +227,7 @@ package final class LabProgress: Sendable {
 
     private func doneText(_ lab: Lab, _ texts: Texts) -> String {
         if lab.isOptional { return "## \(texts.optionalDone)\n" }
-        let open = state.value.quiz.open.map { $0 + 1 }
+        let open = state.value.quiz.counting.map { $0 + 1 }
         let score = [
             understanding.map(texts.summary) ?? "", open.isEmpty ? "" : texts.stillOpen(open),
         ]

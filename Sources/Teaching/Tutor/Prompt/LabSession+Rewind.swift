@@ -99,8 +99,7 @@ extension LabSession {
         if !isUndo { (attempt.number, attempt.goesOn) = (nil, true) }
         let rewind = Rewind(
             index: index, instant: instant,
-            entries: Array(log[..<index]) + outside
-                + (isUndo ? Self.answers(in: log[index...], at: instant) : []),
+            entries: Array(log[..<index]) + outside,
             spent: progress.spent, message: "## " + texts.tookBack(count, what) + "\n",
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
@@ -153,21 +152,6 @@ extension LabSession {
         if !left.isEmpty { say("## \(texts.workspaceKeeps(Mirror.list(left)))\n") }
         takeFilesIn()
         if files.undone == nil, progress.stepIndex == 0 { layOutLabFiles(missingToo: true) }
-    }
-
-    /// `undo` takes back a command, not the answers that came after it. One whose question is not open
-    /// any more has no effect.
-    private static func answers(in entries: ArraySlice<InputLogEntry>, at instant: SimulatedInstant)
-        -> [InputLogEntry]
-    {
-        entries.filter {
-            if case .word(let line) = $0.input {
-                line.hasPrefix(PromptCommands.answer + " #")
-            } else {
-                false
-            }
-        }
-        .map { InputLogEntry(instant: instant, input: $0.input) }
     }
 
     /// The last of the entries for each path that came from outside: no word of ours takes back what

@@ -52,8 +52,8 @@ extension LabSession {
         if progress.stepIndex == index { say("## " + texts.skipFailed(step.name) + "\n") }
     }
 
-    private func points(of step: Lab.Step, _ lab: Lab) -> Int {
-        zip(lab.steps, lab.pointsOfSteps).first { $0.0.name == step.name }?.1 ?? 0
+    private func points(of step: Lab.Step, _ lab: Lab) -> Int? {
+        lab.isOptional ? nil : zip(lab.steps, lab.pointsOfSteps).first { $0.0.name == step.name }?.1
     }
 
     package func play(_ command: Transcript.Command) {

@@ -213,17 +213,8 @@ package final class LabSession {
         else { return feed(input, to: terminal) }
         onShown(.echo(prompt + line + "\n", isPlayed: false))
         if request.word == PromptCommands.submit { return submit(request.arguments.first) }
-        feed(.word(request.word == PromptCommands.answer ? numbered(request) : line), to: terminal)
+        feed(.word(line), to: terminal)
         save()
-    }
-
-    /// An answer as the recording has it: with its question's number, so that it can outlast an `undo`.
-    private func numbered(_ answer: PromptRequest) -> String {
-        let value = answer.arguments.joined()
-        guard let number = progress.currentQuestion, !value.isEmpty, !value.hasPrefix("#") else {
-            return "\(answer.word) \(value)".trimmed
-        }
-        return "\(answer.word) #\(number) \(value)"
     }
 
     private func shutDownDropped() {

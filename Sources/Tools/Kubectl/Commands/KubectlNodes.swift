@@ -244,14 +244,7 @@ private struct Drain {
                 )
             }
         }
-        guard problems.isEmpty else {
-            let text =
-                problems.count == 1 ? problems[0] : "[" + problems.joined(separator: ", ") + "]"
-            throw .bare(
-                "error: unable to drain node \(node.quotedName) due to error: \(text), continuing command...\n"
-                    + "There are pending nodes to be drained:\n \(node.name)\n"
-                    + problems.joined(separator: "\n"))
-        }
+        guard problems.isEmpty else { throw Self.notDrained(node.name, problems) }
         if !warnings.isEmpty {
             try await invocation.printError("Warning: \(warnings.joined(separator: "; "))\n")
         }
@@ -276,42 +269,72 @@ private struct Drain {
             }
             return
         }
-        let client = try await invocation.client()
         if invocation.flags.bool("disable-eviction") { return try await delete(pods) }
         for pod in pods {
             try await invocation.print("evicting pod \(pod.namespace)/\(pod.name)\n")
         }
-        for pod in pods {
-            var eviction: Value = [
-                "apiVersion": "policy/v1", "kind": "Eviction",
-                "metadata": ["name": .string(pod.name), "namespace": .string(pod.namespace)],
-            ]
-            if let grace = invocation.flags.int("grace-period"), grace >= 0 {
-                eviction["deleteOptions"] = ["gracePeriodSeconds": .int(Int64(grace))]
+        let limit = invocation.flags.duration("timeout") ?? .zero
+        let deadline = invocation.simulation.now.advanced(
+            by: limit > .zero ? limit : .hours(24 * 7))
+        var (waiting, evicted) = (pods, [ResourceInfo]())
+        // Upstream evicts all pods side by side, so one that a budget keeps holds up no other.
+        while true {
+            var kept: [ResourceInfo] = []
+            for pod in waiting {
+                if try await isEvicted(pod) { evicted.append(pod) } else { kept.append(pod) }
             }
-            while true {
-                do throws(KubectlError) {
-                    _ = try await client.value("POST", pod.path("eviction"), body: eviction)
-                    break
-                } catch {
-                    if error.isNotFound { break }
-                    guard case .server(let status) = error, status.reason == .tooManyRequests else {
-                        throw error
-                    }
-                    try await invocation.printError(
-                        "error when evicting pods/\(pod.quotedName) -n \(GoText.quoted(pod.namespace)) (will retry after 5s): \(status.message)\n"
-                    )
-                    do { try await invocation.simulation.sleep(for: .seconds(5)) } catch {
-                        throw .interrupted
-                    }
-                }
+            waiting = kept
+            if waiting.isEmpty { break }
+            do { try await invocation.simulation.sleep(for: .seconds(5)) } catch {
+                throw .interrupted
+            }
+            if invocation.simulation.now >= deadline { break }
+            for pod in waiting {
+                try await invocation.print("evicting pod \(pod.namespace)/\(pod.name)\n")
             }
         }
-        let limit = invocation.flags.duration("timeout") ?? .zero
-        for pod in pods {
+        for pod in evicted {
             try await ObjectWaiter(invocation).waitUntilGone(
-                [pod], limit > .zero ? limit : .hours(24 * 7))
+                [pod], max(.seconds(1), invocation.simulation.now.duration(to: deadline)))
             try await invocation.print("pod/\(pod.name) evicted\n")
+        }
+        guard let node = waiting.first?.object["spec"]["nodeName"].string else { return }
+        throw Self.notDrained(
+            node,
+            waiting.map {
+                "error when evicting pods/\($0.quotedName) -n \(GoText.quoted($0.namespace)): global timeout reached: \(GoDuration.text(limit))"
+            })
+    }
+
+    private static func notDrained(_ node: String, _ problems: [String]) -> KubectlError {
+        let text = problems.count == 1 ? problems[0] : "[" + problems.joined(separator: ", ") + "]"
+        return .bare(
+            "error: unable to drain node \(GoText.quoted(node)) due to error: \(text), continuing command...\n"
+                + "There are pending nodes to be drained:\n \(node)\n"
+                + problems.joined(separator: "\n"))
+    }
+
+    /// False if a disruption budget keeps the pod.
+    private func isEvicted(_ pod: ResourceInfo) async throws(KubectlError) -> Bool {
+        var eviction: Value = [
+            "apiVersion": "policy/v1", "kind": "Eviction",
+            "metadata": ["name": .string(pod.name), "namespace": .string(pod.namespace)],
+        ]
+        if let grace = invocation.flags.int("grace-period"), grace >= 0 {
+            eviction["deleteOptions"] = ["gracePeriodSeconds": .int(Int64(grace))]
+        }
+        do throws(KubectlError) {
+            _ = try await invocation.client().value("POST", pod.path("eviction"), body: eviction)
+            return true
+        } catch {
+            if error.isNotFound { return true }
+            guard case .server(let status) = error, status.reason == .tooManyRequests else {
+                throw error
+            }
+            try await invocation.printError(
+                "error when evicting pods/\(pod.quotedName) -n \(GoText.quoted(pod.namespace)) (will retry after 5s): \(status.message)\n"
+            )
+            return false
         }
     }
 }
