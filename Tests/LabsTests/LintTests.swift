@@ -77,7 +77,7 @@ struct LintTests {
     func texts() throws {
         let library = LabLibrary(root: RealLab.root, language: .english)
         let lint = LabLint(library: library, texts: Texts(.english))
-        let findings = try library.labs().flatMap(lint.textFindings)
+        let findings = try library.labs().map(\.withOptionalSteps).flatMap(lint.textFindings)
         #expect(findings.isEmpty, "\(findings.map { "\n\($0)" }.joined())")
         let chinese = try LabLibrary(root: RealLab.root, language: .chinese).labs()
         #expect(chinese.allSatisfy { $0.file.hasSuffix("/lab.zh.md") })

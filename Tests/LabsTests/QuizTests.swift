@@ -267,7 +267,7 @@ struct QuizTests {
                 "2 more steps without points"))
         #expect(learner.type("optional", "hint").contains("hint: mkdir makes"))
         #expect(
-            learner.type("mkdir shop; echo 1 > shop/tea", "echo 1 > shop").contains(
+            learner.type("mkdir shop; echo 1 > shop/tea").contains(
                 "optional: tree is finished"))
         #expect(
             learner.type("etcdctl put /shop 1", "reset").contains("back at the start of step flat"))

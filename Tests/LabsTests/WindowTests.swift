@@ -44,9 +44,8 @@ struct WindowTests {
 
     @Test("every lab ends with a recap of three lines", arguments: RealLab.names)
     func recap(_ name: String) throws {
-        let text = try String(
-            contentsOfFile: "\(RealLab.root)/labs/\(name)/lab.md", encoding: .utf8)
-        let end = try #require(text.components(separatedBy: "```\n").last)
+        let lab = try LabLibrary(root: RealLab.root, language: .english).lab(name)
+        let end = lab.prose(before: lab.steps.count)
         #expect(end.split(separator: "\n").count >= 3)
     }
 
