@@ -285,9 +285,10 @@ let workbench: [Target] =
     + component(
         "REPL", in: "Workbench",
         imports: [
-            "API", "APIServer", "CReadline", "Cluster", "Editors", "Encoding", "Etcdctl", "Grading",
-            "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation", "Tutor",
-            "UserFiles", "Userland",
+            "API", "APIServer", "CReadline", "Cluster", "Diagnosis", "Editors", "Encoding",
+            "Etcdctl", "Grading",
+            "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation",
+            "Transcript", "Tutor", "UserFiles", "Userland",
         ], tests: ["TestSupport"])
     // The labs travel as resources when this package is a dependency of another.
     + component(

@@ -223,7 +223,8 @@ struct SceneTests {
         let (new, lines) = (version(), told("versions", console))
         #expect(
             lines.contains {
-                $0.hasPrefix("another writer writes patch") && $0.hasSuffix("now v\(new), k: 2.")
+                $0.hasPrefix("another writer writes patch")
+                    && $0.hasSuffix("etcd has v\(new), k: 2.")
             })
         #expect(
             lines.contains {
@@ -273,6 +274,28 @@ struct SceneTests {
         )
         let row = told("raft", console).first { $0.contains("colour = red") } ?? ""
         #expect(row.contains("\(leader): lost") && !row.contains("yes"), "\(row)")
+    }
+
+    @Test("nodes has each pod in the box of its node, and each chip can be inspected")
+    func nodes() throws {
+        let console = try console()
+        console.type("kubectl create deploy web --image=nginx --replicas=5; sleep 20")
+        let placed = console.type(
+            #"kubectl get pods -o jsonpath='{range .items[*]}node/{.spec.nodeName} pod/{.metadata.name}{"\n"}{end}'"#
+        )
+        let boxes = try JSONParser.parse(console.type("draw nodes --json").joined()).list("figures")
+            .flatMap { $0.list("boxes") }
+        let drawn = boxes.flatMap { box in
+            box.list("figures").filter { $0["type"] == "chip" }.map {
+                "\(box.text("id")) \($0.text("id"))"
+            }
+        }
+        #expect(drawn.sorted() == placed.sorted() && placed.count == 5)
+        for id in drawn.flatMap({ $0.parts(between: " ") }) {
+            let shown = Inspection(id, in: ClusterReader(console.session.cluster))?.value(
+                in: .english)
+            #expect(shown?.text("yaml").contains("name: " + id.parts(between: "/")[1]) == true)
+        }
     }
 
     @Test("packet ends at the pod that answered, in each mode of kube-proxy")

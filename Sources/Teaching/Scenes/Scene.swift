@@ -18,10 +18,13 @@ package enum Tone: String, Sendable {
 /// One part of a scene, which takes the whole width of what it is in.
 package indirect enum Figure: Sendable {
     case text(Phrase, Tone = .plain)
+    /// A line about one thing, such as a pod. `id` is as a box's.
+    case chip(id: String, Phrase, Tone = .plain)
     /// Boxes side by side; `isCut` if nothing passes between them.
     case boxes([Box], isCut: Bool = false)
     /// From the figure above to the one below, or back if `isUp`. A bad one does not arrive.
-    case arrow(Phrase, Tone = .plain, isUp: Bool = false)
+    /// `cargo` names what travels along it, for a painter that shows motion.
+    case arrow(Phrase, Tone = .plain, isUp: Bool = false, cargo: String = "")
     case links([Link])
     case gauges([Gauge])
     /// The first row has the headings.

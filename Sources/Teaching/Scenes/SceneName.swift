@@ -5,7 +5,7 @@ package import Phrases
 package struct SceneName: Hashable, Sendable, CustomStringConvertible {
     /// The scenes that there are.
     package enum Kind: String, CaseIterable, Sendable {
-        case pod, request, loop, owners, versions, raft, packet, scheduler
+        case pod, request, loop, owners, versions, raft, packet, scheduler, nodes
 
         /// A line of `draw`'s list: how it is called, and what it shows.
         package var summary: (usage: String, text: Phrase) {
@@ -41,6 +41,8 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
                     "versions [KIND/NAME]",
                     Phrase("the reads and writes of one object, and conflicts", "对一个对象的读写，以及冲突")
                 )
+            case .nodes:
+                ("nodes", Phrase("each node with its pods", "各节点及其上的 pod"))
             case .raft:
                 ("raft", Phrase("etcd's members, the quorum and their logs", "etcd 的成员、法定人数和各自的日志"))
             case .packet:
@@ -83,7 +85,7 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
             Array(words.dropFirst()), namespace: namespace, usual: isOfPod ? .pod : nil)
         let isValid =
             switch kind {
-            case .request, .raft, .packet: words.count == 1 && namespace == nil
+            case .request, .raft, .packet, .nodes: words.count == 1 && namespace == nil
             case .pod, .scheduler: words.count == 1 || object?.kind == "pod"
             case .loop, .owners, .versions: words.count == 1 || object != nil
             }

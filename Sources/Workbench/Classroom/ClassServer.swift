@@ -1,3 +1,4 @@
+import Labs
 import API
 import Foundation
 import NIOCore
@@ -33,7 +34,13 @@ package struct ClassServer: Sendable {
         let url = "\(tls == nil ? "http" : "https")://\(host):\(listener.localAddress?.port ?? 0)/"
         record.url = url
         try loop.submit { room.value.record.url = url }.wait()
-        if folder == nil {
+        if settings.ownState != nil {
+            try loop.submit { room.value.ownSeat = Seat("", settings, on: loop) }.wait()
+            show(
+                Texts(settings.library.language).pick(
+                    "Open \(url)#\(record.key)\nCtrl-C ends it.",
+                    "请打开 \(url)#\(record.key)\n按 Ctrl-C 结束。"))
+        } else if folder == nil {
             loop.execute { [key = record.key] in
                 let seat = Seat("", settings, on: loop)
                 room.value.ownSeat = seat

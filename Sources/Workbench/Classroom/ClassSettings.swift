@@ -23,11 +23,13 @@ package struct ClassSettings: Sendable {
     let limits: Limits
     /// Whether the join code and the teacher's key of earlier starts are replaced.
     package var renewsKeys = false
+    /// For `kubarium web`: the state folder of the only learner.
+    package var ownState: String?
     /// The program that runs sessions and grades.
     var program = Bundle.main.executablePath ?? CommandLine.arguments[0]
 
-    /// Without `address` it serves loopback, with neither TLS nor a code. Without `folder` it serves only the
-    /// picture of the process that started it.
+    /// Without `address` it serves loopback, with neither TLS nor a code. Without `folder` it serves one
+    /// seat: that of `ownState`, or else the picture of the process that started it.
     package init(library: LabLibrary, address: String?, port: Int, folder: String?, limits: Limits)
     {
         (self.library, self.address, self.port, self.folder, self.limits) = (

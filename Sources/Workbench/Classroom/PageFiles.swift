@@ -1,3 +1,4 @@
+import REPL
 import Foundation
 import Labs
 import NIOCore
@@ -16,18 +17,29 @@ final class PageFiles: ChannelInboundHandler, RemovableChannelHandler, Sendable 
 
     init(_ settings: ClassSettings) throws {
         let folder = settings.library.root + "/page/"
-        var files = ["/settings.js": "export const needsCode = \(settings.address != nil);\n"]
+        let isAlone = settings.ownState != nil
+        let own = PageSettings(
+            language: settings.library.language, needsCode: settings.address != nil,
+            isAlone: isAlone)
+        var files = ["/settings.js": own.script]
         guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
             throw Refusal("\(folder) is missing; copy it there from Kubarium's own folder of labs")
         }
         for name in names {
             files["/" + name] = try? String(contentsOfFile: folder + name, encoding: .utf8)
         }
-        if settings.folder != nil {
+        let hasLearners = settings.folder != nil || isAlone
+        let wanted = PageLibraries.markdown.merging(hasLearners ? PageLibraries.editor : [:]) {
+            first, _ in first
+        }
+        for (name, text) in try PageLibraries(
+            home: settings.library.root, program: settings.program
+        ).read(wanted) { files["/" + name] = text }
+        if hasLearners {
             let terminal = try TerminalLibrary(in: settings.terminalPlaces)
             (files["/xterm-modules.js"], files["/xterm.css"]) = (terminal.script, terminal.style)
         }
-        files["/"] = files[settings.folder == nil ? "/picture.html" : "/learner.html"]
+        files["/"] = files[hasLearners ? "/learner.html" : "/picture.html"]
         self.files = files
     }
 

@@ -13,7 +13,10 @@ extension Room {
     func obey(_ message: Value, of teacher: Visitor) {
         let name = record[message.text("value")]?.name
         switch message.text("type") {
-        case "watch": if let name { seat(name).add(teacher) }
+        case "watch":
+            guard let name else { return }
+            seat(name).add(teacher)
+            seat(name).obey(["type": "hand", "value": false])
         case "announce":
             record.announcement = String(message.text("value").prefix(500))
             for visitor in seats.values.flatMap(\.visitors) {

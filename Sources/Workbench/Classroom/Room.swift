@@ -11,7 +11,7 @@ import NIOCore
 /// 4. Every change of `record` is saved before a browser learns of it, so the process may be
 ///    killed at any moment.
 final class Room {
-    /// The only seat of `--page`, which the key opens.
+    /// The only seat of `--page` and `kubarium web`, which the key opens.
     var ownSeat: Seat?
     /// **Shape**: address to its open connections.
     var connections: [String: Int] = [:]
@@ -26,7 +26,7 @@ final class Room {
     var table: Value = []
     var (isGrading, isJudging) = (false, false)
     private let folder: ClassFolder?
-    private let labs: [(number: Int, title: String)]
+    private let course: Course
     private var door = Door()
     /// Why the last save failed.
     private var unsaved: Refusal?
@@ -37,12 +37,13 @@ final class Room {
         on loop: any EventLoop
     ) {
         (self.settings, self.record, self.folder, self.loop) = (settings, record, folder, loop)
-        labs = settings.library.readableLabs().labs.map { ($0.number, $0.title) }
+        course = Course(settings.library)
         desk = HandInDesk(classFolder: settings.path(""), learners: record.seats.map(\.name))
     }
 
     func tick() {
         for seat in seats.values { seat.tick() }
+        ownSeat?.tick()
         judgeNext()
         showTable()
     }
@@ -54,7 +55,7 @@ final class Room {
             return
         }
         switch message.text("type") {
-        case "lab" where ownSeat == nil:
+        case "lab" where startsSessions:
             guard let lab = lab(in: message, from: visitor) else { return }
             record.change(seat.name) { $0.dueLab = lab }
             open(lab, at: seat)
@@ -62,7 +63,7 @@ final class Room {
         case "keys":
             let keys = visitor.paste.finish(with: message.text("value"))
             if seat.isRunning { return seat.type(keys) }
-            if ownSeat == nil, keys == [13] { start(seat) }
+            if startsSessions, keys == [13] { start(seat) }
         default: seat.obey(message)
         }
     }
@@ -76,12 +77,14 @@ final class Room {
 
     private func admit(_ visitor: Visitor, _ message: Value) throws(Refusal) {
         let code = settings.address == nil ? nil : record.code
-        let labs = Value.array(
-            labs.map { ["number": Value(count: $0.number), "title": .string($0.title)] })
+        let labs = course.value
         guard ownSeat == nil, message["key"] == nil else {
             try door.check(message.text("key"), is: .key(record.key), from: visitor.address)
             visitor.send("welcome", ["labs": labs, "code": .string(code ?? "")])
-            if let ownSeat { return ownSeat.add(visitor) }
+            if let ownSeat {
+                ownSeat.add(visitor)
+                return startsSessions ? start(ownSeat) : ()
+            }
             visitor.isTeacher = true
             teachers.append(visitor)
             visitor.send("announcement", .string(record.announcement))
@@ -122,6 +125,9 @@ final class Room {
 
     // MARK: - Seats
 
+    /// False for `--page`, whose session has started this server.
+    private var startsSessions: Bool { ownSeat == nil || settings.ownState != nil }
+
     /// The seat of a learner in `record`. Its session starts only when the learner connects.
     func seat(_ name: String) -> Seat {
         if let seat = seats[name] { return seat }
@@ -134,7 +140,7 @@ final class Room {
 
     /// The lab that `message` names. If there is no such lab, `visitor` is told so.
     func lab(in message: Value, from visitor: Visitor) -> Int? {
-        if let lab = message["value"].int, has(lab) { return lab }
+        if let lab = message["value"].int, course.has(lab) { return lab }
         visitor.send("notice", "This class has no such lab. Reload the page, and choose again.")
         return nil
     }
@@ -148,10 +154,8 @@ final class Room {
     }
 
     private func start(_ seat: Seat) {
-        seat.start(lab: record[seat.name]?.dueLab.flatMap { has($0) ? $0 : nil })
+        seat.start(lab: record[seat.name]?.dueLab.flatMap { course.has($0) ? $0 : nil })
     }
-
-    private func has(_ lab: Int) -> Bool { labs.contains { $0.number == lab } }
 
     private func save() {
         do {

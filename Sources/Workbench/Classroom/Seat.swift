@@ -110,7 +110,7 @@ final class Seat {
         if message["type"] == "proof" { return onProof(message) }
         if message["type"] == "task" { note(task: message["value"]) }
         let line = JSONWriter.text(message)
-        memory.add(message, line: line)
+        if message["isReply"] != true { memory.add(message, line: line) }
         for visitor in visitors { visitor.send(line: line) }
     }
 
@@ -173,8 +173,9 @@ final class Seat {
                 "type": "size",
                 "value": ["columns": Value(count: size.columns), "rows": Value(count: size.rows)],
             ])
-        case "speed", "step", "rewind", "submit":
-            write(["type": message["type"] ?? "", "value": Value(real: value?.real ?? 0)])
+        case "hand": pass(["type": "hand", "value": .bool(value == true)])
+        case let type where PageRequest.types.contains(type):
+            write(["type": .string(type), "value": value ?? .null])
         default: break
         }
     }
@@ -192,7 +193,7 @@ final class Seat {
         return [
             "task": task["text"] ?? "", "command": typed["command"] ?? "",
             "minutes": Value(count: minutes), "failures": Value(count: failures),
-            "isStuck": .bool(isStuck),
+            "isStuck": .bool(isStuck), "hasHandUp": .bool(memory.latest["hand"] == true),
         ]
     }
 }

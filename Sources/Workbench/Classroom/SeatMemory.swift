@@ -31,9 +31,13 @@ struct SeatMemory {
         parts.append((type, at, line))
         size += line.utf8.count
         guard size > Defaults.pictureBytes else { return }
-        // Drops every other past state of each part, so that the whole session stays in view.
-        var counts: [String: Int] = [:]
+        // Drops every other past scene, so that the whole session stays in view, and the oldest output.
+        var (counts, printed): ([String: Int], Int) = ([:], 0)
         parts = parts.reversed().filter {
+            if $0.type == "printed" {
+                printed += $0.line.utf8.count
+                return printed < Defaults.pictureBytes / 4
+            }
             counts[$0.type, default: 0] += 1
             return counts[$0.type, default: 0] % 2 == 1
         }.reversed()

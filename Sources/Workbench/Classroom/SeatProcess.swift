@@ -13,7 +13,7 @@ struct SeatProcess {
         let environment = [
             "TERM": "xterm-256color", "LANG": "C.UTF-8", "INPUTRC": "/dev/null", "HOME": "/root",
             "KUBARIUM_HOME": settings.library.root,
-            "KUBARIUM_STATE": settings.path("learners/" + name),
+            "KUBARIUM_STATE": settings.ownState ?? settings.path("learners/" + name),
         ]
         let words =
             lab.map { settings.command("run", String($0), "--seat") }
@@ -21,7 +21,10 @@ struct SeatProcess {
         let refusal = Refusal(
             "The teacher's machine cannot start another session. Tell your teacher.")
         guard let terminal = PseudoTerminal() else { throw refusal }
-        guard let child = ChildProcess(words, environment: environment, terminal: terminal.device)
+        guard
+            let child = ChildProcess(
+                words + (settings.ownState == nil ? [] : ["--alone"]), environment: environment,
+                terminal: terminal.device)
         else {
             close(terminal.descriptor)
             throw refusal

@@ -23,6 +23,8 @@ struct DemoCommand: ParsableCommand {
     var plain = false
     @Option(help: "Write a recording for players such as asciinema to this file.")
     var cast: String?
+    @Option(help: "Write the lab as one web page that plays without Kubarium.")
+    var html: String?
     @Option(help: "How fast to type: 2 is twice as fast.")
     var speed: Double = 1
     @Option(help: "Play with this seed rather than the lab's own.")
@@ -38,6 +40,9 @@ struct DemoCommand: ParsableCommand {
             throw ValidationError("--page needs a terminal, without --plain or --cast")
         }
         if plain, cast != nil { throw ValidationError("say --plain or --cast, not both") }
+        if html != nil, plain || cast != nil || picture.page {
+            throw ValidationError("--html takes no --plain, --cast or --page")
+        }
     }
 
     func run() throws {
@@ -46,6 +51,7 @@ struct DemoCommand: ParsableCommand {
         var found = named.lab
         if let seed { found.seed = seed }
         if let cast { return try record(found, workbench, to: cast) }
+        if let html { return try publish(found, workbench, from: named.library, to: html) }
         let isTerminal = isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1
         guard isTerminal, !plain else { return try playAtOnce(found, workbench) }
         let (lab, speed, picture) = (found, self.speed, self.picture)
@@ -87,13 +93,34 @@ struct DemoCommand: ParsableCommand {
         if code != 0 { throw ExitCode(code) }
     }
 
+    private func publish(
+        _ lab: Lab, _ workbench: LabWorkbench, from library: LabLibrary, to path: String
+    ) throws {
+        let texts = language.texts
+        let output = OutputFile(path: path, kind: .page, texts: texts)
+        try output.checkPlace()
+        let home = (try? language.library())?.root ?? library.root
+        let (code, text): (Int32, String) = try MainActor.assumeIsolated {
+            let file = try PageFile(home: home)
+            let screen = ScrollingScreen(
+                texts, hasTerminals: false, canErase: false, hasKeys: false,
+                columns: { CastFile.columns }, output: { _ in })
+            let stage = try DemoStage(lab, workbench, screen: screen, keyboard: nil, speed: 1)
+            stage.page = PageFeed(file, isSeat: false)
+            let code = stage.play { _ in }
+            return (code, file.text(language: texts.language))
+        }
+        try output.write(text, cause: "kubarium demo --html")
+        if code != 0 { throw ExitCode(code) }
+    }
+
     @MainActor
     private static func play(
         _ lab: Lab, _ workbench: LabWorkbench, speed: Double, _ picture: PageOptions
     ) -> Int32 {
         guard let keyboard = RawKeyboard() else { return 1 }
         do {
-            let page = try picture.feed()
+            let page = try picture.feed(in: workbench.texts.language)
             if page != nil {
                 print("## " + workbench.texts.openThePage)
                 _ = readLine()

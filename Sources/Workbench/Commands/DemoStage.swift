@@ -1,3 +1,4 @@
+import Simulation
 import Tutor
 import Authoring
 import Foundation
@@ -22,7 +23,9 @@ final class DemoStage {
     private let clock = ContinuousClock()
     private let start = ContinuousClock().now
     private var code: Int32 = 0
-    var page: PageFeed?
+    var page: PageFeed? { didSet { show(step: 0) } }
+    /// How many scenes the page has got of the command that runs, and when the last.
+    private var frames = (count: 0, historyID: 0, instant: SimulatedInstant?.none)
     private var texts: Texts { workbench.texts }
 
     init(
@@ -63,6 +66,11 @@ final class DemoStage {
             let pause = player.nextTick.map { Self.milliseconds($0 - now) } ?? 200
             guard let bytes = keyboard.read(within: min(max(pause, 0), 200)) else { return 1 }
             for key in Self.keys(bytes) { perform(player.press(key, at: now)) }
+            while let request = page?.nextRequest(for: labSession) {
+                guard case .demo(let key) = request else { continue }
+                perform(
+                    player.press(key == .space ? .space : key == .next ? .next : .back, at: now))
+            }
             screen.refresh()
             page?.publish(labSession, speed: nil)
         }
@@ -116,15 +124,22 @@ final class DemoStage {
 
     private func perform(_ operation: DemoPlayer.Operation) {
         switch operation {
-        case .say(let text): screen.say(text, near: script.terminal(at: player.itemIndex))
+        case .say(let text):
+            screen.say(text, near: script.terminal(at: player.itemIndex))
+            show(step: script.items[max(0, player.itemIndex - 1)].step)
         case .prompt(let item):
+            show(step: script.items[item].step)
             showBackground()
             showPrompt(item)
         case .type(let text, let terminal): screen.write(text, to: terminal)
         case .run(let item):
+            show(step: script.items[item].step)
             show(play(item))
             showBackground()
-        case .settle(let item): settle(item, isShown: true)
+            page?.publish(labSession, speed: nil, isUrgent: true)
+        case .settle(let item):
+            settle(item, isShown: true)
+            page?.publish(labSession, speed: nil, isUrgent: true)
         case .replay(let item): replay(before: item)
         case .takeOver: takeOver()
         case .pause: screen.showPause(true)
@@ -148,7 +163,34 @@ final class DemoStage {
     }
 
     private func play(_ item: Int) -> Transcript.Command? {
-        command(item).map { LabRunner(lab, on: console, texts: texts).play($0) }
+        guard let command = command(item) else { return nil }
+        let (runner, name) = (LabRunner(lab, on: console, texts: texts), command.prompt.terminal)
+        guard let page else { return runner.play(command) }
+        page.print(
+            runner.standingPrompt(for: command) + command.input.joined(separator: "\n> "), at: name,
+            isEcho: true, labSession)
+        frames = (0, 0, labSession.session.simulation.now)
+        console.onStep = { [unowned self] in sendFrame() }
+        let shown = runner.play(command)
+        page.print(shown.output.map { $0 + "\n" }.joined(), at: name, isEcho: false, labSession)
+        return shown
+    }
+
+    /// A command takes no time here, so the page gets the scenes that it passes through; ever fewer of a long one.
+    private func sendFrame() {
+        let simulation = labSession.session.simulation
+        let gap = Duration.milliseconds(400 << min(frames.count / 8, 20))
+        guard let last = frames.instant, frames.historyID != simulation.history.nextID,
+            last.duration(to: simulation.now) >= gap
+        else { return }
+        frames = (frames.count + 1, simulation.history.nextID, simulation.now)
+        page?.publishScene(labSession)
+    }
+
+    private func show(step: Int) {
+        guard page?.demonstration?.step != step else { return }
+        page?.demonstration = (lab, step)
+        page?.publish(labSession, speed: nil, isUrgent: true)
     }
 
     /// The end of the line that was typed, and what came of it.
@@ -162,9 +204,9 @@ final class DemoStage {
     private func showBackground() {
         for terminal in labSession.session.openTerminals {
             let lines = SessionConsole.lines(terminal.takeOutput())
-            if !lines.isEmpty {
-                screen.write(lines.map { $0 + "\n" }.joined(), to: terminal.name)
-            }
+            guard case let text = lines.map({ $0 + "\n" }).joined(), !text.isEmpty else { continue }
+            screen.write(text, to: terminal.name)
+            page?.print(text, at: terminal.name, isEcho: false, labSession)
         }
     }
 
@@ -185,7 +227,9 @@ final class DemoStage {
         console = SessionConsole(labSession.session)
         code = 0
         screen.clear()
+        defer { show(step: player.step) }
         for item in 0..<end {
+            show(step: script.items[item].step)
             switch script.items[item].action {
             case .say(let text): screen.say(text, near: script.terminal(at: item))
             case .settle: settle(item, isShown: false)
@@ -208,6 +252,7 @@ final class DemoStage {
         labSession.show(on: PromptLoop.printer(appearance))
         _ = PromptLoop(labSession, appearance: appearance, givesBack: true, page: page).run()
         labSession.show(on: { _ in })
+        labSession.onPrinted = nil
         labSession.session.control.pace = .instant
         // `undo` may have made another session.
         console = SessionConsole(labSession.session)

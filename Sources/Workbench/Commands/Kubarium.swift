@@ -13,7 +13,7 @@ package struct Kubarium: ParsableCommand {
             PromptCommand.self, RunCommand.self, LabsCommand.self, ProgressCommand.self,
             AttemptsCommand.self, SubmitCommand.self, RestoreCommand.self, VerifyCommand.self,
             DemoCommand.self, GradeCommand.self,
-            ClassCommand.self, RecordCommand.self,
+            WebCommand.self, ClassCommand.self, RecordCommand.self,
             LintCommand.self, CheckCommand.self, BlessCommand.self, ServeCommand.self,
             EtcdctlSubcommand.self,
             EtcdutlSubcommand.self,

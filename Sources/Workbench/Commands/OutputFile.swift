@@ -11,7 +11,7 @@ import UserFiles
 /// A device and a pipe are written to as they are.
 struct OutputFile {
     /// What the file holds.
-    enum Kind { case proof, cast, progress }
+    enum Kind { case proof, cast, progress, page }
 
     let path: String
     let kind: Kind
@@ -68,6 +68,7 @@ struct OutputFile {
         return switch kind {
         case .proof: head.hasPrefix(RecordingText.magic)
         case .cast: isJSON(with: ["version", "width", "height"])
+        case .page: head.contains(PageFile.mark)
         case .progress: isJSON(with: ["kubarium", "labs"])
         }
     }

@@ -1,3 +1,4 @@
+import Phrases
 import API
 import ArgumentParser
 import Foundation
@@ -5,23 +6,27 @@ import REPL
 
 /// The live picture of a session.
 struct PageOptions: ParsableArguments {
-    @Flag(help: "Also show a live picture of the cluster in the browser.")
+    @Flag(help: "Also show the lesson and the scene in the browser.")
     var page = false
     /// `kubarium class` starts each learner's prompt with this.
     @Flag(help: .private)
     var seat = false
+    /// `kubarium web` adds this.
+    @Flag(help: .private)
+    var alone = false
 
     /// Starts the page's server, which ends with this process, and prints its address.
-    func feed() throws(Failure) -> PageFeed? {
+    func feed(in language: Language) throws(Failure) -> PageFeed? {
         if seat {
             ChildProcess.closeOtherFiles()
-            return PageFeed(PageLink(descriptor: PageLink.inherited), isSeat: true)
+            return PageFeed(PageLink(descriptor: PageLink.inherited), isSeat: true, isAlone: alone)
         }
         guard page else { return nil }
         guard isatty(STDIN_FILENO) == 1 else { throw Failure("--page needs a terminal") }
         guard
             let link = PageLink(starting: [
-                ServerProgram.path, "class", "--picture-only", "--port", "0",
+                ServerProgram.path, "class", "--picture-only", "--port", "0", "--lang",
+                language.rawValue,
             ]), let address = link.receive(waits: true)["value"].string
         else {
             throw Failure(

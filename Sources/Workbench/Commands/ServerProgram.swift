@@ -7,6 +7,8 @@ package protocol ServerCommands: Sendable {
     func serve(_ command: ServeCommand) throws
     /// Serves a class until the process is interrupted.
     func teach(_ command: ClassCommand) throws
+    /// Serves one learner's page until the process is interrupted.
+    func web(_ command: WebCommand) throws
     /// Runs the benchmarks.
     func bench(_ command: BenchCommand) throws
     /// Runs the stress tests.

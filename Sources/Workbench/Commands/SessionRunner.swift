@@ -44,7 +44,7 @@ struct SessionRunner {
         let proof = kept.proof.map { OutputFile(path: $0, kind: .proof, texts: language.texts) }
         // A refusal at the end would cost the whole session.
         try proof?.checkPlace()
-        let page = try picture.feed()
+        let page = try picture.feed(in: language.texts.language)
         if let warning = kept.state.store?.load().warning {
             StandardError.write("kubarium: \(warning)\n")
         }
@@ -82,8 +82,9 @@ struct SessionRunner {
         let storage = try options.storage()
         if options.topology.holdsManyPods { LargeHeap.prepare() }
         do {
-            var workbench = LabWorkbench(
-                library: library, texts: language.texts, topology: options.topology)
+            var texts = language.texts
+            texts.isBesideLesson = picture.seat
+            var workbench = LabWorkbench(library: library, texts: texts, topology: options.topology)
             let bar = ProgressBar("start")
             if !appearance.isPlain { workbench.onBoot = { bar.show($0, of: $1) } }
             return try LabSession(

@@ -20,4 +20,12 @@ package enum Defaults {
     static let snapshotsMax = 32
     /// How far the page's Step looks for a write, and how long a command may run while the page has paused.
     static let (pageStep, pausedCommand) = (Duration.seconds(10), Duration.seconds(1))
+    /// How far the clock runs at once for a command in a terminal beside the one in front.
+    static let sideCommand = Duration.milliseconds(200)
+    /// How many terminals a page may have open, with those of its tools.
+    static let pageTerminals = 6
+    /// The largest file of the page's editor, and the largest answer in its web tab. **Unit**: bytes.
+    static let pageTextBytes = 30_000
+    /// What the page gets of a burst of output. **Unit**: bytes.
+    static let pagePrintedBytes = 16 << 10
 }

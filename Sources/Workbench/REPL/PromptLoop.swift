@@ -27,6 +27,8 @@ package final class PromptLoop {
     private let page: PageFeed?
     /// What the page has asked for that replaces the session.
     private var change: (() -> Void)?
+    /// The terminal whose line is being read.
+    private var reading: String?
     private var session: LearnerSession { labSession.session }
 
     /// The labSession shows on what `printer` gives.
@@ -75,8 +77,12 @@ package final class PromptLoop {
         defer { keys.restore() }
         let learnersEditor = LearnerEditor(
             workspace: labSession.workspace, texts: texts, mayStartPrograms: page?.isSeat != true)
-        labSession.useEditor { learnersEditor.edit($0) }
-        labSession.ask = Question.isYes
+        let isSeat = page?.isSeat == true
+        labSession.useEditor { request in
+            PageLink.holding(if: isSeat) { learnersEditor.edit(request) }
+        }
+        labSession.ask = { question in PageLink.holding(if: isSeat) { Question.isYes(question) } }
+        page?.listen(to: labSession)
         labSession.columns = { ScreenSize.current.columns }
         if let seat = page?.seat(on: labSession.workbench) {
             labSession.takeSeat(seat, opening: lab)
@@ -147,7 +153,9 @@ package final class PromptLoop {
     /// False if the prompt is given back.
     private func readAndFeed(_ terminal: SessionTerminal, _ editor: LineEditor) -> Bool {
         let prompt = terminal.prompt ?? ""
+        reading = terminal.name
         let input = editor.read(prompt: prompt)
+        reading = nil
         pacer.wake()
         if change != nil { return true }
         let isGivingBack =
@@ -178,14 +186,17 @@ package final class PromptLoop {
         followJump()
         let clock = ContinuousClock()
         let end = clock.now.advanced(by: Defaults.catchUpSlice)
-        session.simulation.advance(to: pacer.now, until: { clock.now >= end })
+        session.simulation.advance(
+            to: max(pacer.now, session.control.skipsUntil ?? pacer.now), until: { clock.now >= end }
+        )
         announce()
     }
 
     private func servePage() {
         guard let page else { return }
         var isUrgent = false
-        while change == nil, let request = page.nextRequest() {
+        let desk = PageDesk(labSession: labSession, page: page)
+        while change == nil, let request = page.nextRequest(for: labSession) {
             pacer.wake()
             switch request {
             case .speed(let speed): pacer.speed = speed
@@ -195,10 +206,30 @@ package final class PromptLoop {
             case .submit: editor?.showAbove { labSession.submit() }
             case .lab(let number): change = { [labSession] in labSession.open(number) }
             case .rewind(let instant): change = { [labSession] in labSession.rewind(to: instant) }
+            case .type(let input, let name) where page.isSeat:
+                if desk.needsQuiet(input) {
+                    change = { desk.type(input, at: name) }
+                } else {
+                    desk.type(input, at: name)
+                }
+            case .write(let name, let text) where page.isSeat: desk.write(text, to: name)
+            case .check(let name) where page.isSeat: desk.check(name)
+            case .visit(let site, let path) where page.isSeat: desk.visit(site, path: path)
+            case .type, .write, .check, .visit, .look, .demo: break
             }
             pacer.restart(at: session.simulation.now)
             isUrgent = true
         }
+        for name in page.isSeat ? desk.due : [] where change == nil {
+            if labSession.progress.hasRequests {
+                change = { desk.finish(at: name) }
+            } else {
+                editor?.showAbove { desk.finish(at: name) }
+            }
+            isUrgent = true
+        }
+        // `terminal NAME` was typed beside the line that is being read.
+        if change == nil, let reading, reading != session.control.terminal { change = {} }
         page.publish(labSession, speed: pacer.isResting ? 0 : pacer.speed, isUrgent: isUrgent)
     }
 
@@ -206,6 +237,7 @@ package final class PromptLoop {
     private func announce() {
         guard lastGlance.duration(to: .now) > .seconds(1) else { return }
         lastGlance = .now
+        if page != nil { labSession.reviewGoals() }
         guard labSession.isStepReached else { return }
         editor?.showAbove { labSession.glance() }
     }

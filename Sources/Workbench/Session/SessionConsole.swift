@@ -11,6 +11,8 @@ package final class SessionConsole: Console {
     private let steps: Int
     private let output: Int
     private let isPeeking: Bool
+    /// Called between two steps of the cluster while a command runs.
+    package var onStep: () -> Void = {}
 
     /// `isPeeking` says whether states are checked as a `Peek`.
     package init(
@@ -97,6 +99,7 @@ package final class SessionConsole: Console {
         session.advance(
             until: {
                 if reached != nil || isDone() { return true }
+                onStep()
                 // `clock advance 30d` is a long way, and no work of the command's.
                 if session.control.skipsUntil == nil { steps += 1 }
                 if steps > self.steps { reached = .work }

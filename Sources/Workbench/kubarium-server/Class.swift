@@ -15,11 +15,26 @@ extension ClassCommand {
             folder: pictureOnly ? nil : folder,
             limits: .init(learners: Int(learners), megabytes: Int(memory), seconds: Int(seconds)))
         settings.renewsKeys = newKeys
-        do {
-            try ClassServer.run(settings) {
-                print($0)
-                fflush(nil)
-            }
-        } catch { throw Failure("\(error)", code: 1) }
+        try serve(settings)
     }
+}
+
+extension WebCommand {
+    func perform() throws {
+        // The machine is the learner's own, so only a runaway session is stopped.
+        var settings = ClassSettings(
+            library: try language.library(), address: nil, port: Int(port), folder: nil,
+            limits: .init(learners: 1, megabytes: 4000, seconds: 600))
+        settings.ownState = try stateFolder()
+        try serve(settings)
+    }
+}
+
+private func serve(_ settings: ClassSettings) throws {
+    do {
+        try ClassServer.run(settings) {
+            print($0)
+            fflush(nil)
+        }
+    } catch { throw Failure("\(error)", code: 1) }
 }

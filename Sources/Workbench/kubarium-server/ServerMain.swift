@@ -7,6 +7,7 @@ struct ServerMain: ServerCommands {
     static func main() { Kubarium.main(server: ServerMain()) }
 
     func serve(_ command: ServeCommand) throws { try command.perform() }
+    func web(_ command: WebCommand) throws { try command.perform() }
     func teach(_ command: ClassCommand) throws { try command.perform() }
     func bench(_ command: BenchCommand) throws { try command.perform() }
     func soak(_ command: SoakCommand) throws { try command.perform() }

@@ -110,6 +110,23 @@ package struct ClusterReader: Sendable {
         return cluster.node(pod.spec.text("nodeName"))?.runtime.containers(ofPod: uid) ?? []
     }
 
+    /// What the newest run of each of a pod's containers has written; empty for any other object.
+    package func logs(of pod: Item) -> String {
+        guard pod.kind == .pod, let runtime = cluster.node(pod.spec.text("nodeName"))?.runtime
+        else { return "" }
+        return pod.containers.map { spec in
+            let name = spec.text("name")
+            let newest = containers(of: pod).filter { $0.name == name }.max {
+                $0.createdAt < $1.createdAt
+            }
+            let lines = newest.flatMap { runtime.log($0.id)?.entries().suffix(Self.logLines) } ?? []
+            return "[\(name)]\n"
+                + lines.map { String(decoding: $0.bytes, as: UTF8.self).trimmed + "\n" }.joined()
+        }.joined()
+    }
+
+    private static let logLines = 200
+
     /// The last line in the log of the newest of `containers` that has ended; nil if it wrote nothing.
     func lastWords(of containers: [CRI.ContainerStatus], on node: ClusterNode?) -> String? {
         guard

@@ -45,7 +45,7 @@ package struct Item: Sendable {
     }
 
     /// What names it on kubectl's command line.
-    var argument: String {
+    package var argument: String {
         title + (["", "default"].contains(namespace) ? "" : " -n \(namespace)")
     }
 

@@ -19,7 +19,7 @@ package struct AnswerKey: Sendable {
     }
 
     /// What sort of answer is wanted.
-    package enum Form: Sendable { case option, yesOrNo, number, words }
+    package enum Form: String, Sendable { case option, yesOrNo, number, words }
 
     private let question: LabQuestion
     package private(set) var right: [String]

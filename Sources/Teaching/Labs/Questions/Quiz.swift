@@ -24,6 +24,9 @@ package struct Quiz {
     /// **Invariant**: an entry never changes.
     package private(set) var results: [String: Bool] = [:]
 
+    /// What was said last to an answer, by the question's place.
+    private var replies: [Int: [String]] = [:]
+
     package init(_ questions: [LabQuestion]) {
         (self.questions, standings) = (questions, questions.map { _ in .unasked })
     }
@@ -89,6 +92,16 @@ package struct Quiz {
             current = index
             return text(of: index, texts) + others(than: index, texts)
         }
+        let lines = take(value, for: index, asked, tries: tries, texts, in: view)
+        replies[index] = lines
+        guard case .closed = standings[index] else { return lines }
+        return lines + others(than: index, texts)
+    }
+
+    private mutating func take(
+        _ value: String, for index: Int, _ asked: AnswerKey, tries: Int, _ texts: Texts,
+        in view: any ClusterView
+    ) -> [String] {
         let question = questions[index]
         let key = AnswerKey(question, in: view).joined(with: asked)
         let judgement = key.judge(value)
@@ -101,7 +114,7 @@ package struct Quiz {
         }
         if question.kind == .prediction {
             settle(index, .predicted(value))
-            return [texts.predictionNoted]
+            return [texts.predictionNoted(value)]
         }
         if key.right.isEmpty { return [texts.cannotJudge] }
         let isLate = results[question.name] != nil
@@ -118,7 +131,7 @@ package struct Quiz {
             settle(index, .closed)
             lines =
                 verdict(judgement, on: question, key, texts)
-                + (isLate && tries == 0 ? [texts.answeredBefore] : []) + others(than: index, texts)
+                + (isLate && tries == 0 ? [texts.answeredBefore] : [])
         }
         if let number { lines[0] = "#\(number): " + lines[0] }
         return lines
@@ -149,8 +162,35 @@ package struct Quiz {
         let isLate = results[question.name] != nil
         note(isRight: judgement == .right, for: question.name)
         let lines = verdict(judgement, on: question, key, texts)
-        return [texts.youPredicted(value) + lines[0]] + lines.dropFirst()
+        replies[index] =
+            [texts.youPredicted(value) + lines[0]] + lines.dropFirst()
             + (isLate ? [texts.answeredBefore] : [])
+        return replies[index] ?? []
+    }
+
+    /// A question as a page shows it.
+    package struct Card {
+        package let number: Int
+        package let question: LabQuestion
+        /// Nil unless it takes an answer now.
+        package let form: AnswerKey.Form?
+        package let reply: [String]
+        package let isRight: Bool?
+    }
+
+    /// The questions that have been asked.
+    package var cards: [Card] {
+        questions.indices.compactMap { index in
+            var form: AnswerKey.Form?
+            switch standings[index] {
+            case .unasked: return nil
+            case .open(let key, _): form = key.form
+            case .closed, .predicted: break
+            }
+            return Card(
+                number: index + 1, question: questions[index], form: form,
+                reply: replies[index] ?? [], isRight: results[questions[index].name])
+        }
     }
 
     private mutating func settle(_ index: Int, _ standing: Standing) {

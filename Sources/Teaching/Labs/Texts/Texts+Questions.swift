@@ -29,8 +29,10 @@ extension Texts {
             "no question is open; a prediction closes when its action begins",
             "当前没有待回答的问题；预测在动手之后即告截止")
     }
-    var predictionNoted: String {
-        pick("Noted. Do the step, and the cluster will show.", "已记下。完成这一步，集群会揭晓答案。")
+    func predictionNoted(_ value: String) -> String {
+        pick(
+            "Noted: \(value). Do the step, and the cluster will show.",
+            "已记下：\(value)。完成这一步，集群会揭晓答案。")
     }
     var right: String { pick("Right. ", "正确。") }
     var notRight: String { pick("Not so. ", "不对。") }

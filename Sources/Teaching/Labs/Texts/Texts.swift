@@ -5,6 +5,8 @@ import Transcript
 /// Kubarium's own sentences. What the cluster says is never translated.
 package struct Texts: Sendable {
     package let language: Language
+    /// Whether a page shows the lab's prose, questions and tasks, so that the prompt leaves them out.
+    package var isBesideLesson = false
 
     package init(_ language: Language) { self.language = language }
 

@@ -335,6 +335,10 @@ extension SceneMaker {
                 .box("kube-apiserver", Self.apiServer, .plain, [.text(note, .faint)]),
             ]
         }
-        return [.arrow(label), serverBox(request, stations: [.authentication, .authorization])]
+        let hasToken = request.effect.user.hasPrefix("system:serviceaccount:")
+        return [
+            .arrow(label, cargo: hasToken ? "token" : ""),
+            serverBox(request, stations: [.authentication, .authorization]),
+        ]
     }
 }

@@ -39,7 +39,9 @@ extension SceneMaker {
         let (count, quorum) = (sides.voters.count, sides.quorum)
         let boxes = sides.sides.map { side in
             let members = side.compactMap { name in
-                group.member(name)?.standing.map { Figure.text("\(name): " + Self.role(of: $0)) }
+                group.member(name)?.standing.map {
+                    Figure.chip(id: "etcd/\(name)", "\(name): " + Self.role(of: $0))
+                }
             }
             let power =
                 side.count >= quorum
@@ -58,9 +60,8 @@ extension SceneMaker {
                     "一条日志被 \(count) 个成员中的 \(quorum) 个保存后才生效。"))
         ]
         if !boxes.isEmpty { figures.append(.boxes(boxes, isCut: true)) }
-        if !sides.down.isEmpty {
-            figures.append(
-                .text(Phrase("down: ", "已停止：") + Phrase(sides.down.joined(separator: ", ")), .bad))
+        figures += sides.down.map {
+            .chip(id: "etcd/\($0)", Phrase("down: \($0)", "已停止：\($0)"), .bad)
         }
         return Scene(
             title: title,

@@ -22,6 +22,9 @@ package struct SceneMaker {
     package func scene(_ name: SceneName) throws(SceneRefusal) -> Scene {
         switch name.kind {
         case .raft: return raftScene()
+        case .nodes:
+            try requireServer()
+            return nodesScene()
         case .packet: return try packetScene()
         case .request: return try requestScene()
         case .owners:
@@ -120,7 +123,8 @@ package struct SceneMaker {
         let tone: Tone =
             pod.metadata.isBeingDeleted || status == "Completed"
             ? .faint : typed.isReady ? .good : .bad
-        return .text(
+        return .chip(
+            id: pod.title,
             Phrase(pod.name) + state
                 + (withNode && !node.isEmpty ? Phrase(" on \(node)", "，位于 \(node)") : ""), tone)
     }

@@ -43,9 +43,10 @@ struct Layout {
         figures.reduce(origin.y) { y, figure in
             let point = Point(x: origin.x, y: y)
             return switch figure {
-            case .text(let text, let tone): write(text, tone, at: point, width: width)
+            case .text(let text, let tone), .chip(_, let text, let tone):
+                write(text, tone, at: point, width: width)
             case .boxes(let boxes, let isCut): place(boxes, isCut: isCut, at: point, width: width)
-            case .arrow(let label, let tone, let isUp):
+            case .arrow(let label, let tone, let isUp, _):
                 arrow(label, tone, isUp: isUp, at: point, width: width)
             case .links(let links): place(links, at: point, width: width)
             case .gauges(let gauges): place(gauges, at: point, width: width)

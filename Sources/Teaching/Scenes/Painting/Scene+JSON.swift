@@ -17,10 +17,15 @@ extension Figure {
         switch self {
         case .text(let phrase, let tone):
             return ["type": "text", "text": text(phrase), "tone": .string(tone.rawValue)]
-        case .arrow(let label, let tone, let isUp):
+        case .chip(let id, let phrase, let tone):
+            return [
+                "type": "chip", "id": .string(id), "text": text(phrase),
+                "tone": .string(tone.rawValue),
+            ]
+        case .arrow(let label, let tone, let isUp, let cargo):
             return [
                 "type": "arrow", "label": text(label), "tone": .string(tone.rawValue),
-                "isUp": .bool(isUp),
+                "isUp": .bool(isUp), "cargo": .string(cargo),
             ]
         case .boxes(let boxes, let isCut):
             let values = boxes.map { box -> Value in

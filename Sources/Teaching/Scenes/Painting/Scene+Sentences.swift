@@ -15,13 +15,13 @@ extension Scene {
     private static func sentences(of figures: [Figure]) -> [Phrase] {
         figures.enumerated().flatMap { index, figure -> [Phrase] in
             switch figure {
-            case .text(let text, let tone): return [tone.word + text]
+            case .text(let text, let tone), .chip(_, let text, let tone): return [tone.word + text]
             case .boxes(let boxes, let isCut):
                 return
                     (isCut && boxes.count > 1
                     ? [Phrase("Nothing passes between the following groups", "以下各组之间互不相通")] : [])
                     + boxes.flatMap(sentences(of:))
-            case .arrow(let label, let tone, let isUp):
+            case .arrow(let label, let tone, let isUp, _):
                 let (above, below) = (
                     titles(figures[..<index].reversed()), titles(figures[index...])
                 )

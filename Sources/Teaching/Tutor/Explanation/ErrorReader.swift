@@ -274,6 +274,18 @@ struct ErrorReader {
                     near: nearest(name, known).first)
             }
         }
+        if line.hasPart("cannot unmarshal"),
+            let found = line.firstMatch(
+                of: /cannot unmarshal (\w+) into Go struct field \w*\.(\S+) of type (\S+)/)
+        {
+            // Go names the field without the positions in lists.
+            let entry = lines.entries.first { $0.path.replacing(/\[\d+\]/, with: "") == found.2 }
+            return [
+                .manifestInvalid(
+                    file: file, line: entry?.line, path: String(found.2),
+                    why: "\(found.1), not \(found.3)")
+            ]
+        }
         guard let (_, rest) = line.splitOnce(" is invalid: ") else { return [] }
         guard let (path, why) = rest.splitOnce(": "), !path.contains(" ") else { return [] }
         // The server quotes the whole value, which stands on the screen already.

@@ -1,5 +1,5 @@
 import Phrases
-import Scenes
+package import Scenes
 package import Labs
 package import Session
 package import Simulation
@@ -24,6 +24,8 @@ package final class LabProgress: Sendable {
         var reached: Int? = 0
         /// Whether the last step was finished since somebody asked.
         var hasJustEnded = false
+        /// The open step's goals when they were last looked at.
+        var goals: OpenGoals?
     }
     private let simulation: Simulation
     private let state: Confined<State>
@@ -50,7 +52,7 @@ package final class LabProgress: Sendable {
     }
 
     package func open(_ lab: Lab, in view: any ClusterView) {
-        state.value.scorecard = Scorecard(lab)
+        (state.value.scorecard, state.value.goals) = (Scorecard(lab), nil)
         (state.value.quiz, state.value.optional) = (Quiz(lab.questions), nil)
         changeQuiz { $0.ask(before: 0, in: view) }
         state.value.givenHints = []
@@ -80,7 +82,7 @@ package final class LabProgress: Sendable {
     }
 
     /// What plain `draw` shows now.
-    var scene: SceneName? { state.value.optional?.scene ?? lab?.scene(at: stepIndex) }
+    package var scene: SceneName? { state.value.optional?.scene ?? lab?.scene(at: stepIndex) }
 
     // MARK: - Questions
 
@@ -141,6 +143,7 @@ package final class LabProgress: Sendable {
     /// What is shown when a lab is opened: its title and what stands before its first step.
     package func introduction(_ texts: Texts) -> String {
         guard let lab else { return "" }
+        if texts.isBesideLesson { return Self.quoted(texts.title(lab)) }
         return Self.quoted(texts.title(lab) + "\n\n" + lab.prose(before: 0))
             + task(texts)
     }
@@ -190,7 +193,7 @@ package final class LabProgress: Sendable {
         guard var scorecard = state.value.scorecard else { return "" }
         let (lab, first) = (scorecard.lab, scorecard.stepIndex)
         let goals = scorecard.settle(texts, in: view)
-        state.value.scorecard = scorecard
+        (state.value.scorecard, state.value.goals) = (scorecard, goals)
         var text = ""
         for (index, step) in zip(first..., lab.steps[first..<scorecard.stepIndex]) {
             let isSpent = state.value.spent.contains(Spent.solution(step.name).key(in: lab))
@@ -202,7 +205,9 @@ package final class LabProgress: Sendable {
                     : texts.stepDone(step.name, index + 1, of: lab.steps.count)) + "\n"
             text += Self.marked(changeQuiz { $0.reveal(after: index, texts, in: view) })
             changeQuiz { $0.ask(before: index + 1, in: view) }
-            text += Self.quoted(lab.prose(before: index + 1)) + task(at: index + 1, texts)
+            if !texts.isBesideLesson {
+                text += Self.quoted(lab.prose(before: index + 1)) + task(at: index + 1, texts)
+            }
             if index + 1 == lab.steps.count {
                 text += doneText(lab, texts)
                 state.value.hasJustEnded = true
@@ -245,6 +250,19 @@ package final class LabProgress: Sendable {
     var waitsForStates: Bool {
         guard let scorecard = state.value.scorecard, scorecard.lab.format > 1 else { return false }
         return scorecard.onlyStatesAreLeft
+    }
+
+    /// Looks at the goals again between two commands. `view` must only peek.
+    func review(_ texts: Texts, in view: any ClusterView) {
+        state.value.goals = openGoals(texts, in: view)
+    }
+
+    /// What a page shows beside the lab's text.
+    var standing: Lesson.Standing {
+        Lesson.Standing(
+            goals: state.value.goals, cards: state.value.quiz.cards,
+            hints: state.value.givenHints.sorted().compactMap { step?.hints[$0].text },
+            points: lab.map(book.points(of:)) ?? 0, understood: understanding?.understood ?? 0)
     }
 
     /// Whether those states have come true.
@@ -325,6 +343,8 @@ package final class LabProgress: Sendable {
 
     /// Asks something of the prompt, to be done when the command has ended.
     package func request(_ request: PromptRequest) { state.value.requests.append(request) }
+
+    package var hasRequests: Bool { !state.value.requests.isEmpty }
 
     package func takeRequests() -> [PromptRequest] {
         defer { state.value.requests = [] }

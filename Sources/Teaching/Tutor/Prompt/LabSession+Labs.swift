@@ -20,12 +20,14 @@ extension LabSession {
         }
         // In the first release a lab was opened in the cluster at hand.
         if isReplaying { return state.plan.release == 1 ? begin(lab) : () }
-        if lab.name == progress.lab?.name, progress.step != nil { return showTask() }
+        if lab.name == progress.lab?.name, progress.step != nil { return remindOfTask() }
         save()
-        if let number = store?.attempts(at: lab).unfinished, ask?(texts.goOn) ?? false,
+        // After a click in the course, no typed line names the lab.
+        let question = (texts.isBesideLesson ? lab.name + ": " : "") + texts.goOn
+        if let number = store?.attempts(at: lab).unfinished, ask?(question) ?? false,
             goOn(with: number, at: lab)
         {
-            showTask()
+            remindOfTask()
         } else if switchSession(
             to: SessionRecording(
                 seed: learnersSeed ?? lab.seed, etcdMembers: lab.etcdMembers,
@@ -105,6 +107,9 @@ extension LabSession {
         guard progress.lab != nil else { return say("## \(texts.noLab)\n") }
         say(progress.active.taskText(texts, in: SessionConsole(session)))
     }
+
+    /// The same, unless a page shows it.
+    func remindOfTask() { if !texts.isBesideLesson { showTask() } }
 
     /// What to say when a lab is done: how to hand it in, and where to go from here.
     var endOfLab: String {

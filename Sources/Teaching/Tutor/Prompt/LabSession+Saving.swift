@@ -114,7 +114,7 @@ extension LabSession {
 
     /// What to say about handing in, at the end of a lab and for `submit`.
     func howToHandIn(_ lab: Lab) -> String? {
-        if seat != nil { return texts.handedInByItself }
+        if seat?.deliver != nil { return texts.handedInByItself }
         if let file = kept.file, file.keptLab(during: lab.name) == nil {
             return texts.handIn(file.path)
         }

@@ -15,10 +15,11 @@ package struct ClassSeat {
     }
 
     let judge: HandIn.Judge
-    let deliver: (Delivery) -> Void
+    /// Nil for `kubarium web`, which has no class to hand in to.
+    let deliver: ((Delivery) -> Void)?
 
     /// `judge` gives a proof the verdict that the teacher will get.
-    package init(judge: @escaping HandIn.Judge, deliver: @escaping (Delivery) -> Void) {
+    package init(judge: @escaping HandIn.Judge, deliver: ((Delivery) -> Void)?) {
         (self.judge, self.deliver) = (judge, deliver)
     }
 }
@@ -43,7 +44,7 @@ extension LabSession {
                 wanted == nil || wanted?.name == place,
                 let last = store.attempts(at: lab).numbers.last, goOn(with: last, at: lab)
             {
-                showTask()
+                remindOfTask()
                 return notePlace()
             }
         }
@@ -60,14 +61,14 @@ extension LabSession {
 
     /// Hands in the proof of the step that has just been done.
     func handInStep(_ text: String, of lab: Lab) {
-        guard let seat else { return }
+        guard let deliver = seat?.deliver else { return }
         // The replay gives the prompt's points to every proof that it does not refuse unseen.
         let isRefused = workbench.refusal(of: recording, in: lab) != nil
         let handIn = HandIn(
             lab: lab, text: text, seed: state.plan.seed,
             points: isRefused ? 0 : progress.book.points(of: lab),
             steps: isRefused ? 0 : progress.book.doneSteps(of: lab))
-        seat.deliver(.proof(handIn, isAsked: false))
+        deliver(.proof(handIn, isAsked: false))
     }
 
     /// `submit [N]`: in a class, hands in the best attempt; elsewhere, says how to.
@@ -76,14 +77,14 @@ extension LabSession {
         if let word, let library = workbench.library {
             do { lab = try library.lab(word) } catch { return say("## submit: \(error)\n") }
         }
-        guard let seat else {
+        guard let seat, let deliver = seat.deliver else {
             let advice = lab.map { howToHandIn($0) ?? texts.nothingIsKept } ?? texts.noLab
             return say("## \(advice)\n")
         }
         let best = lab.flatMap { lab in
             store?.attempts(at: lab).best(of: lab, seed: lab.seed, judge: seat.judge)
         }
-        seat.deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))
+        deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))
         if let loss = best?.loss { say("## \(texts.lost(loss))\n") }
     }
 }

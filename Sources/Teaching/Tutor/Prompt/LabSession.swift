@@ -47,6 +47,10 @@ package final class LabSession {
     package var returnToSnapshot: ((Rewind) -> Void)?
     /// Hears of each command that the lab has taken, also in a replay.
     package var onTold: ((Told) -> Void)?
+    /// Hears of all that the terminals show, but not in a replay.
+    package var onPrinted: (@Sendable (Printed) -> Void)? { didSet { attach() } }
+    /// Whether a page shows the terminals that are not in front, so that the screen leaves them out.
+    package var hasPanes = false { didSet { attach() } }
     private var hidden = HiddenOutput()
     /// How many columns Kubarium's own lines may have.
     package var columns: () -> Int = { 100 }
@@ -182,9 +186,18 @@ package final class LabSession {
     }
 
     private func attach(_ terminal: SessionTerminal) {
+        let listener = listener(for: terminal.name)
         terminal.onShown {
-            [onShown, playing = state.playing, hidden, control = session.control, unowned terminal]
+            [
+                onShown, playing = state.playing, hidden, hasPanes, control = session.control,
+                unowned terminal
+            ]
             shown in
+            switch shown {
+            case .output(let bytes): listener(bytes, false)
+            case .echo(let text): listener(Array(text.utf8), true)
+            }
+            if hasPanes, terminal.name != control.terminal { return }
             switch shown {
             case .output(let bytes) where terminal.name != control.terminal && terminal.isWaiting:
                 hidden.add(bytes, at: terminal.name)
@@ -212,6 +225,7 @@ package final class LabSession {
             prompt != "> ", let request = PromptCommands.request(in: line, for: standing.reader)
         else { return feed(input, to: terminal) }
         onShown(.echo(prompt + line + "\n", isPlayed: false))
+        listener(for: terminal)(Array((prompt + line + "\n").utf8), true)
         if request.word == PromptCommands.submit { return submit(request.arguments.first) }
         feed(.word(line), to: terminal)
         save()
@@ -340,11 +354,15 @@ package final class LabSession {
     /// Whether the states of the open step have come true since the last command. Asked while nobody
     /// types, so that it can be said at once.
     package var isStepReached: Bool {
+        mayPeek && progress.active.isReached(in: SessionConsole(session, isPeeking: true))
+    }
+
+    /// Whether the open step waits only for states, and the terminal in front for a line.
+    var mayPeek: Bool {
         guard progress.active.waitsForStates,
-            let terminal = session.existingTerminal(session.control.terminal), terminal.isWaiting,
-            !state.follower.isDue(at: terminal)
+            let terminal = session.existingTerminal(session.control.terminal)
         else { return false }
-        return progress.active.isReached(in: SessionConsole(session, isPeeking: true))
+        return terminal.isWaiting && !state.follower.isDue(at: terminal)
     }
 
     /// Tells the lab to look at the cluster.
@@ -390,7 +408,9 @@ package final class LabSession {
 
     /// Shows lines of our own, unless they are being said again by a replay.
     func say(_ text: String) {
-        if !text.isEmpty, !isReplaying { onShown(.own(OwnLines.wrapped(text, to: columns()))) }
+        guard !text.isEmpty, !isReplaying else { return }
+        onShown(.own(OwnLines.wrapped(text, to: columns())))
+        listener(for: session.control.terminal)(Array(text.utf8), false)
     }
 
     /// Types for the learner: what is typed is shown then.

@@ -1,90 +1,234 @@
+import Phrases
+import Machine
+import Encoding
+import Scenes
+import Diagnosis
 package import Tutor
 import Grading
-import API
+package import API
 import Cluster
-import Labs
+package import Labs
 import Session
 import Simulation
 
 /// Keeps a page up to date with a session, and takes its requests.
 ///
-/// A message is `{type, value}` and is sent when the value changes. The parts of the picture also have
-/// `at`, the cluster's time in milliseconds, so that the page can show any past moment. `forget` takes
-/// back all parts after its `at`.
+/// A message is `{type, value}` and is sent when the value changes; `page/messages.d.ts` has them all.
+/// `scene` and `printed` also have `at`, the cluster's time in milliseconds, so that the page can show any
+/// past moment. `forget` takes back all after its `at`.
 package final class PageFeed {
-    /// What the page asks for.
-    enum Request {
-        case speed(Double), step, submit
-        /// These replace the session, which can happen only between two lines.
-        case rewind(SimulatedInstant), lab(String)
-    }
-
     /// Whether the session belongs to a learner of a class, who must not reach the real machine.
     let isSeat: Bool
-    private let link: PageLink
+    /// Whether the seat is that of `kubarium web`.
+    private let isAlone: Bool
+    /// Set while a demonstration plays: the lab and its step, which the session itself does not follow.
+    package var demonstration: (lab: Lab, step: Int)?
+    private let link: any PageChannel
     private var sent: [String: Value] = [:]
-    private var effects = CommandEffects()
+    private let printed = Locked<[LabSession.Printed]>([])
     private weak var session: LearnerSession?
     private var lab: String?
+    /// The scene that the page has chosen in place of the lab's.
+    private var chosen: SceneName?
     private var last = (wall: ContinuousClock.now, historyID: -1)
     /// The commands that failed in the open step.
     private var failures = (step: 0, count: 0, commands: 0)
 
     /// A feed into `link`.
-    package init(_ link: PageLink, isSeat: Bool) { (self.link, self.isSeat) = (link, isSeat) }
+    package init(_ link: any PageChannel, isSeat: Bool, isAlone: Bool = false) {
+        (self.link, self.isSeat, self.isAlone) = (link, isSeat, isAlone)
+    }
 
-    func nextRequest() -> Request? {
-        guard let message = link.receive() else { return nil }
-        let value = message["value"]
-        return switch message.text("type") {
-        case "speed": .speed(min(max(value?.real ?? 1, 0), 1))
-        case "step": .step
-        case "submit": .submit
-        case "lab": .lab(String(value.int ?? 0))
-        case "rewind":
-            .rewind(
-                SimulatedInstant(
-                    nanosecondsSinceEpoch: Int64(min(max(value.int ?? 0, 0), 1 << 43)) * 1_000_000))
-        default: nil
+    /// From now on the page gets what the terminals show.
+    func listen(to labSession: LabSession) {
+        labSession.hasPanes = isSeat
+        labSession.onPrinted = { [printed] piece in
+            printed.withLock { all in
+                guard let last = all.last, !last.isEcho, !piece.isEcho,
+                    last.terminal == piece.terminal,
+                    last.generation == piece.generation
+                else { return all.append(piece) }
+                all[all.count - 1].bytes += piece.bytes
+                if all[all.count - 1].bytes.count > 2 * Defaults.pagePrintedBytes {
+                    all[all.count - 1].bytes.removeFirst(
+                        all[all.count - 1].bytes.count - Defaults.pagePrintedBytes)
+                }
+            }
         }
     }
+
+    /// The next request that changes something. Those that only look are answered on the way.
+    package func nextRequest(for labSession: LabSession) -> PageRequest? {
+        while let message = link.receive() {
+            guard let request = PageRequest(message) else { continue }
+            guard case .look(let look) = request else { return request }
+            answer(look, labSession)
+        }
+        return nil
+    }
+
+    private func answer(_ look: PageRequest.Look, _ labSession: LabSession) {
+        let texts = labSession.texts
+        switch look {
+        case .show(let words):
+            chosen = try? SceneName(words.split(separator: " ").map(String.init))
+            publishScene(labSession)
+        case .inspect(let id):
+            guard let found = Inspection(id, in: ClusterReader(labSession.session.cluster)) else {
+                return tell(texts.pick("That is no object of the cluster now.", "它现在不是集群中的对象。"))
+            }
+            reply("inspection", found.value(in: texts.language))
+        case .read(let name):
+            let bytes = labSession.session.home.contents(of: name)
+            guard let bytes, bytes.count <= Defaults.pageTextBytes,
+                let text = String(validating: bytes, as: UTF8.self)
+            else {
+                let limit = Defaults.pageTextBytes / 1000
+                return tell(
+                    texts.pick(
+                        "The editor opens UTF-8 text up to \(limit) kB. Use vi for \(name).",
+                        "编辑器只能打开不超过 \(limit) kB 的 UTF-8 文本。请用 vi 编辑 \(name)。"))
+            }
+            reply("file", ["name": .string(name), "text": .string(text)])
+        }
+    }
+
+    /// A message that is not kept for a browser that connects later.
+    package func reply(_ type: String, _ value: Value) {
+        link.send(["type": .string(type), "value": value, "isReply": true])
+    }
+
+    func tell(_ text: String) { reply("notice", .string(text)) }
 
     /// Makes the next `publish` send everything, as after a return to a snapshot.
     func startOver() { session = nil }
 
-    /// Sends what has changed: at once if `isUrgent`, else at most ten times a second.
+    /// Sends what has changed. The scene and the lesson go at once if `isUrgent`, else at most four times a second.
     ///
     /// `speed` is nil where the page cannot control the clock.
     package func publish(_ labSession: LabSession, speed: Double?, isUrgent: Bool = false) {
-        let current = labSession.session
-        let historyID = current.simulation.history.nextID
+        let (current, isNew) = (labSession.session, follow(labSession))
+        publishTerminals(labSession)
+        let (historyID, now) = (current.simulation.history.nextID, current.simulation.now)
         guard
-            isUrgent
+            isUrgent || isNew
                 || last.wall.duration(to: .now)
-                    > .milliseconds(historyID == last.historyID ? 950 : 95)
+                    > .milliseconds(historyID == last.historyID ? 950 : 240)
         else { return }
         last = (.now, historyID)
-        let now = current.simulation.now.milliseconds
-        if session !== current {
-            link.send(["type": "forget", "at": lab == labSession.progress.lab?.name ? now : 0])
-            (session, lab, sent, effects, failures) = (
-                current, labSession.progress.lab?.name, [:], CommandEffects(), (0, 0, 0)
-            )
-        }
-        let cluster = current.cluster
-        for (type, value) in [
-            ("nodes", cluster.nodesPicture), ("traffic", cluster.trafficPicture),
-            ("raft", cluster.raftPicture), ("request", effects.update(in: current)),
-        ] { send(type, value, at: now) }
-        send("task", task(labSession))
         send(
             "clock",
             [
-                "start": current.origin.instant.milliseconds, "now": now,
-                "zone": Value(count: cluster.topology.hostSecondsFromUTC),
+                "start": current.origin.instant.milliseconds, "now": now.milliseconds,
+                "zone": Value(count: current.cluster.topology.hostSecondsFromUTC),
                 "speed": speed.map(Value.init(real:)) ?? .null,
                 "canRewind": .bool(speed != nil && labSession.canRewind),
             ])
+        send(
+            "lesson",
+            (demonstration.map { Lesson($0.lab, step: $0.step) } ?? Lesson(labSession.progress))?
+                .value ?? .null)
+        publishScene(labSession)
+        guard isSeat else { return }
+        // A session that was ended in an editor has left this true.
+        send("held", false)
+        if send("task", task(labSession)) {
+            send(
+                "progress",
+                .object(
+                    Object(
+                        labSession.doneSteps.sorted { $0.key < $1.key }.map {
+                            ($0, Value(count: $1))
+                        })))
+        }
+        send("sites", Value(texts: Site.all(in: ClusterReader(current.cluster)).map(\.label)))
+        if isUrgent || isNew {
+            let files = current.master.files
+            send(
+                "files",
+                Value(
+                    texts: current.home.topNames.filter {
+                        !$0.hasPrefix(".") && !files.isDirectory(Workspace.path(of: $0))
+                    }))
+        }
+    }
+
+    /// Returns whether the session is another one than last time; the page then forgets what is undone.
+    @discardableResult
+    private func follow(_ labSession: LabSession) -> Bool {
+        let (current, name) = (labSession.session, labSession.progress.lab?.name)
+        guard session !== current else { return false }
+        let goesOn = lab == name && demonstration == nil
+        link.send([
+            "type": "forget",
+            "at": goesOn ? current.simulation.now.advanced(by: .milliseconds(-1)).milliseconds : 0,
+        ])
+        if lab != name { chosen = nil }
+        (session, lab, sent, failures) = (current, name, [:], (0, 0, 0))
+        return true
+    }
+
+    /// Sends the scene, if it has changed.
+    package func publishScene(_ labSession: LabSession) {
+        follow(labSession)
+        let named = demonstration.flatMap { $0.lab.scene(at: $0.step) } ?? labSession.progress.scene
+        let (current, language) = (labSession.session, labSession.texts.language)
+        guard
+            let name = chosen ?? named
+                ?? (try? SceneName([current.cluster.etcdGroup == nil ? "nodes" : "raft"]))
+        else { return }
+        var value: Value
+        do {
+            value = try SceneMaker(ClusterReader(current.cluster)).scene(name).value(in: language)
+        } catch {
+            value = [
+                "title": "", "figures": [], "refusal": .string(error.reason.text(in: language)),
+            ]
+        }
+        (value["name"], value["isChosen"]) = (.string(name.description), .bool(chosen != nil))
+        send("scene", value, at: current.simulation.now.milliseconds)
+    }
+
+    /// What a demonstration shows in a terminal.
+    package func print(_ text: String, at terminal: String, isEcho: Bool, _ labSession: LabSession)
+    {
+        follow(labSession)
+        print(text, at: terminal, isEcho: isEcho, labSession.session.simulation.now.milliseconds)
+    }
+
+    private func print(_ text: String, at terminal: String, isEcho: Bool, _ instant: Value) {
+        let line = isEcho && !text.hasSuffix("\n") ? text + "\n" : text
+        link.send([
+            "type": "printed", "at": instant,
+            "value": [
+                "terminal": .string(terminal), "text": .string(line.withoutTerminalCodes),
+                "isEcho": .bool(isEcho),
+            ],
+        ])
+    }
+
+    private func publishTerminals(_ labSession: LabSession) {
+        for piece in printed.withLock({ exchange(&$0, with: []) })
+        where piece.generation == labSession.generation {
+            print(
+                String(decoding: piece.bytes, as: UTF8.self), at: piece.terminal,
+                isEcho: piece.isEcho, .int(piece.at))
+        }
+        let session = labSession.session
+        let open = session.openTerminals.filter {
+            !$0.hasEnded && PageDesk.Tool(rawValue: $0.name) == nil
+        }
+        send(
+            "terminals",
+            .array(
+                open.map {
+                    [
+                        "name": .string($0.name),
+                        "prompt": $0.isWaiting ? .string($0.prompt ?? "") : .null,
+                        "reader": .string("\($0.reader)"),
+                        "isFront": .bool($0.name == session.control.terminal),
+                    ]
+                }))
     }
 
     /// Tells the teacher about the command that has ended.
@@ -106,9 +250,9 @@ package final class PageFeed {
     /// How the session hands in to the class; nil unless `isSeat`.
     func seat(on workbench: LabWorkbench) -> ClassSeat? {
         guard isSeat else { return nil }
-        return ClassSeat {
-            FileJudge($1, workbench).verdict(ofProof: $0)
-        } deliver: { [link] delivery in
+        let judge: HandIn.Judge = { FileJudge($1, workbench).verdict(ofProof: $0) }
+        if isAlone { return ClassSeat(judge: judge, deliver: nil) }
+        return ClassSeat(judge: judge) { [link] delivery in
             switch delivery {
             case .proof(let handIn, let isAsked):
                 link.send([
@@ -136,11 +280,14 @@ package final class PageFeed {
         ]
     }
 
-    private func send(_ type: String, _ value: Value, at instant: Value? = nil) {
-        guard sent.updateValue(value, forKey: type) != value else { return }
+    /// Returns whether the value is new.
+    @discardableResult
+    private func send(_ type: String, _ value: Value, at instant: Value? = nil) -> Bool {
+        guard sent.updateValue(value, forKey: type) != value else { return false }
         var message: Value = ["type": .string(type), "value": value]
         message["at"] = instant
         link.send(message)
+        return true
     }
 }
 

@@ -2,10 +2,17 @@ package import API
 import Encoding
 import Foundation
 
+/// Where a session's messages for a page go, and the page's requests come from.
+package protocol PageChannel: AnyObject {
+    func send(_ message: Value)
+    /// Nil if no request waits.
+    func receive() -> Value?
+}
+
 /// A session's end of the socket to the process that serves its page: one JSON object on each line.
 ///
 /// The session itself has one thread and no network.
-package final class PageLink {
+package final class PageLink: PageChannel {
     /// Where the child, be it the session or the server, finds its end.
     package static let inherited: Int32 = 3
 
@@ -22,7 +29,7 @@ package final class PageLink {
         self.init(descriptor: child.link)
     }
 
-    func send(_ message: Value) {
+    package func send(_ message: Value) {
         var rest = (JSONWriter.compact(message) + [10])[...]
         while !rest.isEmpty {
             let count = rest.withUnsafeBytes {
@@ -33,8 +40,19 @@ package final class PageLink {
         }
     }
 
+    package func receive() -> Value? { receive(waits: false) }
+
+    /// Tells a seat's page that `body` has the keyboard, and that the session takes no request meanwhile.
+    static func holding<Result>(if isSeat: Bool, _ body: () -> Result) -> Result {
+        guard isSeat else { return body() }
+        let link = PageLink(descriptor: inherited)
+        link.send(["type": "held", "value": true])
+        defer { link.send(["type": "held", "value": false]) }
+        return body()
+    }
+
     /// The next message; nil if there is none, or with `waits` if the other end has closed.
-    package func receive(waits: Bool = false) -> Value? {
+    package func receive(waits: Bool) -> Value? {
         var byte: UInt8 = 0
         // Byte by byte, so that a snapshot of the process holds no message that it would obey again.
         while recv(descriptor, &byte, 1, waits ? 0 : Int32(MSG_DONTWAIT)) == 1 {

@@ -1,0 +1,68 @@
+import Encoding
+import Labs
+package import Session
+import Simulation
+import Transcript
+
+/// What a page needs of a session beyond its prompt.
+extension LabSession {
+    /// A piece of what a terminal has shown.
+    package struct Printed: Sendable {
+        package let terminal: String
+        package var bytes: [UInt8]
+        /// Whether it is a prompt with what was typed at it.
+        package let isEcho: Bool
+        /// The cluster's time. **Unit**: milliseconds.
+        package let at: Int64
+        /// The `generation` of the session that has shown it.
+        package let generation: Int
+    }
+
+    /// Hears of all that a terminal shows.
+    func listener(for terminal: String) -> @Sendable ([UInt8], _ isEcho: Bool) -> Void {
+        { [onPrinted, generation, simulation = session.simulation] in
+            onPrinted?(
+                Printed(
+                    terminal: terminal, bytes: $0, isEcho: $1,
+                    at: simulation.now.nanosecondsSinceEpoch / 1_000_000, generation: generation))
+        }
+    }
+
+    /// Whether a command at `terminal` is over, and `finished(at:)` is due.
+    package func isDue(at terminal: SessionTerminal) -> Bool { state.follower.isDue(at: terminal) }
+
+    /// Lets goals that are states tick between two commands.
+    package func reviewGoals() {
+        if mayPeek { progress.active.review(texts, in: SessionConsole(session, isPeeking: true)) }
+    }
+
+    /// How many steps of each lab are done, by the lab's name.
+    package var doneSteps: [String: Int] { book.labs.mapValues(\.count) }
+
+    /// Saves a file of the page's editor in the master's home; false if it cannot be written there.
+    package func write(_ text: String, to name: String) -> Bool {
+        feed(.file(path: Workspace.path(of: name), contents: Array(text.utf8)), to: "")
+        save()
+        return session.home.contents(of: name) == Array(text.utf8)
+    }
+
+    /// The lines of a manifest that a command's errors are about, each with a sentence.
+    package func problems(in told: Told) -> [(line: Int, text: String)] {
+        guard let command = told.command else { return [] }
+        let attempt = Attempt(
+            expected: command, typed: command, output: told.result.output,
+            labFiles: progress.lab?.textFiles ?? [:],
+            file: { [session] in
+                session.home.contents(of: $0.replacing(Workspace.path(of: ""), with: "")).map(
+                    SavedText.text)
+            })
+        return ErrorReader(attempt).reasons.compactMap { reason in
+            switch reason {
+            case .manifestSyntax(_, let line, _), .manifestField(_, let line?, _, _),
+                .manifestInvalid(_, let line?, _, _):
+                (line, texts.sentence(reason))
+            default: nil
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package import API
+package import Labs
+
+/// A lab up to one of its steps, as the page shows it. `page/messages.d.ts` has its shape.
+package struct Lesson {
+    /// How far a learner is in the open step.
+    struct Standing {
+        /// Nil before the step's first command.
+        let goals: OpenGoals?
+        let cards: [Quiz.Card]
+        let hints: [String]
+        let points: Int
+        let understood: Int
+    }
+
+    private let lab: Lab
+    private let step: Int
+    /// Nil in a demonstration.
+    private var standing: Standing?
+    /// The optional steps, once they are open.
+    private var optional: (lab: Lab, step: Int, standing: Standing)?
+
+    /// For a demonstration.
+    package init(_ lab: Lab, step: Int) { (self.lab, self.step) = (lab, step) }
+
+    /// Nil if no lab is open.
+    package init?(_ progress: LabProgress) {
+        guard let lab = progress.lab else { return nil }
+        (self.lab, step, standing) = (lab, progress.stepIndex, progress.standing)
+        let active = progress.active
+        if active !== progress {
+            optional = active.lab.map { ($0, active.stepIndex, active.standing) }
+        }
+    }
+
+    package var value: Value {
+        let sections =
+            Self.sections(of: lab, upTo: step, standing)
+            + (optional.map { Self.sections(of: $0.lab, upTo: $0.step, $0.standing) } ?? [])
+        return [
+            "lab": Value(count: lab.number), "title": .string(lab.title),
+            "step": Value(count: step),
+            "steps": Value(count: lab.steps.count), "sections": .array(sections),
+            "offersOptional": .bool(optional == nil && !lab.optionalBlocks.isEmpty),
+            "score": standing.map {
+                [
+                    "points": Value(count: $0.points), "of": Value(count: lab.points),
+                    "understood": Value(count: $0.understood),
+                    "questions": Value(count: lab.questions.count),
+                ]
+            } ?? .null,
+        ]
+    }
+
+    /// Each step with what stands before it; the lab's last words are a section without a step.
+    private static func sections(of lab: Lab, upTo open: Int, _ standing: Standing?) -> [Value] {
+        (0...open).map { index in
+            let step = lab.step(at: index)
+            var section: Value = [
+                "prose": .string(lab.prose(before: index)),
+                "task": step.map { .string($0.task) } ?? .null,
+                "isDone": .bool(index < open),
+                "question": standing?.cards.first { $0.question.place == index }.map(value(of:))
+                    ?? .null,
+            ]
+            guard index == open, let step, let standing else { return section }
+            section["hints"] = Value(texts: standing.hints)
+            section["goals"] = [
+                "count": Value(
+                    count: standing.goals?.count ?? lab.facts(of: step).count + step.states.count),
+                "reached": Value(count: standing.goals?.reached ?? 0),
+                "missing": Value(texts: standing.goals?.sentences ?? []),
+            ]
+            return section
+        }
+    }
+
+    private static func value(of card: Quiz.Card) -> Value {
+        [
+            "number": Value(count: card.number),
+            "isPrediction": .bool(card.question.kind == .prediction),
+            "text": .string(card.question.text), "options": Value(texts: card.question.options),
+            "form": card.form.map { .string($0.rawValue) } ?? .null,
+            "reply": Value(texts: card.reply),
+            "isRight": card.isRight.map(Value.bool) ?? .null,
+        ]
+    }
+}

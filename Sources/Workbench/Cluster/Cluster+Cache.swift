@@ -1,0 +1,15 @@
+package import API
+import APIServer
+
+/// The API server's cache. Reading it sends no request, so a session replays the same whoever looks.
+extension Cluster {
+    /// An object as the cache has it.
+    package func cachedObject(_ resource: APIResource, namespace: String, name: String) -> Value? {
+        apiServer?.registry.cached(resource.groupVersionResource, namespace: namespace, name: name)
+    }
+
+    /// The objects of a resource as the cache has them, in the order of their keys.
+    package func cachedObjects(_ resource: APIResource, namespace: String = "") -> [Value] {
+        apiServer?.registry.cachedList(resource.groupVersionResource, namespace: namespace) ?? []
+    }
+}

@@ -1,0 +1,27 @@
+import Tutor
+import UserFiles
+import Foundation
+package import ArgumentParser
+
+/// `kubarium web`: the labs in the browser, for one learner.
+package struct WebCommand: ParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "web", abstract: "Do the labs in your browser, with your own progress.")
+
+    @Option(help: "The port on 127.0.0.1; 0 takes a free one.")
+    package var port: UInt16 = 8080
+    @OptionGroup package var language: LanguageOptions
+
+    package init() {}
+
+    /// Where the learner's progress is kept.
+    package func stateFolder() throws(Failure) -> String {
+        guard let folder = StateFolder.path(environment: ProcessInfo.processInfo.environment) else {
+            throw Failure(
+                "there is no place for your progress; set KUBARIUM_STATE to a folder", code: 1)
+        }
+        return folder
+    }
+
+    package func run() throws { try ServerProgram.require().web(self) }
+}

@@ -1,0 +1,106 @@
+import API
+import Diagnosis
+import Encoding
+import Labs
+import Scenes
+import Session
+import Simulation
+import Transcript
+import Tutor
+
+/// The terminals beside the one in front, the file editor and the web tab of a learner's page.
+///
+/// All three work by input to the session, so what they do is in its recording. The editor's check and
+/// the web tab type their commands into terminals of their own.
+struct PageDesk {
+    /// A terminal that the page shows as a tool.
+    enum Tool: String { case editor, browser }
+
+    let labSession: LabSession
+    let page: PageFeed
+    private var session: LearnerSession { labSession.session }
+
+    /// Whether a line may replace the session or ask a question, which must wait until no line is being read.
+    func needsQuiet(_ input: SessionInput?) -> Bool {
+        if case .line(let line)? = input { PromptCommands.isWord(line) } else { false }
+    }
+
+    func type(_ input: SessionInput?, at name: String) {
+        guard name != session.control.terminal else { return }
+        let isOpen = session.existingTerminal(name)?.hasEnded == false
+        guard
+            isOpen || session.openTerminals.count(where: { !$0.hasEnded }) < Defaults.pageTerminals
+        else {
+            return page.tell(labSession.texts.pick("Close a terminal first.", "请先关闭一个终端。"))
+        }
+        let terminal = session.terminal(name)
+        // The first terminal's end is the session's.
+        if input == .endOfFile, name.isEmpty, terminal.reader == .shellOnMaster { return }
+        if let input { labSession.type(input, at: name) }
+        session.advance(
+            until: { terminal.isWaiting || terminal.hasEnded }, limit: Defaults.sideCommand)
+    }
+
+    /// The terminals beside the one in front whose command is over.
+    var due: [String] {
+        session.openTerminals.filter {
+            $0.name != session.control.terminal && labSession.isDue(at: $0)
+        }.map(\.name)
+    }
+
+    /// Tells the lab about the command that is over, and a tool about its result.
+    func finish(at name: String) {
+        var told: LabSession.Told?
+        let before = exchange(&labSession.onTold, with: { told = told ?? $0 })
+        labSession.finished(at: name)
+        labSession.onTold = before
+        guard let told, let tool = Tool(rawValue: name) else { return }
+        let problems = tool == .editor ? labSession.problems(in: told) : []
+        page.reply(
+            "result",
+            [
+                "tool": .string(name), "command": .string(told.command?.input.first ?? ""),
+                "output": .string(
+                    String(
+                        told.result.output.joined(separator: "\n").prefix(Defaults.pageTextBytes))),
+                "isGood": .bool(told.result.exitCode == 0),
+                "problems": .array(
+                    problems.map { ["line": Value(count: $0.line), "text": .string($0.text)] }),
+            ])
+    }
+
+    private func run(_ command: String, in tool: Tool) {
+        if session.existingTerminal(tool.rawValue)?.isWaiting == false {
+            type(.interrupt, at: tool.rawValue)
+        }
+        type(.line(command), at: tool.rawValue)
+    }
+
+    func check(_ name: String) {
+        run(
+            "kubectl apply --dry-run=server -f " + Workspace.path(of: name).asShellWord, in: .editor
+        )
+    }
+
+    func visit(_ label: String, path: String) {
+        guard
+            let site = Site.all(in: ClusterReader(session.cluster)).first(where: {
+                $0.label == label
+            })
+        else {
+            return page.tell(labSession.texts.pick("\(label) is gone.", "\(label) 已不存在。"))
+        }
+        run(site.command(path: path), in: .browser)
+    }
+
+    func write(_ text: String, to name: String) {
+        let isName = name.parts(between: "/").allSatisfy { !["", ".", ".."].contains($0) }
+        guard isName, labSession.write(text, to: name) else {
+            return page.tell(
+                labSession.texts.pick(
+                    "\(name) was not saved. Name a file in the home directory, such as web.yaml.",
+                    "\(name) 没有保存。请使用主目录中的文件名，例如 web.yaml。"))
+        }
+        page.reply("saved", ["name": .string(name), "text": .string(text)])
+    }
+}

@@ -1,0 +1,71 @@
+import API
+import Encoding
+package import Session
+package import Simulation
+
+/// What a page asks of its session. `page/messages.d.ts` has the same list.
+package enum PageRequest {
+    /// Requests that change nothing in the session.
+    package enum Look {
+        /// The words behind `draw`; empty for the scene that the lab names.
+        case show(String)
+        case inspect(String)
+        case read(String)
+    }
+
+    /// A key of a demonstration.
+    package enum DemoKey: String { case space, next, back }
+
+    case look(Look)
+    case speed(Double), step, submit
+    case rewind(SimulatedInstant), lab(String)
+    /// Input for a terminal that is not in front; nil only opens it.
+    case type(SessionInput?, terminal: String)
+    case write(name: String, text: String)
+    /// Has the API server validate a file.
+    case check(String)
+    case visit(site: String, path: String)
+    case demo(DemoKey)
+
+    /// The types of messages that a server passes on to a session.
+    package static let types: Set = [
+        "show", "inspect", "read", "speed", "step", "submit", "rewind", "line", "interrupt", "end",
+        "open", "write",
+        "check", "visit", "demo",
+    ]
+
+    init?(_ message: Value) {
+        let (value, text) = (message["value"], message.text("value"))
+        let terminal = value["terminal"].string ?? ""
+        guard terminal.wholeMatch(of: /[\w.-]{0,40}/) != nil else { return nil }
+        switch message.text("type") {
+        case "show": self = .look(.show(text))
+        case "inspect": self = .look(.inspect(text))
+        case "read": self = .look(.read(text))
+        case "speed": self = .speed(min(max(value?.real ?? 1, 0), 1))
+        case "step": self = .step
+        case "submit": self = .submit
+        case "lab": self = .lab(String(value.int ?? 0))
+        case "rewind":
+            let milliseconds = Int64(min(max(value.int ?? 0, 0), 1 << 43))
+            self = .rewind(SimulatedInstant(nanosecondsSinceEpoch: milliseconds * 1_000_000))
+        case "line": self = .type(.line(Self.oneLine(value["text"])), terminal: terminal)
+        case "interrupt": self = .type(.interrupt, terminal: terminal)
+        case "end": self = .type(.endOfFile, terminal: terminal)
+        case "open": self = .type(nil, terminal: terminal)
+        case "write":
+            self = .write(name: Self.oneLine(value["name"]), text: value["text"].string ?? "")
+        case "check": self = .check(Self.oneLine(value))
+        case "visit":
+            self = .visit(site: Self.oneLine(value["site"]), path: Self.oneLine(value["path"]))
+        case "demo":
+            guard let key = DemoKey(rawValue: text) else { return nil }
+            self = .demo(key)
+        default: return nil
+        }
+    }
+
+    private static func oneLine(_ value: Value?) -> String {
+        String((value.string ?? "").prefix { !$0.isNewline })
+    }
+}
