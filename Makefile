@@ -5,16 +5,17 @@
 #   make lint    check the Swift, Python, shell and JavaScript files; make linters installs the tools
 #   make build   build with full optimization: .build/release/kubarium and kubarium-server
 #   make install build and install below PREFIX (/usr/local)
+#   make site    write the whole course as web pages in dist/site
 #   make package build a Debian package and a tar archive in dist/
 
 export SWIFT ?= swift
 PREFIX ?= /usr/local
 # Debian's own Python sees the modules of Debian's packages.
 PYTHON = /usr/bin/python3
-XTERM_PACKAGES = libjs-xterm node-xterm
-CLASS_PACKAGES = $(XTERM_PACKAGES) python3-websocket
+PAGE_PACKAGES = libjs-xterm node-xterm libjs-codemirror libjs-marked
+CLASS_PACKAGES = $(PAGE_PACKAGES) python3-websocket
 
-.PHONY: run build server install package package-test test bench soak lint linters format generate setup
+.PHONY: site run build server install package package-test test bench soak lint linters format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler compare-tools
 .PHONY: record-faults compare-prometheus bench-real bench-class browser-test homework check-generated
 .NOTPARALLEL:
@@ -30,11 +31,11 @@ server: setup
 	@Scripts/build.sh release --product kubarium-server
 
 install: server
-	@Scripts/setup.sh $(XTERM_PACKAGES)
+	@Scripts/setup.sh $(PAGE_PACKAGES)
 	@Scripts/package/install.sh "$(DESTDIR)$(PREFIX)"
 
 package:
-	@Scripts/setup.sh $(XTERM_PACKAGES) dpkg-dev libicu-dev xz-utils
+	@Scripts/setup.sh $(PAGE_PACKAGES) dpkg-dev libicu-dev xz-utils
 	@Scripts/package/package.sh
 
 package-test:
@@ -48,6 +49,10 @@ browser-test:
 	@Scripts/setup.sh $(CLASS_PACKAGES) chromium-driver python3-selenium
 	@Scripts/build.sh debug --build-tests
 	@$(PYTHON) -B -W ignore -m unittest discover -s Tests/Browser
+
+site: build
+	@Scripts/setup.sh libjs-marked python3
+	@$(PYTHON) -B Scripts/site.py .build/release/kubarium dist/site
 
 bench-class: server
 	@Scripts/setup.sh $(CLASS_PACKAGES) procps

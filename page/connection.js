@@ -1,5 +1,6 @@
 // The WebSocket to the server. It connects again by itself, and the server then sends everything again.
 import { notice } from "./dom.js";
+import { say } from "./words.js";
 
 const PING_MILLIS = 5000;
 
@@ -31,7 +32,7 @@ export class Connection {
     };
     socket.onopen = () => socket.send(JSON.stringify(credentials()));
     socket.onclose = () => {
-      end("No connection to Kubarium. Trying again… If the class is running, reload this page.");
+      end(say("No connection to Kubarium. Trying again… If it is running, reload this page."));
       setTimeout(() => this.open(credentials), 1000);
     };
     socket.onmessage = ({ data }) => {
@@ -46,7 +47,9 @@ export class Connection {
 
 /** The key after the # of the address. It is taken out of the address bar, which a projector shows. */
 export function keyFromAddress() {
-  if (location.hash) sessionStorage.key = location.hash.slice(1);
+  // `sessionStorage.key` is a method, not an item.
+  if (location.hash) sessionStorage.setItem("key", location.hash.slice(1));
+  onhashchange = () => location.reload();
   history.replaceState(null, "", location.pathname);
-  return { key: sessionStorage.key ?? "" };
+  return { key: sessionStorage.getItem("key") ?? "" };
 }

@@ -1,4 +1,5 @@
 // Building the page. All text enters it through `el` or `textContent`; nothing is parsed as HTML.
+import { say } from "./words.js";
 
 export const $ = (selector) => document.querySelector(selector);
 
@@ -7,7 +8,7 @@ export function el(kind, ...parts) {
   const [tag, ...classes] = kind.split(".");
   const element = document.createElement(tag);
   element.classList.add(...classes.filter(Boolean));
-  for (const part of parts.flat()) {
+  for (const part of parts.flat(2)) {
     if (part?.constructor === Object) Object.assign(element, part);
     else if (part || part === 0) element.append(part);
   }
@@ -36,7 +37,7 @@ export function update(parent, children) {
 }
 
 export function notice(text) {
-  const close = el("button", { onclick: () => notice("") }, "Close");
+  const close = el("button", { onclick: () => notice("") }, say("Close"));
   $("#notice").replaceChildren(...(text ? [text, close] : []));
 }
 
@@ -47,33 +48,20 @@ export function onSubmit(selector, action) {
   };
 }
 
-/** Lists the labs, each with the learner's `points` if it has some. */
-export function showLabs(labs, points = []) {
+/** Lists the labs in #lab. */
+export function showLabs(labs) {
   const chosen = $("#lab").value;
-  update($("#lab"), labs.map(({ number, title }) => {
-    const entry = points.find(({ lab }) => lab === number);
-    return el("option", { value: number }, `${number}: ${entry ? `[${score(entry)}] ` : ""}${title}`);
-  }));
+  update($("#lab"), labs.map(({ number, title }) => el("option", { value: number }, `${number}: ${title}`)));
   if (chosen) $("#lab").value = chosen;
 }
-
-/** The points of a hand-in. */
-export const score = ({ points, of }) => (points === undefined ? "not judged yet" : `${points}/${of}`);
 
 export const place = (task) => (task.step < task.steps ? `step ${task.step + 1} of ${task.steps}` : "done");
 
 /** A lab's sentence, in which `backticks` mark code. */
 export const sentence = (text) => text.split("`").map((part, index) => (index % 2 ? el("code", part) : part));
 
-export function showTask(task) {
-  update($("#task"), task
-    ? [el("h2", `Lab ${task.lab}: ${task.title} (${place(task)})`), el("p", sentence(task.text))]
-    : [el("h2", "Your own cluster"), el("p", sentence("Type `start` for the first lab, or choose one above."))]);
-}
-
 const root = document.documentElement.classList;
 root.toggle("dark", localStorage.dark ? localStorage.dark === "true" : matchMedia("(prefers-color-scheme: dark)").matches);
 $("#theme").onclick = () => {
   localStorage.dark = root.toggle("dark");
-  dispatchEvent(new Event("theme"));
 };

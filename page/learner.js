@@ -1,48 +1,83 @@
-// The learner's page: joining, then the task, the terminal and the picture.
-import { Connection } from "./connection.js";
-import { $, notice, onSubmit, score, showLabs, showTask } from "./dom.js";
-import { showPicture } from "./picture.js";
-import { needsCode } from "./settings.js";
+// The learner's page: joining, the course, and then lesson, work and scene over the time line.
+import { Connection, keyFromAddress } from "./connection.js";
+import { score, showCourse } from "./course.js";
+import { $, notice, onSubmit } from "./dom.js";
+import { showLesson } from "./lesson.js";
+import { Past } from "./past.js";
+import { isAlone, needsCode } from "./settings.js";
+import { showStage } from "./stage.js";
 import { openTerminal } from "./terminal.js";
+import { showTimeline } from "./timeline.js";
 import { keepToken, tokens } from "./tokens.js";
+import { Typist } from "./typist.js";
+import { say, translate } from "./words.js";
+import { showWork, tabs } from "./work.js";
 
+translate();
 const connection = new Connection();
-let terminal, openLab;
-let [labs, points] = [[], []];
-// The token of this tab's seat, once it has one.
+/** @type {import("./messages.js").Link} */
+const link = connection;
+const [past, typist] = [new Past(link), new Typist(link)];
+/** @type {ReturnType<typeof openTerminal> | undefined} */
+let terminal;
+/** @type {string | undefined} The token of this tab's seat, once it has one. */
 let ownToken;
+/** @type {import("./messages.js").Lesson | null | undefined} Undefined until the session has said it. */
+let lesson;
+/** @type {import("./messages.js").HandIn[]} */
+let handIns = [];
+/** Whether a lab has been chosen in the course, and is not open yet. */
+let isOpening = false;
+const showPane = tabs($("#panes"), $("main"));
 
+/** @param {boolean} isJoined */
 function setJoined(isJoined) {
-  $("#join").hidden = isJoined;
+  $("#join").hidden = isJoined || isAlone;
   $("#join button").disabled = false;
-  $("main").hidden = $("#labs").hidden = !isJoined;
+  $("#desk").hidden = $("#bar").hidden = !isJoined;
   if (!isJoined) $("#join input").focus();
 }
 
-/** Without `form` it asks for the seat that this browser had last. */
+/** @param {{code?: string, name: string}} [form] Without it, this asks for the seat that this browser had last. */
 function join(form) {
   $("#join button").disabled = true;
-  connection.open(() => (ownToken ? { tokens: [ownToken] } : { ...form, tokens: tokens() }));
+  connection.open(isAlone ? keyFromAddress : () => (ownToken ? { tokens: [ownToken] } : { ...form, tokens: tokens() }));
 }
 
-function showPoints() {
-  showLabs(labs, points);
-  const entry = points.find(({ lab }) => lab === openLab);
-  $("#points").textContent = entry ? `Handed in: ${score(entry)}` : "";
+/** @param {boolean} isShown */
+function setCourse(isShown) {
+  $("#course").hidden = !isShown;
+  $("main").inert = isShown;
+  $("#to-course").ariaPressed = String(isShown);
+  if (isShown) $("#enter").focus();
+  else terminal?.focus();
 }
 
-function ask(type, value) {
-  connection.send(type, value);
-  terminal.focus();
+function showScore() {
+  const own = lesson?.score;
+  const handIn = handIns.find(({ lab }) => lab === lesson?.lab);
+  $("#points").textContent = [
+    own && say("{0} of {1} points", own.points, own.of),
+    own?.questions && say("understood {0} of {1}", own.understood, own.questions),
+    handIn && say("Handed in: {0}", score(handIn)),
+  ]
+    .filter(Boolean)
+    .join(" · ");
 }
 
-connection.on({
-  welcome(value) {
-    ({ token: ownToken, labs } = value);
-    keepToken(ownToken);
+/** @type {import("./messages.js").Run} */
+function run(command, isWord) {
+  past.show(null);
+  typist.run(command, isWord);
+  terminal?.focus();
+}
+
+link.on({
+  welcome({ token }) {
+    ownToken = token;
+    if (token) keepToken(token);
     delete localStorage.asksName;
     setJoined(true);
-    showPoints();
     terminal ??= openTerminal(connection, true);
     $("#reader").onchange();
     terminal.focus();
@@ -52,31 +87,73 @@ connection.on({
     $("#who").textContent = "";
     setJoined(false);
   },
-  seat: (name) => ($("#who").textContent = name),
-  announcement: (text) => ($("#announcement").textContent = text && `Teacher: ${text}`),
-  task(task) {
-    showTask(task);
-    if (task) $("#lab").value = task.lab;
-    openLab = task?.lab;
-    showPoints();
+  seat: (name) => $("#who").replaceChildren(name),
+  announcement: (text) => $("#announcement").replaceChildren(text && say("The teacher says: {0}", text)),
+  lesson(value) {
+    if (value ? value.lab !== lesson?.lab : lesson === undefined) setCourse(!value && !sessionStorage.hasEntered);
+    lesson = value;
+    isOpening = false;
+    $("#hint").disabled = $("#hand-in").disabled = !value;
+    showScore();
   },
   points(value) {
-    points = value;
-    showPoints();
+    handIns = value;
+    showScore();
   },
+  held(isHeld) {
+    if (!isHeld) return;
+    past.show(null);
+    showPane("work");
+    setCourse(false);
+    // No line shows that a click has led to a question.
+    if (isOpening) typist.refuses();
+  },
+  hand: (isUp) => $("#hand").setAttribute("aria-pressed", isUp),
   notice,
 });
 
-if (!needsCode) $("#code").parentElement.remove();
-onSubmit("#join", () => join({ code: $("#code")?.value, name: $("#name").value }));
+showCourse(link, (lab) => {
+  isOpening = lab !== lesson?.lab;
+  if (!typist.refuses()) link.send("lab", lab);
+  setCourse(false);
+});
+showLesson(link, run);
+showWork(link, past, typist);
+showStage(link, past, { isLive: true, run });
+showTimeline(link, past, true);
+
+/** @param {MouseEvent | KeyboardEvent} event */
+function offerCode(event) {
+  const code = event.target instanceof Element && event.target.closest("code[role=button]");
+  if (!code || ("key" in event && event.key !== "Enter" && event.key !== " ")) return;
+  event.preventDefault();
+  past.show(null);
+  showPane("work");
+  typist.offer(code.textContent ?? "");
+  terminal?.focus();
+}
+$("#lesson").onclick = $("#lesson").onkeydown = offerCode;
+$("#hint").onclick = () => run("hint", true);
+$("#undo").onclick = () => run("undo", true);
+$("#hand").onclick = () => link.send("hand", $("#hand").ariaPressed !== "true");
+$("#hand-in").onclick = () => link.send("submit", null);
+$("#wide").onclick = () => $("#wide").setAttribute("aria-pressed", $("main").classList.toggle("wide"));
+$("#to-course").onclick = () => setCourse($("#course").hidden);
+$("#enter").onclick = () => {
+  sessionStorage.hasEntered = true;
+  setCourse(false);
+};
 $("#leave").onclick = () => {
   localStorage.asksName = true;
   location.reload();
 };
-onSubmit("#labs", () => ask("lab", Number($("#lab").value)));
-$("#hand-in").onclick = () => ask("submit");
 $("#reader").checked = localStorage.reader === "true";
-$("#reader").onchange = () => terminal.setOption("screenReaderMode", (localStorage.reader = $("#reader").checked));
-showPicture(connection, true);
-if (tokens().length && !localStorage.asksName) join();
+$("#reader").onchange = () => {
+  localStorage.reader = $("#reader").checked;
+  terminal?.setOption("screenReaderMode", $("#reader").checked);
+};
+$("#hand").hidden = $("#hand-in").hidden = $("#leave").hidden = isAlone;
+if (!needsCode) $("#code").parentElement.remove();
+onSubmit("#join", () => join({ code: $("#code")?.value, name: $("#name").value }));
+if (isAlone || (tokens().length && !localStorage.asksName)) join();
 else setJoined(false);

@@ -1,8 +1,12 @@
 // The teacher's page: who is where, any learner's screen, a message or a lab for all, and the grades.
 import { Connection, keyFromAddress } from "./connection.js";
-import { $, el, notice, onSubmit, place as stepText, score, sentence, showLabs, update } from "./dom.js";
-import { showPicture } from "./picture.js";
+import { score } from "./course.js";
+import { $, el, notice, onSubmit, place as stepText, sentence, showLabs, update } from "./dom.js";
+import { fill } from "./panes.js";
+import { Past } from "./past.js";
+import { showStage } from "./stage.js";
 import { openTerminal } from "./terminal.js";
+import { showTimeline } from "./timeline.js";
 
 const connection = new Connection();
 let terminal, watched;
@@ -16,7 +20,7 @@ function watch(name) {
 }
 
 function row({ name, place, presence, activity, points }) {
-  const { task, command, minutes, failures, isStuck } = activity;
+  const { task, command, minutes, failures, isStuck, hasHandUp } = activity;
   const button = (label, onclick) => el("button", { onclick, ariaLabel: `${label}: ${name}` }, label);
   const confirmed = (type, question) => () => confirm(question) && connection.send(type, name);
   const stuck = isStuck && el("div",
@@ -24,7 +28,7 @@ function row({ name, place, presence, activity, points }) {
   return el("tr", { key: name },
     el("th", { scope: "row" }, name),
     el("td", place ? `Lab ${place.lab}, ${stepText(place)}` : "no lab"),
-    el("td", stuck || (presence === "free" ? "name is free" : presence)),
+    el("td", hasHandUp && el("p", el("strong", "✋ hand raised")), stuck || (presence === "free" ? "name is free" : presence)),
     el("td", el("code", command)),
     el("td", points.map((entry) => `✓ lab ${entry.lab}: ${score(entry)}`).join(", ")),
     el("td.actions",
@@ -73,5 +77,8 @@ $("#grade").onclick = () => {
   showGrades("Grading…");
   connection.send("grade");
 };
-showPicture(connection, false);
+const past = new Past(connection);
+past.onChange(() => past.moment !== null && fill($("#earlier"), past, ""));
+showStage(connection, past, { isLive: false });
+showTimeline(connection, past, false);
 connection.open(keyFromAddress);

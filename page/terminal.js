@@ -7,8 +7,8 @@ const SCROLL_BAR_PIXELS = 16;
 
 function theme() {
   const style = getComputedStyle(document.body);
-  const [background, foreground, green, yellow, red, blue] = ["card", "ink", "good", "wait", "bad", "accent"]
-    .map((name) => style.getPropertyValue(`--${name}`).trim());
+  const [background, foreground, green, yellow, red, blue] = ["", "-ink", "-good", "-wait", "-bad", "-accent"]
+    .map((name) => style.getPropertyValue(`--screen${name}`).trim());
   const selection = { selection: "#8886", selectionBackground: "#8886" };
   return { background, foreground, green, yellow, red, blue, cyan: blue, cursor: foreground, ...selection };
 }
@@ -16,7 +16,7 @@ function theme() {
 /** Opens the terminal in #terminal, which must be visible. The teacher's only shows. */
 export function openTerminal(connection, isOwn) {
   const xterm = newXterm({
-    fontFamily: "DejaVu Sans Mono, Menlo, Consolas, monospace", fontSize: innerWidth < 600 ? 12 : 14,
+    fontFamily: "DejaVu Sans Mono, Menlo, Consolas, monospace", fontSize: innerWidth < 1700 ? 12 : 15,
     scrollback: 3000, disableStdin: !isOwn, drawBoldTextInBrightColors: false, theme: theme(),
   });
   const { terminal } = xterm;
@@ -24,7 +24,6 @@ export function openTerminal(connection, isOwn) {
   followOutput(xterm);
   // Otherwise Shift+Tab stops at these elements, which give the focus back to the terminal.
   for (const element of [terminal.element, $(".xterm-viewport")]) element.tabIndex = -1;
-  addEventListener("theme", () => xterm.setOption("theme", theme()));
   // The browser keeps the keys that move the focus, paste, and copy a selection.
   terminal.attachCustomKeyEventHandler(({ key, shiftKey, ctrlKey }) =>
     isOwn && !(key === "Tab" && shiftKey) && !(ctrlKey && (key === "v" || (key === "c" && terminal.hasSelection()))));

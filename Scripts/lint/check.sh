@@ -80,7 +80,7 @@ run_mypy() {
 # tsc also reports on the files that these import, so the findings in exempt files are dropped.
 run_tsc() {
     local line is_shown=yes findings=0 dropped=0
-    tsc --allowJs --checkJs --strict --noEmit --pretty false --skipLibCheck --target es2022 \
+    tsc --allowJs --checkJs --strict --noEmit --pretty false --skipLibCheck --target es2022 --lib es2023,dom,dom.iterable \
         --module es2022 --moduleResolution bundler "$@" >"$work/tsc" 2>&1 && return
     while IFS= read -r line; do
         # An indented line continues a finding.

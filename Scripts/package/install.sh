@@ -21,6 +21,7 @@ mkdir -p "$share/kubarium" "$share/doc/kubarium"
 cp -R --no-preserve=mode labs page transcripts "$share/kubarium"
 cp -R --no-preserve=mode README.md LICENSE docs "$share/doc/kubarium"
 Scripts/package/xterm.sh "$share"
+Scripts/package/libraries.sh "$share"
 
 put() { mkdir -p "$(dirname "$share/$1")" && cat >"$share/$1"; }
 "$program" --generate-completion-script bash | put bash-completion/completions/kubarium

@@ -30,5 +30,5 @@ text and those of all other parts.
 It was built with 'make package' from Kubarium $revision, the Swift packages that
 Package.swift names, and these Debian source packages:
 
-$(dpkg-query -W -f '  ${source:Package} ${source:Version}\n' "${libraries[@]}" node-xterm)
+$(dpkg-query -W -f '  ${source:Package} ${source:Version}\n' "${libraries[@]}" node-xterm libjs-codemirror libjs-marked)
 END

@@ -61,6 +61,8 @@ try_class() {
     serves "$url/learner.js" terminal.js
     serves "$url/xterm-modules.js" "^'/xterm'(require"
     serves "$url/xterm.css" xterm-viewport
+    serves "$url/codemirror.js" CodeMirror
+    serves "$url/marked.js" lexer
     kill $!
     wait $! || true
 }

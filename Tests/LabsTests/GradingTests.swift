@@ -242,7 +242,8 @@ struct GradeFormatTests {
         let lines = text(.csv).components("\r\n")
         #expect(
             lines[0]
-                == "learner,lab,file,outcome,points,of,steps,lost,line,reason,copies,understood,questions,hints")
+                == "learner,lab,file,outcome,points,of,steps,lost,line,reason,copies,understood,questions,hints"
+        )
         #expect(
             lines[1]
                 == "'=cmd()|' /C calc'!A0,03-x,\"e,vil.txt\",failed,2,5,a=2/2;b=0/3,b,7,"

@@ -1,0 +1,144 @@
+"""Headless Chromium, used as a person would. With SCREENSHOTS=FOLDER it also leaves pictures."""
+
+import os
+import re
+import time
+
+from selenium import webdriver
+from selenium.webdriver import ActionChains, Keys
+from selenium.webdriver.chrome.service import Service
+from support import PATIENCE, PROMPT
+
+LAPTOP = (1366, 680)
+# The texts of the scene that leave their box or cover each other.
+FAULTS = """
+const canvas = document.querySelector(".canvas");
+if (!canvas) return [];
+for (const animation of document.getAnimations()) animation.finish();
+const [walker, lines, faults] = [document.createTreeWalker(canvas, NodeFilter.SHOW_TEXT), [], []];
+while (walker.nextNode()) {
+  const [node, range] = [walker.currentNode, new Range()];
+  if (node.parentElement.closest(".wire")) continue;
+  range.selectNode(node);
+  const box = node.parentElement.closest(".chip, .box, .canvas").getBoundingClientRect();
+  for (const a of range.getClientRects()) {
+    if (a.left < box.left - 1 || a.right > box.right + 1) faults.push(node.data);
+    const covers = ([, b]) =>
+      a.left < b.right - 2 && b.left < a.right - 2 && a.top < b.bottom - 5 && b.top < a.bottom - 5;
+    faults.push(...lines.filter(covers).map(([text]) => `${text} / ${node.data}`));
+    lines.push([node.data, a]);
+  }
+}
+return faults;"""
+
+
+class Browser(webdriver.Chrome):
+    def __init__(self, url: str):
+        options = webdriver.ChromeOptions()
+        options.accept_insecure_certs = True
+        # No name resolves, so the page cannot need the Internet.
+        for flag in [
+            "--headless",
+            "--no-sandbox",
+            "--no-proxy-server",
+            "--disable-gpu",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+        ]:
+            options.add_argument(flag)
+        super().__init__(service=Service("/usr/bin/chromedriver"), options=options)
+        self.execute_cdp_cmd(
+            "Page.addScriptToEvaluateOnNewDocument",
+            {
+                "source": """
+            window.WebSocket = class extends WebSocket {
+              constructor(url) { super(url); window.lastSocket = this; }
+            }"""
+            },
+        )
+        self.resize(*LAPTOP)
+        self.get(url)
+
+    def resize(self, width: int, height: int):
+        metrics = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False}
+        self.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
+
+    def text(self, selector: str) -> str:
+        script = "return document.querySelector(arguments[0])?.innerText ?? ''"
+        return " ".join(self.execute_script(script, selector).split())
+
+    def sees(self, selector: str, pattern: str, present: bool = True):
+        end = time.monotonic() + PATIENCE
+        while bool(re.search(pattern, self.text(selector))) != present:
+            assert time.monotonic() < end, (pattern, self.text(selector), self.get_log("browser"))
+            time.sleep(0.1)
+
+    def keys(self, *keys: str):
+        ActionChains(self).send_keys(*keys).perform()
+
+    def run(self, line: str, shows: str = ""):
+        self.keys(line, Keys.ENTER)
+        self.sees(".xterm-rows", f"{shows}.*{re.escape(PROMPT)}$")
+
+    def go_to(self, label: str):
+        """Moves the focus with Shift+Tab alone."""
+        for _ in range(120):
+            if self.switch_to.active_element.accessible_name == label:
+                return
+            ActionChains(self).key_down(Keys.SHIFT).send_keys(Keys.TAB).key_up(Keys.SHIFT).perform()
+        raise AssertionError(f"the keyboard does not reach {label}")
+
+    def press(self, label: str):
+        self.go_to(label)
+        self.keys(Keys.ENTER)
+
+    def look(self, name: str, pane: str = "work"):
+        """Checks that the page fits a laptop and a phone, and that no text of the scene overlaps or is cut off."""
+        for width, height in [LAPTOP, (390, 844)]:
+            self.resize(width, height)
+            self.execute_script(f"document.querySelector('#panes [value={pane}]')?.click()")
+            if folder := os.environ.get("SCREENSHOTS"):
+                time.sleep(1.5)
+                self.save_screenshot(f"{folder}/{name}-{width}.png")
+            assert self.execute_script("return document.documentElement.scrollWidth") <= width, name
+            assert not (faults := self.execute_script(FAULTS)), (name, width, faults)
+        self.resize(*LAPTOP)
+
+    def click(self, selector: str, text: str = ""):
+        """Clicks the first visible element that has `text`, as soon as there is one."""
+        script = """const found = [...document.querySelectorAll(arguments[0])]
+            .find((one) => one.offsetWidth && one.textContent.includes(arguments[1]));
+            found?.scrollIntoView({ block: "nearest" });
+            return found"""
+        end = time.monotonic() + PATIENCE
+        while not (element := self.execute_script(script, selector, text)):
+            assert time.monotonic() < end, (selector, text, self.text("body"))
+            time.sleep(0.1)
+        element.click()
+
+    def choose(self, selector: str, value: str):
+        script = """const select = document.querySelector(arguments[0]);
+            select.value = arguments[1];
+            select.dispatchEvent(new Event("change"))"""
+        self.execute_script(script, selector, value)
+
+    def type(self, line: str):
+        """Types a line into the terminal in front, and waits for nothing."""
+        self.execute_script("document.querySelector('#terminal textarea').focus()")
+        self.keys(line, Keys.ENTER)
+
+    def open_lab(self, number: int, step: int = 1):
+        """Opens a lab from the course, and has Kubarium do the steps before `step`."""
+        self.sees("#heading", ".")
+        if not self.find_element("id", "course").is_displayed():
+            self.click("#to-course")
+        self.click(f".lab[value='{number}']")
+        self.sees("#heading", f"Lab {number} · step 1 ")
+        self.skip_to(step)
+
+    def skip_to(self, step: int):
+        while (now := int(re.search(r"step (\d+)", self.text("#heading"))[1])) < step:
+            self.type("skip")
+            self.sees("#heading", f"step {now} ", present=False)
+
+    def errors(self) -> list[str]:
+        return [entry["message"] for entry in self.get_log("browser") if entry["level"] == "SEVERE"]

@@ -1,0 +1,232 @@
+"""Labs in the page of `kubarium web`, and what the scene shows at each one's deciding moment."""
+
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from browser import Browser
+from selenium.webdriver import ActionChains, Keys
+from support import KUBARIUM, PROMPT, ROOT, Class, Client
+
+
+class LabTests(unittest.TestCase):
+    def setUp(self):
+        self.state = self.enterContext(tempfile.TemporaryDirectory())
+
+    def web(self, language="en") -> Browser:
+        words = [KUBARIUM, "web", "--port", "0", "--lang", language]
+        environment = {**os.environ, "KUBARIUM_STATE": self.state}
+        self.server = subprocess.Popen(words, cwd=ROOT, env=environment, stdout=subprocess.PIPE, text=True)
+        self.addCleanup(self.server.communicate)
+        self.addCleanup(self.server.terminate)
+        page = self.enterContext(Browser(re.search(r"http\S+", self.server.stdout.readline())[0]))
+        page.sees(".xterm-rows", re.escape(PROMPT))
+        return page
+
+    def test_lab_0_by_lesson_time_line_and_scene_and_its_progress_after_a_restart(self):
+        page = self.web()
+        page.sees("#course", "First steps.*Controllers.*etcd")
+        page.look("course")
+        page.open_lab(0)
+        self.assertNotIn("Do:", page.text(".xterm-rows"))
+        page.refresh()
+        page.sees(".xterm-rows", re.escape(PROMPT))
+        page.type("vi notes")
+        page.sees(".xterm-rows", "~ ~")
+        page.click("#hint")
+        page.sees("#notice", "close its editor")
+        page.keys(":q", Keys.ENTER)
+        page.sees("#notice", "editor", present=False)
+        page.click("#hint")
+        page.sees("#task .hint", ".")
+        page.run("kubectl run hello --image=nginx", "created")
+        page.click("#lesson code", "kubectl get pods")
+        page.sees(".xterm-rows", "kubectl get pods$")
+        page.keys(Keys.ENTER)
+        page.sees("#heading", "step 2 ")
+        page.sees(".canvas", "✓ ?hello")
+        page.click(".chip", "hello")
+        page.sees("dialog", "pod/hello is ready")
+        page.click("dialog button", "YAML")
+        page.sees("dialog", "image: nginx")
+        page.look("inspection")
+        page.click("dialog .action", "Delete")
+        page.sees(".xterm-rows", "kubectl delete pod/hello")
+        page.sees(".canvas", "hello", present=False)
+        page.sees(".xterm-rows", re.escape(PROMPT) + "$")
+        page.click(".marks button[title*='kubectl get']")
+        page.sees(".canvas", "✓ ?hello")
+        page.sees("#earlier", "pod/hello created")
+        self.assertNotIn("delete", page.text("#earlier"))
+        page.click("#undo")
+        page.sees(".xterm-rows", "taken back")
+        page.sees(".canvas", "✓ ?hello")
+        page.run("submit", "kubarium submit 0")
+        self.assertEqual(page.errors(), [])
+        self.server.terminate()
+        page = self.web("zh")
+        page.sees("#heading", "实验 0 · 第 2/10 步")
+        page.look("chinese", "lesson")
+        page.click("#to-course")
+        page.sees("#course", "入门.*1/10")
+        page.click(".lab[value='1']")
+        page.sees("#heading", "实验 1 ")
+        page.click("#to-course")
+        page.click(".lab[value='0']")
+        page.sees("#notice", "第一个终端在等你")
+        page.keys("y", Keys.ENTER)
+        page.sees("#heading", "实验 0 · 第 2/10 步")
+
+    def test_lab_7_shows_the_token_join_the_request_behind_localhost(self):
+        page = self.web()
+        page.open_lab(7, step=3)
+        page.type("kubectl exec curl-am -c main -- curl -s localhost:8001/api")
+        page.sees(".canvas", "container main.*plain HTTP to 127.0.0.1:8001.*ambassador.*HTTPS.*GET /api: 200")
+        page.sees(".arrow p .cargo", "token")
+        page.look("pod", "scene")
+
+    def test_lab_11_shows_two_revisions_while_a_watch_runs_beside_the_change(self):
+        page = self.web()
+        page.open_lab(11, step=2)
+        page.type("kubectl get pods -w")
+        page.click("#add")
+        page.click(".pane input")
+        page.keys("kubectl set image deployment web main=ngimx:1.29", Keys.ENTER)
+        page.sees(".pane", "image updated")
+        page.sees(".xterm-rows", "ContainerCreating|ErrImagePull")
+        page.sees(".canvas", r"maxSurge.*revision 1 wants \d.*✓ ?web-.*revision 2 wants \d.*✕ ?web-")
+        page.look("owners", "scene")
+        page.click("#undo")
+        page.sees(".canvas", "revision 2", present=False)
+
+    def test_lab_21_shows_the_stale_write_bounce_and_judges_the_prediction(self):
+        page = self.web()
+        page.open_lab(21, step=6)
+        page.click("section:last-child .question input")
+        page.keys("11", Keys.ENTER)
+        page.sees("#text", "Noted")
+        page.type("sed -i 's/price: .10./price: \"12\"/' a.yaml; kubectl replace -f a.yaml")
+        page.sees(".lanes .bounce", r"based on v(\d+).*etcd has v\d+, not v\1")
+        page.sees(".question.right", "You predicted: 11. Right")
+        page.look("versions", "scene")
+
+    def test_lab_23_shows_the_cut_and_an_entry_that_never_counts(self):
+        page = self.web()
+        page.open_lab(23, step=6)
+        page.sees(".canvas", r"✕ ?2 of 5.*nothing passes.*✓ ?3 of 5.*colour = red open open - - -")
+        page.look("raft", "scene")
+        page.click(".chip", "etcd1")
+        page.click("dialog .action", "Repair the network")
+        page.sees(".xterm-rows", r"\$ heal")
+        page.sees(".canvas", "5 of 5.*colour = red lost lost")
+
+    def test_lab_26_shows_the_rule_and_where_the_packet_ends_without_it(self):
+        page = self.web()
+        page.open_lab(26, step=2)
+        page.type("curl -s 10.96.0.50")
+        page.sees(".canvas", "KUBE-SEP-.*pod/web-")
+        page.look("packet", "scene")
+        page.type("iptables -t nat -F KUBE-SERVICES; curl -m 1 10.96.0.50")
+        page.sees(".box.bad", "had no packet rule for service/web")
+
+    def test_the_editor_marks_the_servers_objection_and_a_pods_page_runs_no_script(self):
+        page = self.web()
+        page.click("#enter")
+        page.click("#tools button", "Editor")
+        page.click("#file")
+        page.keys("a b.yaml", Keys.ENTER)
+        site = "echo '<h1>Shop</h1><script>document.body.append(1+1)</script>' >/tmp/index.html; httpd -f -h /tmp"
+        manifest = f"""apiVersion: v1
+kind: Pod
+metadata: {{name: shop, labels: {{app: shop}}}}
+spec:
+  containers:
+  - name: main
+    imag: busybox
+    command: [sh, -c, "{site}"]
+"""
+        write = "document.querySelector('.CodeMirror').CodeMirror.setValue(arguments[0])"
+        page.execute_script(write, manifest)
+        page.click("#check")
+        page.sees(".CodeMirror-code > :nth-child(7) .problem", "imag")
+        page.look("editor")
+        page.execute_script(write, manifest.replace("imag: busybox", "image: [busybox]"))
+        page.click("#check")
+        page.sees(".CodeMirror-code > :nth-child(7) .problem", "array, not string")
+        page.execute_script(write, manifest.replace("imag:", "image:"))
+        page.click("#apply")
+        page.sees(".canvas", "✓ ?shop")
+        page.type("kubectl expose pod shop --port=80; sleep 2; echo exposed$?")
+        page.sees(".xterm-rows", "exposed0")
+        page.click("#tools button", "Web")
+        page.click("#visit button")
+        page.sees("#fetched", "200 OK")
+        page.look("web")
+        page.switch_to.frame(page.find_element("css selector", "#answer iframe"))
+        self.assertEqual(page.find_element("tag name", "body").text, "Shop")
+        self.server.terminate()
+        page = self.web()
+        page.click("#enter")
+        page.run("grep image 'a b.yaml'", "image: busybox")
+
+    def test_no_scene_overlaps_with_30_pods_and_long_names(self):
+        page, name = self.web(), "a-name-that-is-as-long-as-a-name-may-be-and-then-some"
+        page.click("#enter")
+        page.run(f"kubectl create deploy {name} --image=nginx --replicas=30; kubectl expose deploy {name} --port=80")
+        page.run(f"clock advance 1m; kubectl exec deploy/{name} -- curl -so /dev/null {name}; echo called$?", "called0")
+        for scene in ["packet", "nodes", "owners", "pod", "request", "versions", "scheduler", "loop", "raft"]:
+            title = page.text("#stage h2")
+            page.choose("#stage select", scene)
+            page.sees("#stage h2", f"^{re.escape(title)}$", present=False)
+            page.look("crowded-" + scene, "scene")
+
+    def test_work_in_the_editor_and_a_second_terminal_earns_its_points_in_the_teachers_replay(self):
+        with Class() as room:
+            ann, teacher = room.join("Ann"), Client(room.url, {"key": room.teacher.split("#")[1]})
+            ann.send("lab", 21)
+            ann.output("Optimistic locking")
+            ann.send("keys", "kubectl get configmaps -w\r")
+            ann.output("kube-root-ca.crt")
+            ann.send("write", {"name": "../etc/x", "text": "x"})
+            self.assertIn("was not saved", ann.message("notice"))
+            text = "{apiVersion: v1, kind: ConfigMap, metadata: {name: shop}, data: {price: '10'}}"
+            ann.send("write", {"name": "c.yaml", "text": text})
+            ann.send("check", "c.yaml")
+            self.assertIn("created (server dry run)", ann.message("result")["output"])
+            ann.send("inspect", "node/server5-node1")
+            self.assertIn("power off server5-node1", str(ann.message("inspection")))
+            ann.send("line", {"terminal": "two", "text": "kubectl create -f c.yaml"})
+            points = ann.message("points")[0]["points"]
+            self.assertGreater(points, 0)
+            teacher.send("grade")
+            self.assertRegex(teacher.message("grades"), f"Ann .*{points}/20")
+
+    def test_the_site_plays_a_lab_from_a_file_and_a_labs_html_stays_text(self):
+        subprocess.run(
+            [sys.executable, ROOT / "Scripts/site.py", KUBARIUM, self.state, "21"], check=True, capture_output=True
+        )
+        with Browser((Path(self.state) / "index.html").as_uri()) as page:
+            page.look("site")
+            page.click(".lab", "Optimistic")
+            page.sees("#heading", "Lab 21 · step 1 ")
+            self.assertEqual(page.text("#terminals pre"), "")
+            for _ in range(60):
+                if "step 7 " in page.text("#heading"):
+                    break
+                page.keys(Keys.SPACE)
+            page.sees(".lanes .bounce", "nothing is written")
+            page.look("html")
+            ActionChains(page).send_keys(*[Keys.LEFT] * 60).perform()
+            page.sees("#terminals", "kubectl", present=False)
+            script = """import("markdown.js").then(({ blocks }) => {
+                document.querySelector("#text").replaceChildren(...blocks(arguments[0]));
+                arguments[1](document.querySelectorAll("#text :is(img, script, a, b)").length);
+            })"""
+            text = "<img src=x onerror=alert(1)>\n\n[a](javascript:alert(1)) <b>b</b> ![c](x.png) `<script>`"
+            self.assertEqual(page.execute_async_script(script, text), 0)
+            page.sees("#text", "<img src=x.*<b>b</b>.*<script>")
+            self.assertEqual(page.errors(), [])

@@ -1,0 +1,59 @@
+// The start page: the labs by chapter, each with how far the learner is.
+import { $, el, update } from "./dom.js";
+import { say } from "./words.js";
+
+/** @type {(handIn: import("./messages.js").HandIn) => string} */
+export const score = ({ points, of }) => (points === undefined ? say("not judged yet") : `${points}/${of}`);
+
+/**
+ * @param {import("./messages.js").Link} link
+ * @param {(lab: number) => void} open
+ */
+export function showCourse(link, open) {
+  /** @type {import("./messages.js").Lab[]} */
+  let labs = [];
+  /** @type {Record<string, number>} */
+  let progress = {};
+  /** @type {import("./messages.js").HandIn[]} */
+  let handIns = [];
+
+  /** @param {import("./messages.js").Lab} lab */
+  function entry({ number, name, title, steps }) {
+    const done = Math.min(progress[name] ?? 0, steps);
+    const handIn = handIns.find(({ lab }) => lab === number);
+    const note = handIn ? say("Handed in: {0}", score(handIn)) : done > 0 && `${done}/${steps}`;
+    return el(
+      `button.lab.${done === steps ? "complete" : ""}`,
+      { key: name, value: number, onclick: () => open(number) },
+      el("b", done === steps ? "✓" : String(number)),
+      el("span", title, note && el("small", note), done > 0 && el("progress", { max: steps, value: done })),
+    );
+  }
+
+  function draw() {
+    const chapters = [...new Set(labs.map(({ chapter }) => chapter))].map((title) =>
+      el(
+        "section",
+        { key: `chapter ${title}` },
+        title && el("h3", title),
+        labs.filter(({ chapter }) => chapter === title).map(entry),
+      ),
+    );
+    update($("#chapters"), chapters);
+  }
+
+  link.on({
+    welcome(value) {
+      labs = value.labs;
+      draw();
+    },
+    progress(value) {
+      progress = value;
+      draw();
+    },
+    points(value) {
+      handIns = value;
+      draw();
+    },
+  });
+}

@@ -1,0 +1,146 @@
+// The editor for the files of the master's home. Its check is the API server's own, as a dry run.
+import { $, el, notice, update } from "./dom.js";
+import { fileBytes } from "./settings.js";
+import { say } from "./words.js";
+
+/** @param {string} word */
+const quoted = (word) => (/^\w[\w./-]*$/.test(word) ? word : `'./${word.replaceAll("'", "'\\''")}'`);
+
+/**
+ * Returns what to call whenever the editor comes into view.
+ * @param {import("./messages.js").Link} link
+ * @param {import("./messages.js").Run} run
+ */
+export function openEditor(link, run) {
+  const editor = CodeMirror($("#source"), {
+    mode: "yaml",
+    lineNumbers: true,
+    lineWrapping: true,
+    screenReaderLabel: say("Editor"),
+    extraKeys: {
+      Tab: () => editor.replaceSelection("  "),
+      "Shift-Tab": false,
+      "Ctrl-S": () => save(),
+      "Cmd-S": () => save(),
+    },
+  });
+  /** The file in the editor, and its text as the master had it last. */
+  let open = { name: "", text: "" };
+  /** @type {Map<string, string>} Unsaved texts of other files. */
+  const drafts = new Map();
+  /** @type {string[]} */
+  let files = [];
+  /** @type {(() => void) | undefined} */
+  let onSaved;
+  /** @type {(() => void)[]} */
+  let erasers = [];
+  const isChanged = () => editor.getValue() !== open.text;
+
+  function showState() {
+    $("#file-state").textContent = isChanged()
+      ? `● ${say("not saved")}`
+      : files.includes(open.name)
+        ? say("saved")
+        : "";
+    for (const erase of erasers) erase();
+    erasers = [];
+  }
+
+  /** @type {(file: import("./messages.js").File, text?: string) => void} */
+  function show(file, text = file.text) {
+    const isOther = file.name !== open.name;
+    open = file;
+    if (text !== editor.getValue()) editor.setValue(text);
+    if (isOther) editor.clearHistory();
+    showState();
+  }
+
+  /** @param {string} name */
+  function choose(name) {
+    if (name === open.name) return;
+    // A new name for a text that has no file yet names that text.
+    if (!files.includes(open.name) && !files.includes(name) && !drafts.has(name))
+      return show({ name, text: "" }, editor.getValue());
+    if (isChanged()) drafts.set(open.name, editor.getValue());
+    show({ name, text: "" }, drafts.get(name));
+    drafts.delete(name);
+    $("#verdict").textContent = "";
+    if (files.includes(name)) link.send("read", name);
+  }
+
+  /** @param {() => void} [then] */
+  function save(then) {
+    const text = editor.getValue();
+    if (!open.name) return notice(say("Give the file a name first."));
+    if (new Blob([text]).size > fileBytes) {
+      return notice(say("Not saved: a file may have {0} kB here. Use vi for a longer one.", fileBytes / 1000));
+    }
+    if (!isChanged() && files.includes(open.name)) return then?.();
+    onSaved = then;
+    link.send("write", { name: open.name, text });
+  }
+
+  const refresh = () => files.includes(open.name) && link.send("read", open.name);
+  editor.on("change", showState);
+  $("#file").onchange = () => choose($("#file").value.trim());
+  $("#save").onclick = () => save();
+  $("#apply").onclick = () => save(() => run(`kubectl apply -f ${quoted(open.name)}`));
+  $("#check").onclick = () =>
+    save(() => {
+      $("#verdict").textContent = say("Checking…");
+      link.send("check", open.name);
+    });
+  addEventListener("beforeunload", (event) => (isChanged() || drafts.size > 0) && event.preventDefault());
+  link.on({
+    files(names) {
+      files = names;
+      /** @param {string} name */
+      const pick = (name) => () => {
+        $("#file").value = name;
+        choose(name);
+      };
+      update(
+        $("#files"),
+        names.map((name) => el("button", { onclick: pick(name) }, name)),
+      );
+      showState();
+    },
+    // A command may have changed the file.
+    terminals: () => $("#source").offsetWidth && refresh(),
+    file({ name, text }) {
+      // The editor has one kind of line end.
+      const file = { name, text: text.replace(/\r\n?/g, "\n") };
+      if (name !== open.name || file.text === open.text) return;
+      if (isChanged() && open.text)
+        notice(say("A command has changed {0}. Saving your text will replace that change.", name));
+      show(file, isChanged() ? editor.getValue() : file.text);
+    },
+    saved(file) {
+      if (file.name !== open.name) return;
+      show(file, editor.getValue());
+      $("#verdict").textContent = "";
+      onSaved?.();
+      onSaved = undefined;
+    },
+    result({ tool, output, isGood, problems }) {
+      if (tool !== "editor") return;
+      showState();
+      $("#verdict").textContent = `${isGood ? "✓" : "✕"} ${output}`;
+      $("#verdict").scrollTop = $("#verdict").scrollHeight;
+      for (const { line, text } of problems) {
+        const handle = editor.addLineClass(line - 1, "background", "faulty");
+        const widget = editor.addLineWidget(line - 1, el("p.problem", `✕ ${text}`));
+        erasers.push(
+          () => widget.clear(),
+          () => editor.removeLineClass(handle, "background", "faulty"),
+        );
+      }
+      if (problems.length) editor.scrollIntoView({ line: problems[0].line - 1, ch: 0 }, 80);
+    },
+  });
+  $("#verdict").textContent = say("Choose a file, or type a new name.");
+  return () => {
+    editor.refresh();
+    refresh();
+  };
+}

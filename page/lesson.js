@@ -1,0 +1,114 @@
+// The lesson: a lab's text up to the open step, its questions, and the task with its goals.
+import { $, el, update } from "./dom.js";
+import { blocks, line } from "./markdown.js";
+import { say } from "./words.js";
+
+/** @typedef {import("./messages.js").Lesson} Lesson */
+/** @typedef {import("./messages.js").Run} Run */
+
+/** @param {Lesson} lesson */
+export const place = ({ step, steps }) => (step < steps ? say("step {0} of {1}", step + 1, steps) : say("done"));
+
+/** @type {(question: import("./messages.js").Question, run: Run) => HTMLElement} */
+function card({ number, isPrediction, text, options, form, reply, isRight }, run) {
+  /** @param {string} value */
+  const answer = (value) => value.trim() && run(`answer #${number} ${value}`, true);
+  /** @type {(label: (string | Node)[], value: string) => HTMLElement} */
+  const choice = (label, value) => el("button.choice", { disabled: !form, onclick: () => answer(value) }, label);
+  const input = el("input", { ariaLabel: say("Answer"), autocomplete: "off", maxLength: 200 });
+  /** @param {Event} event */
+  const onsubmit = (event) => {
+    event.preventDefault();
+    answer(input.value);
+  };
+  const letters = options.map((option, index) => {
+    const letter = String.fromCharCode(97 + index);
+    return choice([el("b", letter), option.replaceAll("`", "")], letter);
+  });
+  return el(
+    `div.question.${isRight ? "right" : ""}`,
+    { key: `question ${number} ${form}` },
+    el("h3", `${say(isPrediction ? "Predict" : "Question")} ${number}`, isRight && " ✓"),
+    el("p", line(text)),
+    !form && reply.length === 0 && el("small", say("The step began before a prediction was given.")),
+    letters,
+    form === "yesOrNo" && el("div.row", choice([say("Yes")], "yes"), choice([say("No")], "no")),
+    (form === "number" || form === "words") && el("form", { onsubmit }, input, el("button", say("Answer"))),
+    el(
+      "div.reply",
+      { key: "reply", role: "status" },
+      reply.map((said) => el("p", line(said))),
+    ),
+  );
+}
+
+/** @type {(lesson: Lesson, run: Run) => (HTMLElement | false)[]} */
+function task(lesson, run) {
+  const { task, goals, hints = [] } = lesson.sections[lesson.sections.length - 1];
+  /** @type {(label: string, word: string) => HTMLElement} */
+  const word = (label, word) => el("button", { onclick: () => run(word, true) }, say(label));
+  if (task === null) {
+    const onward = [word("Next lab", "next"), lesson.offersOptional && word("Optional steps", "optional")];
+    return [el("p.good", `✓ ${say("The lab is done.")}`), !!lesson.score && el("div.row", onward)];
+  }
+  if (!goals) return [el("p", line(task))];
+  const ticks = Array.from({ length: goals.count }, (_, index) =>
+    index < goals.reached ? el("i.tick.reached", { ariaHidden: true }, "✓") : el("i.tick"),
+  );
+  return [
+    el("p", line(task)),
+    el("p.goals", { key: "goals" }, ticks, el("small", say("goals: {0} of {1}", goals.reached, goals.count))),
+    goals.missing.length > 0 &&
+      el(
+        "details",
+        { key: `missing ${lesson.sections.length}` },
+        el("summary", say("What is missing?")),
+        goals.missing.map((text) => el("p", line(text))),
+      ),
+    ...hints.map((hint) => el("p.hint", line(hint))),
+  ];
+}
+
+/**
+ * Fills #heading, #text and #task.
+ * @param {import("./messages.js").Link} link
+ * @param {Run} run
+ */
+export function showLesson(link, run) {
+  let shown = "";
+  link.on({
+    lesson(lesson) {
+      if (!lesson) {
+        shown = "";
+        update($("#heading"), [el("h2", say("Your own cluster"))]);
+        update($("#text"), [el("p", say("No lab is open. This cluster is yours to try things in."))]);
+        update($("#task"), []);
+        return;
+      }
+      const { lab, title, step, steps, sections } = lesson;
+      const dashes = Array.from({ length: steps }, (_, index) => el(`i.${index < step ? "done" : ""}`));
+      update($("#heading"), [
+        el("p.label", `${say("Lab {0}", lab)} · ${place(lesson)}`),
+        el("h2", title),
+        el("div.steps", { ariaHidden: true }, dashes),
+      ]);
+      const parts = sections.map(({ prose, question, task, isDone }, index) =>
+        el(
+          `section.${isDone ? "earlier" : ""}`,
+          { key: `${lab} ${index}` },
+          blocks(prose),
+          question && card(question, run),
+          isDone && task && el("p.finished", el("i.tick.reached", "✓"), el("span", line(task))),
+        ),
+      );
+      update($("#text"), parts);
+      update($("#task"), task(lesson, run));
+      if (shown === `${lab} ${sections.length}`) return;
+      shown = `${lab} ${sections.length}`;
+      // The verdict on a prediction stands in the step that has just ended.
+      const [before, open] = [null, ...$("#text").children].slice(-2);
+      const isRevealed = sections.at(-2)?.question?.isPrediction && sections.at(-2)?.question?.reply.length;
+      $("#text").scrollTop = (isRevealed ? before.querySelector(".question") : open).offsetTop - 12;
+    },
+  });
+}

@@ -1,0 +1,138 @@
+// The messages between the page and Kubarium. PageFeed.swift and Room.swift send the first list;
+// PageRequest.swift and Room.swift take the second.
+
+export type Tone = "plain" | "good" | "bad" | "faint";
+export type Box = { id: string; title: string; tone: Tone; figures: Figure[] };
+export type Passage = {
+  isLeft: boolean;
+  course: "read" | "write" | "bounce";
+  caption: string;
+  label: string;
+  result: string;
+};
+export type Figure =
+  | { type: "text"; text: string; tone: Tone }
+  | { type: "chip"; id: string; text: string; tone: Tone }
+  | { type: "arrow"; label: string; tone: Tone; isUp: boolean; cargo: string }
+  | { type: "boxes"; isCut: boolean; boxes: Box[] }
+  | { type: "links"; links: { from: string; to: string; tone: Tone }[] }
+  | { type: "gauges"; gauges: { label: string; part: number; whole: number; reading: string }[] }
+  | { type: "table"; rows: string[][] }
+  | { type: "lanes"; lanes: string[]; messages: Passage[] };
+export type Scene = { name: string; isChosen: boolean; title: string; figures: Figure[]; refusal?: string };
+
+export type Question = {
+  number: number;
+  isPrediction: boolean;
+  text: string;
+  options: string[];
+  /** Null unless it takes an answer now. */
+  form: "option" | "yesOrNo" | "number" | "words" | null;
+  reply: string[];
+  isRight: boolean | null;
+};
+export type Section = {
+  prose: string;
+  /** Null for a lab's last words. */
+  task: string | null;
+  isDone: boolean;
+  question: Question | null;
+  hints?: string[];
+  goals?: { count: number; reached: number; missing: string[] };
+};
+export type Lesson = {
+  lab: number;
+  title: string;
+  step: number;
+  steps: number;
+  sections: Section[];
+  offersOptional: boolean;
+  /** Null in a demonstration. */
+  score: { points: number; of: number; understood: number; questions: number } | null;
+};
+export type Lab = { number: number; name: string; title: string; steps: number; chapter: string };
+export type HandIn = { lab: number; points?: number; of?: number };
+export type Printed = { terminal: string; text: string; isEcho: boolean };
+export type Terminal = {
+  name: string;
+  /** Null while a command runs. */
+  prompt: string | null;
+  reader: "shellOnMaster" | "shellElsewhere" | "program";
+  isFront: boolean;
+};
+/** Times are the cluster's, in milliseconds; `zone` is in seconds. */
+export type Clock = { start: number; now: number; zone: number; speed: number | null; canRewind: boolean };
+export type Inspection = {
+  title: string;
+  yaml: string;
+  logs: string;
+  why: string;
+  actions: { label: string; command: string }[];
+};
+export type Result = {
+  tool: "editor" | "browser";
+  command: string;
+  output: string;
+  isGood: boolean;
+  problems: { line: number; text: string }[];
+};
+export type File = { name: string; text: string };
+
+export type Incoming = {
+  welcome: { labs: Lab[]; token?: string };
+  refused: string;
+  seat: string;
+  notice: string;
+  announcement: string;
+  points: HandIn[];
+  hand: boolean;
+  /** Whether an editor or a question has the terminal in front. The session takes no request then. */
+  held: boolean;
+  /** The steps that are done, by the lab's name. */
+  progress: Record<string, number>;
+  lesson: Lesson | null;
+  scene: Scene;
+  printed: Printed;
+  forget: undefined;
+  clock: Clock;
+  terminals: Terminal[];
+  files: string[];
+  sites: string[];
+  file: File;
+  saved: File;
+  result: Result;
+  inspection: Inspection;
+};
+
+export type Outgoing = {
+  keys: string;
+  lab: number;
+  submit: null;
+  hand: boolean;
+  show: string;
+  inspect: string;
+  speed: number;
+  step: null;
+  rewind: number;
+  line: { terminal: string; text: string };
+  open: { terminal: string };
+  interrupt: { terminal: string };
+  end: { terminal: string };
+  read: string;
+  write: File;
+  check: string;
+  visit: { site: string; path: string };
+  demo: "space" | "next" | "back";
+};
+
+export type Handlers = { [Type in keyof Incoming]?: (value: Incoming[Type], at: number) => void };
+
+/** A connection to a session, or the player of a recording. */
+export type Link = {
+  on(handlers: Handlers): void;
+  send<Type extends keyof Outgoing>(type: Type, value: Outgoing[Type]): void;
+};
+export type Recorded = { type: keyof Incoming; value: unknown; at?: number };
+
+/** Types a command for the learner. With `isWord` a shell in a container may read it, too. */
+export type Run = (command: string, isWord?: boolean) => void;

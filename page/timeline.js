@@ -1,0 +1,90 @@
+// The time line: the clock's controls, and a slider over all that has happened, with a mark for each command.
+// Only "Go on from here" changes the cluster.
+import { $, el, update } from "./dom.js";
+import { say } from "./words.js";
+
+const MARKS_MAX = 150;
+
+/** @type {[string, number][]} */
+const SPEEDS = [
+  ["Pause", 0],
+  ["Slower", 0.2],
+  ["Run", 1],
+];
+
+/**
+ * @param {import("./messages.js").Link} link
+ * @param {import("./past.js").Past} past
+ * @param {boolean} mayControl
+ */
+export function showTimeline(link, past, mayControl) {
+  /** @type {import("./messages.js").Clock | undefined} */
+  let clock;
+  /** @type {(label: string, action: () => void) => HTMLButtonElement} */
+  const control = (label, action) => {
+    const onclick = () => {
+      action();
+      past.show(null);
+    };
+    return el("button", { onclick }, say(label));
+  };
+  const instant = () => (past.moment === null ? clock?.now : (past.shown.at(-1)?.at ?? clock?.start)) ?? 0;
+  const speeds = SPEEDS.map(([label, speed]) => control(label, () => link.send("speed", speed)));
+  const controls = el(
+    "span.group",
+    speeds,
+    control("Step", () => link.send("step", null)),
+  );
+  const slider = el("input", { type: "range", ariaLabel: say("Moment of the session") });
+  slider.oninput = () => past.show(slider.value === slider.max ? null : Number(slider.value));
+  const [marks, time] = [el("div.marks"), el("time")];
+  const rewind = control("Go on from here", () => link.send("rewind", instant()));
+  const banner = el(
+    "span.row.then",
+    el("b", say("This is the past.")),
+    control("Back to now", () => {}),
+    rewind,
+  );
+  $("#timeline").append(controls, el("div.track", marks, slider), time, banner);
+
+  /**
+   * A mark leads to the end of its command: the moment before the next one.
+   * @param {number} index
+   */
+  function showResult(index) {
+    const next = past.all.findIndex(({ printed }, place) => place > index && printed?.isEcho);
+    past.show(next < 0 ? null : next);
+  }
+  marks.onclick = (/** @type {Event} */ { target }) =>
+    target instanceof HTMLButtonElement && showResult(Number(target.value));
+
+  past.onChange(() => {
+    if (!clock) return;
+    const count = past.all.length;
+    Object.assign(slider, { max: count, value: past.moment ?? count });
+    slider.ariaValueText = time.textContent = new Date(instant() + 1000 * clock.zone).toISOString().slice(11, 19);
+    controls.hidden = !mayControl || clock.speed === null || past.moment !== null;
+    rewind.hidden = !mayControl || !clock.canRewind;
+    banner.hidden = past.moment === null;
+    document.body.classList.toggle("past", past.moment !== null);
+    for (const [index, [, speed]] of SPEEDS.entries()) speeds[index].ariaPressed = String(speed === clock.speed);
+    const commands = past.all.flatMap(({ printed }, index) =>
+      printed?.isEcho ? [{ index, text: printed.text.trim() }] : [],
+    );
+    const buttons = commands.slice(-MARKS_MAX).map(({ index, text }) =>
+      el("button", {
+        value: index,
+        title: text,
+        tabIndex: -1,
+        style: `left: ${((100 * (index + 1)) / count).toFixed(1)}%`,
+      }),
+    );
+    update(marks, buttons);
+  });
+  link.on({
+    clock(value) {
+      clock = value;
+      past.changed();
+    },
+  });
+}

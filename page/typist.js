@@ -1,0 +1,71 @@
+// Types for the learner. Whatever a button does is a command in a terminal, and so a part of the proof.
+
+import { notice } from "./dom.js";
+import { say } from "./words.js";
+
+const NAMES = ["two", "three", "four"];
+/** Ctrl-E and Ctrl-U empty the line; Ctrl-Y brings back what was there. */
+const CLEAR = "\x05\x15";
+
+/** @param {string} text */
+const withoutKeys = (text) => text.replace(/[^\P{Cc}\n]/gu, " ");
+
+export class Typist {
+  /** @type {import("./messages.js").Terminal[]} */
+  #terminals = [];
+  #link;
+  #isHeld = false;
+
+  /** @param {import("./messages.js").Link} link */
+  constructor(link) {
+    this.#link = link;
+    link.on({
+      terminals: (terminals) => {
+        this.#terminals = terminals;
+      },
+      held: (isHeld) => {
+        if (this.#isHeld && !isHeld) notice("");
+        this.#isHeld = isHeld;
+      },
+    });
+  }
+
+  /** Whether an editor or a question would get what is typed. If so, the learner is told. */
+  refuses() {
+    if (this.#isHeld) notice(say("The first terminal waits for you. Answer its question, or close its editor."));
+    return this.#isHeld;
+  }
+
+  get front() {
+    return this.#terminals.find(({ isFront }) => isFront)?.name ?? "";
+  }
+
+  /** A name that no terminal has. */
+  get freeName() {
+    return NAMES.find((name) => !this.#terminals.some((terminal) => terminal.name === name)) ?? "more";
+  }
+
+  /**
+   * Runs `command` at the prompt in front; in another terminal while that one is busy, or in a container.
+   * @type {import("./messages.js").Run}
+   */
+  run = (command, isWord = false) => {
+    if (this.refuses()) return;
+    const text = withoutKeys(command).replaceAll("\n", " ");
+    const free = this.#terminals.filter(
+      ({ prompt, reader }) =>
+        prompt && prompt !== "> " && (reader === "shellOnMaster" || (isWord && reader === "shellElsewhere")),
+    );
+    if (free.some(({ isFront }) => isFront)) this.#link.send("keys", `${CLEAR}${text}\r`);
+    else this.#link.send("line", { terminal: free[0]?.name ?? this.freeName, text });
+  };
+
+  /**
+   * Pastes `code` at the prompt, and runs nothing.
+   * @param {string} code
+   */
+  offer(code) {
+    if (this.refuses()) return;
+    this.#link.send("keys", `\x1b[200~${withoutKeys(code).replaceAll("\n", "\r")}\x1b[201~`);
+  }
+}
