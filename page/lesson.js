@@ -7,7 +7,7 @@ import { say } from "./words.js";
 /** @typedef {import("./messages.js").Run} Run */
 
 /** @param {Lesson} lesson */
-export const place = ({ step, steps }) => (step < steps ? say("step {0} of {1}", step + 1, steps) : say("done"));
+const place = ({ step, steps }) => (step < steps ? say("step {0} of {1}", step + 1, steps) : say("done"));
 
 /** @type {(question: import("./messages.js").Question, run: Run) => HTMLElement} */
 function card({ number, isPrediction, text, options, form, reply, isRight }, run) {

@@ -5,7 +5,7 @@ import { say } from "./words.js";
 /** @typedef {import("./messages.js").Link} Link */
 
 /** @param {string} name */
-export const titleOf = (name) => (name ? say("terminal {0}", name) : say("first terminal"));
+const titleOf = (name) => (name ? say("terminal {0}", name) : say("first terminal"));
 
 /**
  * Shows what `terminal` had printed by the moment. The style sheet keeps its end in view.
