@@ -24,8 +24,7 @@ enum KubectlDescribe {
         }
         let describer = Describer(
             invocation,
-            showsEvents: invocation.flags.bool("show-events", default: true)
-                && selection.infos.count == 1)
+            showsEvents: invocation.flags.bool("show-events", default: selection.infos.count == 1))
         for (index, info) in selection.infos.enumerated() {
             let text = try await describer.text(of: info)
             try await invocation.print((index > 0 ? "\n\n" : "") + text)

@@ -527,7 +527,7 @@ enum FlagTexts {
         show-capacity
          Show how much of the node's capacity is in use.
         show-events=true
-         Show the events of each object.
+         Show the events; without this flag, only if there is one object.
         show-kind
          Put the type in front of each name.
         show-labels
