@@ -152,7 +152,11 @@ package struct SiteProgram: Applet {
                 : page(status)
         }
         if let url = site["proxy_pass"]?.first {
-            return await pass(request, to: url, site, process) ?? page(502)
+            do { return try await pass(request, to: url, site, process) ?? page(502) } catch {
+                guard let failure = error as? WebClient.Failure else { return page(502) }
+                await log(failure, of: request, upstream: url, process)
+                return page(failure.kind == .timedOut ? 504 : 502)
+            }
         }
         guard request.method == "GET" || request.method == "HEAD" else { return page(405) }
         guard !request.path.split(separator: "/").contains("..") else { return page(400) }
@@ -180,7 +184,7 @@ package struct SiteProgram: Applet {
     /// The answer of the server behind `proxy_pass`. A path in `url` replaces that of the location.
     private func pass(
         _ request: HTTPRequest, to url: String, _ site: SiteConfiguration, _ process: Process
-    ) async -> HTTPResponse? {
+    ) async throws -> HTTPResponse? {
         let parts = url.split(separator: "/", maxSplits: 3, omittingEmptySubsequences: false)
         var headers = request.headers
         // Ends a loop of proxies, as running out of connections does.
@@ -193,10 +197,31 @@ package struct SiteProgram: Applet {
         let target =
             parts.count > 3
             ? "/\(parts[3])\(request.target.trimmingPrefix(site.prefix))" : request.target
-        var response = try? await WebClient(process: process, limit: .seconds(60)).send(
+        var response = try await WebClient(process: process, limit: .seconds(60)).send(
             request.method, "\(parts[0])//\(host)\(target)", headers: headers, body: request.body)
-        response?.headers["Transfer-Encoding"] = nil
+        response.headers["Transfer-Encoding"] = nil
         return response
+    }
+
+    /// Writes to the error log why the server behind `proxy_pass` has not answered.
+    ///
+    /// Differs: nginx looks that server's name up for each request, as it does with a `resolver`, and not once at its start.
+    private func log(
+        _ failure: WebClient.Failure, of request: HTTPRequest, upstream: String, _ process: Process
+    ) async {
+        let reason =
+            switch failure.kind {
+            case .noSuchName: "the upstream's name could not be resolved (3: Host not found)"
+            case .refused: "connect() failed (111: Connection refused) while connecting to upstream"
+            case .timedOut:
+                "upstream timed out (110: Connection timed out) while connecting to upstream"
+            case .other: failure.text
+            }
+        let time = TimeFormat.render(CivilTime(process.simulation.now), "%Y/%m/%d %H:%M:%S")
+        try? await process.error.write(
+            "\(time) [error] \(process.id)#\(process.id): \(reason), "
+                + "request: \"\(request.method) \(request.target) \(request.version)\", "
+                + "upstream: \"\(upstream)\"\n")
     }
 
     /// The page that nginx sends with an error or a redirect.
