@@ -71,6 +71,7 @@ soak: build
 	@.build/release/kubarium soak --seeds $(or $(SEEDS),10000)
 	@.build/release/kubarium soak --requests --seeds $(or $(REQUEST_SEEDS),180)
 	@.build/release/kubarium soak --manifests --seeds $(or $(MANIFEST_SEEDS),200)
+	@.build/release/kubarium lint --faults --drills $(or $(DRILLS),1000)
 
 interop: build
 	@Scripts/interop.sh .build/release/kubarium

@@ -225,25 +225,29 @@ let explaining: [Target] =
 
 let teaching: [Target] =
     component("Transcript", in: "Teaching", imports: ["Encoding"])
+    + component(
+        "Drills", in: "Teaching", imports: ["Encoding", "Phrases", "Simulation"], tests: nil)
     // Its tests are those of the whole tier.
     + component(
         "Labs", in: "Teaching",
-        imports: inSession + ["Etcdctl", "Kubectl", "Scenes", "Userland"],
+        imports: inSession + ["Drills", "Etcdctl", "Kubectl", "Scenes", "Userland"],
         tests: ["Authoring", "Grading", "ScreenImport", "TestSupport", "Tutor"],
         testdata: ["routes", "testdata"])
     + component(
         "Tutor", in: "Teaching",
         imports: inSession + [
-            "ContainerRuntime", "GoCommandLine", "Kubectl", "Labs", "Scenes", "Settings",
+            "ContainerRuntime", "Drills", "GoCommandLine", "Kubectl", "Labs", "Scenes", "Settings",
             "Userland",
         ],
         tests: nil)
     + component("ScreenImport", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
     + component(
-        "Grading", in: "Teaching", imports: inSession + ["Labs", "ScreenImport", "Tutor"],
+        "Grading", in: "Teaching",
+        imports: inSession + ["Drills", "Labs", "ScreenImport", "Tutor"],
         tests: nil)
     + component(
-        "Authoring", in: "Teaching", imports: inSession + ["Grading", "Labs", "Scenes", "Tutor"],
+        "Authoring", in: "Teaching",
+        imports: inSession + ["Drills", "Grading", "Labs", "Scenes", "Tutor"],
         tests: nil)
 
 let workbench: [Target] =
@@ -285,7 +289,8 @@ let workbench: [Target] =
     + component(
         "REPL", in: "Workbench",
         imports: [
-            "API", "APIServer", "CReadline", "Cluster", "Diagnosis", "Editors", "Encoding",
+            "API", "APIServer", "CReadline", "Cluster", "Diagnosis", "Drills", "Editors",
+            "Encoding",
             "Etcdctl", "Grading",
             "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation",
             "Transcript", "Tutor", "UserFiles", "Userland",
@@ -294,7 +299,8 @@ let workbench: [Target] =
     + component(
         "Commands", in: "Workbench",
         imports: [
-            "API", "Authoring", "CMalloc", "Cluster", "Encoding", "Grading", "Labs", "Phrases",
+            "API", "Authoring", "CMalloc", "Cluster", "Drills", "Encoding", "Grading", "Labs",
+            "Phrases",
             "PodNetwork",
             "REPL", "Session", "Simulation", "Transcript", "Tutor", "UserFiles", arguments,
         ], tests: nil,
@@ -302,7 +308,8 @@ let workbench: [Target] =
     + component(
         "Classroom", in: "Workbench",
         imports: [
-            "API", "Encoding", "Labs", "PKI", "Phrases", "REPL", "Simulation", "UserFiles",
+            "API", "Drills", "Encoding", "Grading", "Labs", "PKI", "Phrases", "REPL", "Simulation",
+            "UserFiles",
             websocket,
         ]
             + nio, tests: ["TestSupport"], testdata: ["testdata"])

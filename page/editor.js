@@ -28,6 +28,8 @@ export function openEditor(link, run) {
   let open = { name: "", text: "" };
   /** @type {Map<string, string>} Unsaved texts of other files. */
   const drafts = new Map();
+  /** @type {Set<string>} The files whose text the editor has shown. Only these may be replaced. */
+  const known = new Set();
   /** @type {string[]} */
   let files = [];
   /** @type {(() => void) | undefined} */
@@ -39,7 +41,7 @@ export function openEditor(link, run) {
   function showState() {
     $("#file-state").textContent = isChanged()
       ? `● ${say("not saved")}`
-      : files.includes(open.name)
+      : files.includes(open.name) || known.has(open.name)
         ? say("saved")
         : "";
     for (const erase of erasers) erase();
@@ -59,13 +61,13 @@ export function openEditor(link, run) {
   function choose(name) {
     if (name === open.name) return;
     // A new name for a text that has no file yet names that text.
-    if (!files.includes(open.name) && !files.includes(name) && !drafts.has(name))
+    if (isChanged() && !known.has(open.name) && !files.includes(name) && !known.has(name) && !drafts.has(name))
       return show({ name, text: "" }, editor.getValue());
     if (isChanged()) drafts.set(open.name, editor.getValue());
     show({ name, text: "" }, drafts.get(name));
     drafts.delete(name);
     $("#verdict").textContent = "";
-    if (files.includes(name)) link.send("read", name);
+    link.send("read", name);
   }
 
   /** @param {() => void} [then] */
@@ -77,10 +79,10 @@ export function openEditor(link, run) {
     }
     if (!isChanged() && files.includes(open.name)) return then?.();
     onSaved = then;
-    link.send("write", { name: open.name, text });
+    link.send("write", { name: open.name, text, replaces: known.has(open.name) });
   }
 
-  const refresh = () => files.includes(open.name) && link.send("read", open.name);
+  const refresh = () => (files.includes(open.name) || known.has(open.name)) && link.send("read", open.name);
   editor.on("change", showState);
   $("#file").onchange = () => choose($("#file").value.trim());
   $("#save").onclick = () => save();
@@ -110,12 +112,15 @@ export function openEditor(link, run) {
     file({ name, text }) {
       // The editor has one kind of line end.
       const file = { name, text: text.replace(/\r\n?/g, "\n") };
-      if (name !== open.name || file.text === open.text) return;
+      if (name !== open.name) return;
+      known.add(name);
+      if (file.text === open.text) return;
       if (isChanged() && open.text)
         notice(say("A command has changed {0}. Saving your text will replace that change.", name));
       show(file, isChanged() ? editor.getValue() : file.text);
     },
     saved(file) {
+      known.add(file.name);
       if (file.name !== open.name) return;
       show(file, editor.getValue());
       $("#verdict").textContent = "";

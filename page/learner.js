@@ -2,6 +2,7 @@
 import { Connection, keyFromAddress } from "./connection.js";
 import { score, showCourse } from "./course.js";
 import { $, notice, onSubmit } from "./dom.js";
+import { showDrills } from "./drills.js";
 import { showLesson } from "./lesson.js";
 import { Past } from "./past.js";
 import { isAlone, needsCode } from "./settings.js";
@@ -93,7 +94,8 @@ link.on({
     if (value ? value.lab !== lesson?.lab : lesson === undefined) setCourse(!value && !sessionStorage.hasEntered);
     lesson = value;
     isOpening = false;
-    $("#hint").disabled = $("#hand-in").disabled = !value;
+    $("#hand-in").disabled = !value;
+    $("#hint").disabled = !value || String(value.lab).startsWith("exam");
     showScore();
   },
   points(value) {
@@ -115,6 +117,10 @@ link.on({
 showCourse(link, (lab) => {
   isOpening = lab !== lesson?.lab;
   if (!typist.refuses()) link.send("lab", lab);
+  setCourse(false);
+});
+showDrills(link, (command) => {
+  run(command);
   setCourse(false);
 });
 showLesson(link, run);

@@ -47,9 +47,23 @@ function task(lesson, run) {
   const { task, goals, hints = [] } = lesson.sections[lesson.sections.length - 1];
   /** @type {(label: string, word: string) => HTMLElement} */
   const word = (label, word) => el("button", { onclick: () => run(word, true) }, say(label));
+  const kind = typeof lesson.lab === "number" ? "lab" : lesson.lab.startsWith("exam") ? "exam" : "drill";
+  const examWords = kind === "exam" && [word("Next task", "next"), word("Time left", "exam")];
   if (task === null) {
-    const onward = [word("Next lab", "next"), lesson.offersOptional && word("Optional steps", "optional")];
-    return [el("p.good", `✓ ${say("The lab is done.")}`), !!lesson.score && el("div.row", onward)];
+    const onward = examWords || [
+      word(kind === "lab" ? "Next lab" : "Another drill", "next"),
+      lesson.offersOptional && word("Optional steps", "optional"),
+    ];
+    const done = say(kind === "lab" ? "The lab is done." : "The shop works again.");
+    return [el("p.good", `✓ ${done}`), !!lesson.score && el("div.row", onward)];
+  }
+  if (goals && kind !== "lab") {
+    return [
+      el("p", line(task)),
+      ...goals.missing.map((text) => el("p.goals", el("small", line(text)))),
+      el("div.row", word("Check the repair", "check"), examWords),
+      ...hints.map((hint) => el("p.hint", line(hint))),
+    ];
   }
   if (!goals) return [el("p", line(task))];
   const ticks = Array.from({ length: goals.count }, (_, index) =>
@@ -88,7 +102,7 @@ export function showLesson(link, run) {
       const { lab, title, step, steps, sections } = lesson;
       const dashes = Array.from({ length: steps }, (_, index) => el(`i.${index < step ? "done" : ""}`));
       update($("#heading"), [
-        el("p.label", `${say("Lab {0}", lab)} · ${place(lesson)}`),
+        el("p.label", typeof lab === "string" ? lab : `${say("Lab {0}", lab)} · ${place(lesson)}`),
         el("h2", title),
         el("div.steps", { ariaHidden: true }, dashes),
       ]);

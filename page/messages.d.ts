@@ -41,7 +41,8 @@ export type Section = {
   goals?: { count: number; reached: number; missing: string[] };
 };
 export type Lesson = {
-  lab: number;
+  /** A lab's number, or the name of a drill or of an exam's task. */
+  lab: number | string;
   title: string;
   step: number;
   steps: number;
@@ -51,7 +52,7 @@ export type Lesson = {
   score: { points: number; of: number; understood: number; questions: number } | null;
 };
 export type Lab = { number: number; name: string; title: string; steps: number; chapter: string };
-export type HandIn = { lab: number; points?: number; of?: number };
+export type HandIn = { lab: number | string; points?: number; of?: number };
 export type Printed = { terminal: string; text: string; isEcho: boolean };
 export type Terminal = {
   name: string;
@@ -79,7 +80,7 @@ export type Result = {
 export type File = { name: string; text: string };
 
 export type Incoming = {
-  welcome: { labs: Lab[]; token?: string };
+  welcome: { labs: Lab[]; topics: string[]; token?: string };
   refused: string;
   seat: string;
   notice: string;
@@ -119,7 +120,7 @@ export type Outgoing = {
   interrupt: { terminal: string };
   end: { terminal: string };
   read: string;
-  write: File;
+  write: File & { replaces: boolean };
   check: string;
   visit: { site: string; path: string };
   demo: "space" | "next" | "back";

@@ -87,7 +87,7 @@ export function showStage(link, past, { isLive, run }) {
     if (plays && waiting > 1) past.changed();
     const scene = shown?.scene;
     title.textContent = scene?.title || say("Scene");
-    chooser.value = scene?.isChosen ? scene.name : "";
+    chooser.value = scene?.isChosen ? scene.name.split(" ")[0] : "";
     withMotion(canvas, () =>
       update(canvas, scene?.refusal ? [el("p.empty", scene.refusal)] : draw(scene?.figures ?? [])),
     );

@@ -19,6 +19,32 @@ function watch(name) {
   $("#watched h2").focus();
 }
 
+/** The paper, number and count of an exam's task; null for any other lab. */
+const examTask = (lab) => /^exam-(\w+)-(\d+)of(\d+)/.exec(lab)?.slice(1) ?? null;
+
+function labText(lab) {
+  const task = examTask(lab);
+  return task ? `Exam, task ${task[1]} of ${task[2]}` : typeof lab === "number" ? `Lab ${lab}` : "Drill";
+}
+
+/** An entry for each lab, and one for all tasks of an exam. */
+function handInsText(points) {
+  const tasks = points.map(({ lab }) => examTask(lab)).filter(Boolean);
+  const exams = tasks.map(([paper, , count]) => `✓ exam ${paper}: ${tasks.filter(([other]) => other === paper).length}/${count}`);
+  const labs = points.filter(({ lab }) => !examTask(lab)).map((entry) => `✓ lab ${entry.lab}: ${score(entry)}`);
+  return [...labs, ...new Set(exams)].join(", ");
+}
+
+let examTimer;
+
+function showExam({ tasks, seconds }) {
+  const end = new Date(Date.now() + seconds * 1000).toLocaleTimeString([], { timeStyle: "short" });
+  $("#end-exam").hidden = seconds <= 0;
+  $("#exam-state").textContent = seconds > 0 ? `${tasks} tasks, until ${end}` : "The exam is over.";
+  clearTimeout(examTimer);
+  if (seconds > 0) examTimer = setTimeout(() => showExam({ tasks, seconds: 0 }), seconds * 1000);
+}
+
 function row({ name, place, presence, activity, points }) {
   const { task, command, minutes, failures, isStuck, hasHandUp } = activity;
   const button = (label, onclick) => el("button", { onclick, ariaLabel: `${label}: ${name}` }, label);
@@ -27,10 +53,10 @@ function row({ name, place, presence, activity, points }) {
     el("strong.bad", `⚠ stuck: ${minutes} min, ${failures} failed commands`), el("p", sentence(task)));
   return el("tr", { key: name },
     el("th", { scope: "row" }, name),
-    el("td", place ? `Lab ${place.lab}, ${stepText(place)}` : "no lab"),
+    el("td", place ? `${labText(place.lab)}, ${stepText(place)}` : "no lab"),
     el("td", hasHandUp && el("p", el("strong", "✋ hand raised")), stuck || (presence === "free" ? "name is free" : presence)),
     el("td", el("code", command)),
-    el("td", points.map((entry) => `✓ lab ${entry.lab}: ${score(entry)}`).join(", ")),
+    el("td", handInsText(points)),
     el("td.actions",
       button("Watch", () => watch(name)),
       presence !== "free" && button("Free name", confirmed("free", `Sign ${name} out? The next to join with that name gets the seat and its work.`)),
@@ -63,9 +89,15 @@ connection.on({
   announcement: (text) => ($("#message").value ||= text),
   notice,
   grades: showGrades,
+  exam: showExam,
 });
 
 onSubmit("#labs", () => connection.send("lab", Number($("#lab").value)));
+onSubmit("#exam", () => {
+  const [tasks, minutes, level] = ["#tasks", "#minutes", "#level"].map((input) => Number($(input).value));
+  if (confirm("Start the exam now, for everybody?")) connection.send("exam", { tasks, minutes, level });
+});
+$("#end-exam").onclick = () => confirm("End the exam now, for everybody?") && connection.send("end-exam");
 onSubmit("#announce", () => {
   connection.send("announce", $("#message").value);
   notice($("#message").value ? "Sent. An empty message takes it away." : "");

@@ -3,6 +3,21 @@ import { language } from "./settings.js";
 
 /** @type {Record<string, string>} */
 const CHINESE = {
+  "Another drill": "再来一个",
+  "Begin an exam of 8 tasks in 60 minutes, or go on with yours?": "开始一场 8 题、60 分钟的考试，或继续你的考试？",
+  "Check the repair": "检查修复结果",
+  Exam: "考试",
+  "from the labs that I have done": "从我完成的实验中选",
+  Level: "级别",
+  "Level 1: one fault": "第 1 级：一个故障",
+  "Level 2: with harmless oddities": "第 2 级：夹杂无害的异常",
+  "Level 3: one fault hides another": "第 3 级：一个故障掩盖另一个",
+  "Next task": "下一题",
+  "Repair a broken cluster": "修复出故障的集群",
+  "Start a drill": "开始排障练习",
+  "The shop works again.": "网店恢复正常了。",
+  "Time left": "剩余时间",
+  Topic: "主题",
   "Add a terminal": "添加终端",
   Answer: "回答",
   Apply: "应用",

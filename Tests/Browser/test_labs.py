@@ -172,6 +172,15 @@ spec:
         page = self.web()
         page.click("#enter")
         page.run("grep image 'a b.yaml'", "image: busybox")
+        page.run("mkdir sub; echo precious > sub/notes; echo made$?", "made0")
+        page.click("#tools button", "Editor")
+        page.execute_script(write, "other")
+        page.click("#file")
+        page.keys("sub/notes", Keys.ENTER)
+        page.click("#save")
+        page.sees("#notice", "sub/notes exists, and the editor has not opened it")
+        page.click("#tools button", "Terminal")
+        page.run("rev sub/notes", "suoicerp")
 
     def test_no_scene_overlaps_with_30_pods_and_long_names(self):
         page, name = self.web(), "a-name-that-is-as-long-as-a-name-may-be-and-then-some"

@@ -59,8 +59,8 @@ struct RestartTests {
         _ = try record.claim("Ann")
         record.openForAll(3)
         _ = try record.claim("Bob")
-        record.note(.init(lab: 3, step: 0, steps: 5), of: "Ann")
-        record.note(.init(lab: 7, step: 0, steps: 6), of: "Ann")
+        record.note(.init(lab: .number(3), step: 0, steps: 5), of: "Ann")
+        record.note(.init(lab: .number(7), step: 0, steps: 6), of: "Ann")
         record.note(nil, of: "Bob")
         #expect(record.seats.map(\.dueLab) == [nil, 3])
     }

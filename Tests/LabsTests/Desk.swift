@@ -19,9 +19,10 @@ final class Desk {
     let store: ProgressStore
     let trash: Trash
 
-    init() throws {
-        library = LabLibrary(root: folder, language: .english)
-        workbench = LabWorkbench(library: library, texts: Texts(.english))
+    /// With `root`, the labs are those that lie there.
+    init(root: String? = nil, language: Language = .english) throws {
+        library = LabLibrary(root: root ?? folder, language: language)
+        workbench = LabWorkbench(library: library, texts: Texts(language))
         store = ProgressStore(folder: folder + "/state")
         trash = Trash(folders: [folder + "/state/trash"])
         let steps = ["one", "two", "three"].map {
@@ -42,7 +43,7 @@ final class Desk {
 
     static func task(of lab: Lab) -> String? { "the file of \(lab.name)\n" }
 
-    private func write(_ text: String, _ name: String) throws {
+    func write(_ text: String, _ name: String) throws {
         let url = URL(fileURLWithPath: folder + "/" + name)
         try FileManager.default.createDirectory(
             at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
@@ -77,7 +78,7 @@ final class Desk {
         let kept = try attempt.map { try store.attempts(at: lab).session($0) }
         let window = Window(
             try LabSession(
-                workbench, recording: kept?.recording ?? SessionRecording(seed: 3),
+                workbench, recording: kept?.recording ?? lab?.start ?? SessionRecording(seed: 3),
                 workspace: hasWorkspace ? Workspace(path: work, trash: trash) : nil, store: store))
         if let kept {
             window.labSession.resume(kept)

@@ -1,3 +1,4 @@
+import Drills
 package import Labs
 package import Tutor
 import ScreenImport
@@ -93,6 +94,9 @@ package struct Grader {
             return texts.refused(error)
         }
         let number = SubmissionName(path: submission.path).labNumber
+        if let name = submission.lab, DrillName(name) != nil {
+            do { _ = try workbench.library?.lab(name) } catch { return error.description }
+        }
         return number.map(texts.noSuchLab) ?? texts.whichLab
     }
 
@@ -238,13 +242,16 @@ extension Grader {
         return SubmissionReader.paths(below: folder)?.map { path in
             let name = SubmissionName(path: path)
             let byName = name.labNumber.flatMap { number in labs.first { $0.number == number } }
-            var submission = Submission(
-                learner: name.learner, path: path, lab: lab?.name ?? byName?.name)
-            if submission.lab == nil, !faulty.contains(name.labNumber ?? -1),
-                let text = try? SubmissionReader.text(folder + "/" + path)
-            {
-                submission.lab = guess.lab(of: text)
+            var submission = Submission(learner: name.learner, path: path, lab: lab?.name)
+            guard lab == nil else { return submission }
+            let named = (try? SubmissionReader.text(folder + "/" + path)).flatMap { text in
+                byName == nil || RecordingText.isRecording(text) ? guess.lab(of: text) : nil
             }
+            // A drill has no number, so one in its file's name is not a lab's.
+            let isDrill = named.flatMap(DrillName.init) != nil
+            submission.lab =
+                isDrill
+                ? named : byName?.name ?? (faulty.contains(name.labNumber ?? -1) ? nil : named)
             return submission
         }
     }

@@ -34,7 +34,7 @@ extension Texts {
     func editNotCopied(_ lab: Lab) -> String {
         pick(
             "this edit is not in a copied text, so it cannot be replayed; hand in the file that "
-                + "`kubarium submit \(lab.number)` writes",
-            "复制的文本中没有这次编辑的内容，无法重放；请提交 `kubarium submit \(lab.number)` 生成的文件")
+                + "`kubarium submit \(lab.label)` writes",
+            "复制的文本中没有这次编辑的内容，无法重放；请提交 `kubarium submit \(lab.label)` 生成的文件")
     }
 }

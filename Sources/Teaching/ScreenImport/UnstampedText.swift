@@ -44,6 +44,9 @@ package struct UnstampedText {
         throws(Unreadable)
     {
         (self.lab, self.texts, self.copied, self.reread) = (lab, texts, copied, reread)
+        guard lab.steps.allSatisfy({ $0.setUp == nil && $0.trial.isEmpty }) else {
+            throw Unreadable(line: 1, message: texts.needsProof)
+        }
         (screen, transcript) = try CopiedScreen.read(copied, of: lab, texts, reread: reread)
     }
 

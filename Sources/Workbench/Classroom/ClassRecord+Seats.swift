@@ -46,7 +46,7 @@ extension ClassRecord {
     mutating func note(_ place: SeatRecord.Place?, of name: String) {
         change(name) {
             $0.place = place
-            if $0.dueLab == place?.lab { $0.dueLab = nil }
+            if $0.dueLab.map(LabKey.number) == place?.lab { $0.dueLab = nil }
         }
     }
 

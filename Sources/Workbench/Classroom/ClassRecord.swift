@@ -15,6 +15,7 @@ struct ClassRecord: Codable, Equatable, Sendable {
     /// The teacher's last message and last lab, for those who come later.
     var announcement = ""
     var lab: Int?
+    var exam: ClassExam?
     /// **Order**: as they were first taken.
     var seats: [SeatRecord] = []
 }
@@ -33,7 +34,7 @@ struct SeatRecord: Codable, Equatable, Sendable {
 
     /// How far the learner is in the open lab.
     struct Place: Codable, Equatable, Sendable {
-        let lab: Int
+        let lab: LabKey
         let step: Int
         let steps: Int
     }

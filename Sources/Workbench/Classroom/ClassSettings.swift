@@ -42,6 +42,11 @@ package struct ClassSettings: Sendable {
         [program] + words + ["--lang", library.language.rawValue]
     }
 
+    /// The variables with which another process finds the same labs and faults.
+    var libraryVariables: [String: String] {
+        ["KUBARIUM_HOME": library.root, "KUBARIUM_FAULTS": library.ownFaults ?? ""]
+    }
+
     /// The path of `name` in the class's folder.
     func path(_ name: String) -> String { "\(folder ?? ".")/\(name)" }
 }

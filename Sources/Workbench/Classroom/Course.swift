@@ -1,3 +1,4 @@
+import Drills
 import Phrases
 import API
 import Encoding
@@ -11,6 +12,8 @@ import Labs
 struct Course {
     private let numbers: [Int]
     let value: Value
+    /// The topics of the drills.
+    let topics: Value
 
     init(_ library: LabLibrary) {
         let file = FileManager.default.contents(atPath: library.root + "/labs/chapters.txt").map {
@@ -24,6 +27,7 @@ struct Course {
         }
         let labs = library.readableLabs().labs
         numbers = labs.map(\.number)
+        topics = Value(texts: (try? library.faultCatalog())?.topics ?? [])
         value = .array(
             labs.map { lab in
                 [

@@ -21,7 +21,7 @@ struct GradeProgram: Sendable {
     /// What `proof` gets for `lab`; nil if `grade` gives no verdict, as for an unknown lab.
     ///
     /// **Order**: one call at a time, because all use the same folder.
-    func score(_ proof: [UInt8], lab: Int) -> Score? {
+    func score(_ proof: [UInt8], lab: LabKey) -> Score? {
         let (folder, name) = (PrivateFolder(settings.path("judging")), "hand-in.txt")
         defer {
             var keeper = FileKeeper(cause: "kubarium class")
@@ -29,7 +29,7 @@ struct GradeProgram: Sendable {
             try? keeper.removeEmptyFolder(PrivateFolder(settings.path("")).place("judging"))
         }
         guard (try? folder.write(proof, to: name)) != nil,
-            let output = try? run([folder.path, "--lab", String(lab), "--format", "json"]),
+            let output = try? run([folder.path, "--lab", lab.description, "--format", "json"]),
             let verdict = (try? JSONParser.parse(output))?.list("submissions").first,
             let points = verdict["points"].int, let most = verdict["of"].int
         else { return nil }
@@ -43,9 +43,8 @@ struct GradeProgram: Sendable {
         let words = settings.command("grade", "--jobs", "1") + arguments
         process.executableURL = URL(fileURLWithPath: words[0])
         process.arguments = Array(words.dropFirst())
-        process.environment = ProcessInfo.processInfo.environment.merging([
-            "KUBARIUM_HOME": settings.library.root
-        ]) { $1 }
+        process.environment = ProcessInfo.processInfo.environment.merging(settings.libraryVariables)
+        { $1 }
         process.standardOutput = pipe
         if showsErrors { process.standardError = pipe }
         try process.run()

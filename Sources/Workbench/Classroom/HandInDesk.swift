@@ -14,7 +14,7 @@ struct HandInDesk {
 
     private let folder: PrivateFolder
     /// **Shape**: learner to lab to the score that counts, which is nil while it is not known.
-    private var scores: [String: [Int: Score?]] = [:]
+    private var scores: [String: [LabKey: Score?]] = [:]
     private var waiting: [HandIns] = []
 
     /// Reads what `learners` have handed in, and completes what a crash has interrupted.
@@ -29,7 +29,7 @@ struct HandInDesk {
     func points(of learner: String) -> Value {
         .array(
             scores[learner, default: [:]].sorted { $0.key < $1.key }.map { lab, score in
-                var entry: Value = ["lab": Value(count: lab)]
+                var entry: Value = ["lab": lab.value]
                 entry["points"] = score.map { Value(count: $0.points) }
                 entry["of"] = score.map { Value(count: $0.most) }
                 return entry
@@ -40,7 +40,7 @@ struct HandInDesk {
     ///
     /// A hand-in that the learner has not asked for is told only if it fails or has all points.
     mutating func receive(_ message: Value, from learner: String) -> String? {
-        guard let lab = message["lab"].int else {
+        guard let lab = LabKey(message["lab"]) else {
             return "Open a lab first; then you can hand it in."
         }
         guard let proof = message["value"].string else {

@@ -34,14 +34,14 @@ struct HandIns: Hashable, Sendable {
 
     let classFolder: PrivateFolder
     let learner: String
-    let lab: Int
+    let lab: LabKey
 
     /// One for each lab of which `learner` has a file.
     static func all(of learner: String, in classFolder: PrivateFolder) -> [HandIns] {
         let names = ["attempts", "hand-ins"].flatMap {
             classFolder.folder($0).folder(learner).names
         }
-        return Set(names.compactMap { Int($0.prefix { $0 != "." }) }).sorted().map {
+        return Set(names.compactMap { LabKey(String($0.prefix { $0 != "." })) }).sorted().map {
             HandIns(classFolder: classFolder, learner: learner, lab: $0)
         }
     }
@@ -72,9 +72,9 @@ struct HandIns: Hashable, Sendable {
     }
 
     private var gradedFolder: PrivateFolder { classFolder.folder("hand-ins").folder(learner) }
-    private var gradedName: String { padded(lab, 2) + ".txt" }
+    private var gradedName: String { lab.fileName + ".txt" }
     private var attemptFolder: PrivateFolder {
-        classFolder.folder("attempts").folder(learner).folder(padded(lab, 2))
+        classFolder.folder("attempts").folder(learner).folder(lab.fileName)
     }
 
     /// **Order**: oldest first.

@@ -26,6 +26,8 @@ extension Room {
             guard let lab = lab(in: message, from: teacher) else { return }
             record.openForAll(lab)
             for seat in seats.values { open(lab, at: seat) }
+        case "exam": setExam(message["value"], by: teacher)
+        case "end-exam": endExam()
         case "free": if let name { signOut(name, leaving: .firstClaimant) }
         case "free-absent":
             for entry in record.seats where presence(of: entry) == .away {
@@ -74,7 +76,7 @@ extension Room {
     private func row(_ entry: SeatRecord) -> Value {
         let place = entry.place.map { place -> Value in
             [
-                "lab": Value(count: place.lab), "step": Value(count: place.step),
+                "lab": place.lab.value, "step": Value(count: place.step),
                 "steps": Value(count: place.steps),
             ]
         }

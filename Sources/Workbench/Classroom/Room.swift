@@ -80,7 +80,8 @@ final class Room {
         let labs = course.value
         guard ownSeat == nil, message["key"] == nil else {
             try door.check(message.text("key"), is: .key(record.key), from: visitor.address)
-            visitor.send("welcome", ["labs": labs, "code": .string(code ?? "")])
+            visitor.send(
+                "welcome", ["labs": labs, "topics": course.topics, "code": .string(code ?? "")])
             if let ownSeat {
                 ownSeat.add(visitor)
                 return startsSessions ? start(ownSeat) : ()
@@ -88,6 +89,7 @@ final class Room {
             visitor.isTeacher = true
             teachers.append(visitor)
             visitor.send("announcement", .string(record.announcement))
+            showExam(to: visitor)
             if let unsaved { warn(unsaved) }
             return table = .null
         }
@@ -106,7 +108,8 @@ final class Room {
         try checkRoom(for: entry.name)
         record = changed
         let seat = seat(entry.name)
-        visitor.send("welcome", ["labs": labs, "token": .string(entry.token ?? "")])
+        visitor.send(
+            "welcome", ["labs": labs, "topics": course.topics, "token": .string(entry.token ?? "")])
         seat.add(visitor)
         visitor.send("announcement", .string(record.announcement))
         visitor.send("points", desk.points(of: entry.name))
@@ -154,7 +157,9 @@ final class Room {
     }
 
     private func start(_ seat: Seat) {
+        if seat.isRunning { return }
         seat.start(lab: record[seat.name]?.dueLab.flatMap { course.has($0) ? $0 : nil })
+        offerExam(at: seat)
     }
 
     private func save() {

@@ -117,7 +117,7 @@ final class Seat {
     private func note(task: Value?) {
         if task != memory.latest["task"] { stepBegan = .now }
         onPlace(
-            task["lab"].int.map {
+            LabKey(task["lab"]).map {
                 SeatRecord.Place(
                     lab: $0, step: task["step"].int ?? 0, steps: task["steps"].int ?? 0)
             })

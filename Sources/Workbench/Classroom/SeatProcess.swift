@@ -12,9 +12,8 @@ struct SeatProcess {
     init(name: String, lab: Int?, _ settings: ClassSettings) throws(Refusal) {
         let environment = [
             "TERM": "xterm-256color", "LANG": "C.UTF-8", "INPUTRC": "/dev/null", "HOME": "/root",
-            "KUBARIUM_HOME": settings.library.root,
             "KUBARIUM_STATE": settings.ownState ?? settings.path("learners/" + name),
-        ]
+        ].merging(settings.libraryVariables) { $1 }
         let words =
             lab.map { settings.command("run", String($0), "--seat") }
             ?? settings.command("prompt", "--seat")

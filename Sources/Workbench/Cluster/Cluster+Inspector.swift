@@ -2,8 +2,8 @@ package import Machine
 import PKI
 
 extension Cluster {
-    /// Where `inspector(on:)` has its own files.
-    private static let folder = "/.inspector"
+    /// Where goals and hidden scripts have their own files.
+    package static let administratorFolder = "/.inspector"
 
     /// `master` with a private copy of its files, in which kubectl and etcdctl are as installed and
     /// have the administrator's credentials; and the variables that lead to them.
@@ -19,23 +19,29 @@ extension Cluster {
                 mount.source, from: mount.sourcePath, at: mount.path, device: mount.device,
                 type: mount.type, isReadOnly: true)
         }
-        try files.install(["kubectl", "etcdctl"], in: Self.folder)
+        return (master.with(files: files), try layOutAdministrator(in: files))
+    }
+
+    /// Puts kubectl, etcdctl and the administrator's credentials into `administratorFolder`; returns the
+    /// variables that lead to them.
+    package func layOutAdministrator(in files: FileSystem) throws(FileError) -> Environment {
+        let folder = Self.administratorFolder
+        try files.install(["kubectl", "etcdctl"], in: folder)
         if let admin = pki.client("owner") {
             let config = KubeconfigText(
                 server: topology.apiURL, authorityPEM: pki.authority.certificatePEM,
                 user: "kubernetes-admin", identity: admin)
-            try files.put(Self.folder + "/config", config.yaml)
+            try files.put(folder + "/config", config.yaml)
         }
-        try files.put(Self.folder + "/ca.crt", pki.etcdAuthority.certificatePEM)
-        try files.put(Self.folder + "/client.crt", pki.etcdOwner.certificatePEM)
-        try files.put(Self.folder + "/client.key", pki.etcdOwner.privateKeyPEM)
-        let variables: Environment = [
-            "PATH": Self.folder + ":/usr/sbin:/usr/bin:/usr/local/sbin:/usr/local/bin",
-            "KUBECONFIG": Self.folder + "/config",
+        try files.put(folder + "/ca.crt", pki.etcdAuthority.certificatePEM)
+        try files.put(folder + "/client.crt", pki.etcdOwner.certificatePEM)
+        try files.put(folder + "/client.key", pki.etcdOwner.privateKeyPEM)
+        return [
+            "PATH": folder + ":/usr/sbin:/usr/bin:/usr/local/sbin:/usr/local/bin",
+            "KUBECONFIG": folder + "/config",
             "ETCDCTL_ENDPOINTS": topology.etcdURLs.joined(separator: ","),
-            "ETCDCTL_CACERT": Self.folder + "/ca.crt", "ETCDCTL_CERT": Self.folder + "/client.crt",
-            "ETCDCTL_KEY": Self.folder + "/client.key",
+            "ETCDCTL_CACERT": folder + "/ca.crt", "ETCDCTL_CERT": folder + "/client.crt",
+            "ETCDCTL_KEY": folder + "/client.key",
         ]
-        return (master.with(files: files), variables)
     }
 }

@@ -55,6 +55,24 @@ package struct Profile: Hashable, Sendable {
         for object in documents.dropFirst() { objects.append(try Self.placed(object)) }
     }
 
+    /// The profile of a cluster with the usual machines, and without objects.
+    package init(nodeCount: Int, etcdMembers: Int, addOns: [String]) throws(ClusterError) {
+        guard nodeCount > 0 else { throw ClusterError("nodes is a number from 1 to 1000") }
+        if let refusal = Topology.refusal(nodeCount: nodeCount, etcdMembers: etcdMembers) {
+            throw ClusterError(refusal)
+        }
+        let machines = Topology(nodeCount: nodeCount).nodes.map(\.name)
+        let names = try addOns.map { name throws(ClusterError) in try AddOns.named(name).name }
+        try self.init(
+            parsing: """
+                kind: Profile
+                machines: [\(machines.joined(separator: ", "))]
+                etcdMembers: \(etcdMembers)
+                addOns: [\(names.joined(separator: ", "))]
+
+                """)
+    }
+
     private mutating func take(_ name: String, _ value: Value) throws(ClusterError) {
         let words = value.array?.compactMap(\.string)
         switch name {

@@ -45,8 +45,7 @@ final class DemoStage {
     private static func open(_ lab: Lab, _ workbench: LabWorkbench) throws -> LabSession {
         let labSession = try LabSession(
             workbench,
-            recording: SessionRecording(
-                seed: lab.seed, etcdMembers: lab.etcdMembers))
+            recording: lab.start)
         LabWorkbench.layOut(lab, in: labSession.session)
         return labSession
     }

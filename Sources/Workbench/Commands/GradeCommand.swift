@@ -1,3 +1,4 @@
+import Drills
 import Tutor
 import Grading
 import ArgumentParser
@@ -54,6 +55,10 @@ struct GradeCommand: ParsableCommand {
             let submissions = Grader.submissions(
                 in: folder, lab: forced, of: labs, faulty: faulty)
         else { throw Failure("\(folder) is not a folder that can be read") }
+        let drills = Set(submissions.compactMap(\.lab)).sorted().compactMap(DrillName.init)
+        if forced == nil, !drills.isEmpty, let catalog = try? library.faultCatalog() {
+            labs += drills.compactMap { try? library.lab(of: $0, in: catalog) }
+        }
         let seeds = try seeds()
         if submissions.isEmpty, roster == nil { throw Failure("\(folder) holds no submissions") }
         let width = jobs ?? ProcessInfo.processInfo.activeProcessorCount
@@ -65,6 +70,9 @@ struct GradeCommand: ParsableCommand {
         let report = grader.grade(submissions, in: folder) { bar.show($0, of: submissions.count) }
         bar.clear()
         print(format.text(report, language.texts, width: ScreenSize.tableWidth), terminator: "")
+        if format == .table {
+            print(ExamTable(report, labs: labs).text(language.texts), terminator: "")
+        }
         if !report.hasPassed { throw ExitCode(1) }
     }
 

@@ -10,7 +10,8 @@ package struct Kubarium: ParsableCommand {
         abstract: "A whole simulated Kubernetes cluster, at a prompt.",
         version: "\(Session.Defaults.release).0.0",
         subcommands: [
-            PromptCommand.self, RunCommand.self, LabsCommand.self, ProgressCommand.self,
+            PromptCommand.self, RunCommand.self, DrillCommand.self, ExamCommand.self,
+            LabsCommand.self, ProgressCommand.self,
             AttemptsCommand.self, SubmitCommand.self, RestoreCommand.self, VerifyCommand.self,
             DemoCommand.self, GradeCommand.self,
             WebCommand.self, ClassCommand.self, RecordCommand.self,

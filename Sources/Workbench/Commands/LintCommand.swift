@@ -1,3 +1,4 @@
+import Drills
 import Authoring
 import ArgumentParser
 import Cluster
@@ -14,9 +15,55 @@ struct LintCommand: ParsableCommand {
 
     @Argument(help: "The labs' numbers, or files that `record` wrote; without any, all labs.")
     var labs: [String] = []
+    @Flag(help: "Play drills instead. The arguments are then faults or topics; without any, all.")
+    var faults = false
+    @Option(
+        help:
+            "With --faults: how many drills, at all levels; without it, each fault once at level 1."
+    )
+    var drills: Int?
+    @Option(help: "With --faults: the first drill's seed.")
+    var from: UInt64?
     @OptionGroup var language: LanguageOptions
 
-    func run() throws {
+    func validate() throws {
+        if !faults, drills != nil || from != nil {
+            throw ValidationError("--drills and --from need --faults")
+        }
+        if let drills, !(1...100_000).contains(drills) {
+            throw ValidationError("--drills is a number from 1 to 100000")
+        }
+    }
+
+    func run() throws { faults ? try playDrills() : try lintLabs() }
+
+    private func playDrills() throws {
+        let library = try language.library()
+        let (lint, names): (DrillLint, [DrillName])
+        do throws(LabError) {
+            lint = try DrillLint(library)
+            names = try lint.drills(of: labs, count: drills, from: from ?? 1)
+        } catch { throw Failure(error.description, code: 1) }
+        for problem in lint.problems { print(problem) }
+        var (played, count) = (0, lint.problems.count)
+        let bar = ProgressBar("lint")
+        fflush(nil)
+        lint.play(names) { drill, findings in
+            bar.clear()
+            for finding in findings { print("\(drill): \(finding)") }
+            fflush(nil)
+            (played, count) = (played + 1, count + findings.count)
+            bar.show(played, of: names.count)
+        }
+        bar.clear()
+        print(
+            language.texts.lintVerdict(
+                language.texts.pick(language.texts.counted(played, "drill"), "\(played) 个练习"),
+                findings: count))
+        if count > 0 { throw ExitCode(1) }
+    }
+
+    private func lintLabs() throws {
         var count = 0
         let bar = ProgressBar("lint")
         for lab in labs.isEmpty ? try language.library().names : labs {

@@ -1,3 +1,4 @@
+import Tutor
 import Foundation
 import Cluster
 import ArgumentParser
@@ -53,7 +54,10 @@ struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run", abstract: "Do lab N at the prompt.")
 
-    @Argument(help: "The lab's number, as `kubarium labs` shows it, or a file that `record` wrote.")
+    @Argument(
+        help:
+            "The lab's number, as `kubarium labs` shows it, a drill's name, or a file that `record` wrote."
+    )
     var lab: String
     @Flag(name: .customLong("continue"), help: "Go on with the unfinished session of this lab.")
     var continues = false
@@ -77,6 +81,14 @@ struct RunCommand: ParsableCommand {
 
     func run() throws {
         let (library, found) = try language.lab(lab)
+        if found.profile != nil || found.steps.contains(where: { $0.setUp != nil }) {
+            try session.requireOwnCluster(for: "this lab")
+        }
+        if found.isExam || found.drill != nil && !kept.state.noState,
+            let refusal = try kept.state.examDesk(library).refusal(toOpen: found)
+        {
+            throw Failure(refusal, code: 1)
+        }
         let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
         let start: SessionRunner.Start =
             attempt.map { .attempt($0) } ?? (continues ? .unfinished : .ask)

@@ -17,6 +17,8 @@ struct SessionRunner {
         case ask
         case unfinished
         case attempt(Int)
+        /// Where its newest attempt stands, finished or not; without one, at its first step.
+        case latest
     }
 
     private let options: SessionOptions
@@ -52,6 +54,7 @@ struct SessionRunner {
         let first = picture.seat ? nil : lab
         let attempt = try first.flatMap { lab throws(Failure) in try self.attempt(at: lab, start) }
         let labSession = try open(attempt?.recording ?? recording(for: first))
+        labSession.wallClock = StateOptions.now
         if isTerminal, lab == nil { print(language.texts.welcome) }
         if isTerminal, attempt != nil {
             print("## " + language.texts.wentOn(labSession.commands.count))
@@ -59,6 +62,7 @@ struct SessionRunner {
         fflush(nil)
         if options.learner != nil { labSession.noteLearnersSeed() }
         if let attempt { labSession.resume(attempt) }
+        if !isTerminal, attempt != nil, lab?.drill != nil { labSession.showTask() }
         if let proof, !proof.isStream {
             if proof.text != nil {
                 StandardError.write("kubarium: \(language.texts.goesToTrash(proof.path))\n")
@@ -103,8 +107,11 @@ struct SessionRunner {
     }
 
     private func recording(for lab: Lab?) -> SessionRecording {
+        let profile = lab?.profile ?? profile
+        // The seed of an exam is in the names of its tasks.
         var recording = SessionRecording(
-            seed: options.chosenSeed ?? lab?.seed ?? Session.Defaults.seed,
+            seed: (lab?.isExam == true ? nil : options.chosenSeed) ?? lab?.seed
+                ?? Session.Defaults.seed,
             nodeCount: profile?.topology.nodeCount ?? options.nodeCount,
             etcdMembers: profile?.topology.etcdMembers ?? options.etcdMembers ?? lab?.etcdMembers
                 ?? 1,
@@ -128,17 +135,20 @@ struct SessionRunner {
                 StandardError.write("kubarium: \(error)\n")
                 return nil
             }
+        case .latest:
+            guard let number = kept.state.store?.attempts(at: lab).numbers.last else { return nil }
+            return try attempt(at: lab, .attempt(number))
         case .unfinished:
             guard let number = try kept.state.requiredStore().attempts(at: lab).unfinished else {
-                throw Failure("there is no unfinished session of lab \(lab.number)", code: 1)
+                throw Failure("there is no unfinished session of lab \(lab.label)", code: 1)
             }
             return try attempt(at: lab, .attempt(number))
         case .attempt(let number):
             let attempts = try kept.state.requiredStore().attempts(at: lab)
             guard attempts.numbers.contains(number) else {
                 throw Failure(
-                    "lab \(lab.number) has no attempt \(number) that can go on; "
-                        + "see: kubarium attempts \(lab.number)", code: 1)
+                    "lab \(lab.label) has no attempt \(number) that can go on; "
+                        + "see: kubarium attempts \(lab.label)", code: 1)
             }
             do { return try attempts.session(number) } catch {
                 throw Failure(error.description, code: 1)

@@ -131,6 +131,17 @@ package struct SessionOptions: ParsableArguments {
         }
     }
 
+    /// **Throws** if an option would change the cluster, which `what` makes itself.
+    func requireOwnCluster(for what: String) throws {
+        let changes = [addons, enableAdmissionPlugins, disableAdmissionPlugins].contains {
+            $0 != nil
+        }
+        guard isKept || nodes != nil || etcdMembers != nil || changes else { return }
+        throw ValidationError(
+            "\(what) makes a cluster of its own: leave out --nodes, --etcd-members, --addons, --data-dir, --store and the admission plugins"
+        )
+    }
+
     var nodeCount: Int { topology.nodeCount }
 
     /// Whether the cluster outlives the session.

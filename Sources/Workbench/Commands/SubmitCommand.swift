@@ -15,9 +15,13 @@ struct SubmitCommand: ParsableCommand {
             submit judges it as your teacher's `kubarium grade` will, and prints the points.
             """)
 
-    @Argument(help: "The lab's number, or a file that `record` wrote.")
+    @Argument(
+        help:
+            "The lab's number, a file that `record` wrote, a drill's name, or `drill` or `exam` for the last one."
+    )
     var lab: String
-    @Argument(help: "The file; without it, NN-name.proof here.")
+    @Argument(
+        help: "The file; without it, NN-name.proof here. For an exam, a folder; without it, exam.")
     var file: String?
     @Option(help: "Choose among the attempts that were made with this seed.")
     var seed: UInt64?
@@ -25,7 +29,44 @@ struct SubmitCommand: ParsableCommand {
     @OptionGroup var language: LanguageOptions
 
     func run() throws {
-        let (library, found) = try language.lab(lab)
+        switch lab {
+        case PromptCommands.exam: try submitExam()
+        case PromptCommands.drill:
+            let library = try language.library()
+            let last: Lab
+            do { last = try state.drillDesk(library).lastLab() } catch {
+                throw Failure(error.description, code: 1)
+            }
+            try submit(last, of: library, as: last.name, to: file)
+        default:
+            let (library, found) = try language.lab(lab)
+            try submit(found, of: library, as: lab, to: file)
+        }
+    }
+
+    /// Writes a proof for each solved task into one folder.
+    private func submitExam() throws {
+        let (library, store, folder) = (
+            try language.library(), try state.requiredStore(), file ?? "exam"
+        )
+        let (desk, tasks): (ExamDesk, [Lab])
+        desk = try state.examDesk(library)
+        do { tasks = try desk.lastTasks().filter { !store.attempts(at: $0).proofs.isEmpty } } catch
+        {
+            throw Failure(error.description, code: 1)
+        }
+        guard !tasks.isEmpty else { throw Failure(language.texts.noTaskSolved, code: 1) }
+        try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        for task in tasks {
+            try submit(task, of: library, as: task.name, to: "\(folder)/\(task.name).proof")
+        }
+        print(language.texts.nameTheFolder(folder))
+    }
+
+    /// `lab` is the word that names `found` on the command line.
+    private func submit(_ found: Lab, of library: LabLibrary, as lab: String, to file: String?)
+        throws
+    {
         let texts = language.texts
         let output = OutputFile(path: file ?? found.name + ".proof", kind: .proof, texts: texts)
         let attempts = try state.requiredStore().attempts(at: found)

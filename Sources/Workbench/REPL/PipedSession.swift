@@ -58,7 +58,10 @@ package final class PipedSession {
             }
             show(shown)
         })
-        if let lab { _ = labSession.open(lab) }
+        if let lab, case let introduction = labSession.open(lab), lab.drill != nil {
+            // Only this text tells what is to be done in a drill.
+            show(.own(introduction))
+        }
         // Keep a reference: looking up a terminal after it has ended would open a new one.
         var terminal = labSession.session.terminal("")
         for line in lines {

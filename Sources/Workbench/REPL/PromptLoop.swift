@@ -205,6 +205,7 @@ package final class PromptLoop {
                 session.simulation.advanceToNextWrite(within: Defaults.pageStep)
             case .submit: editor?.showAbove { labSession.submit() }
             case .lab(let number): change = { [labSession] in labSession.open(number) }
+            case .exam(let order): change = { [labSession] in labSession.exam(.begin(order)) }
             case .rewind(let instant): change = { [labSession] in labSession.rewind(to: instant) }
             case .type(let input, let name) where page.isSeat:
                 if desk.needsQuiet(input) {
@@ -212,7 +213,8 @@ package final class PromptLoop {
                 } else {
                     desk.type(input, at: name)
                 }
-            case .write(let name, let text) where page.isSeat: desk.write(text, to: name)
+            case .write(let name, let text, let replaces) where page.isSeat:
+                desk.write(text, to: name, replacing: replaces)
             case .check(let name) where page.isSeat: desk.check(name)
             case .visit(let site, let path) where page.isSeat: desk.visit(site, path: path)
             case .type, .write, .check, .visit, .look, .demo: break
@@ -237,6 +239,13 @@ package final class PromptLoop {
     private func announce() {
         guard lastGlance.duration(to: .now) > .seconds(1) else { return }
         lastGlance = .now
+        if change == nil, reading != nil, labSession.isExamOverdue {
+            change = { [labSession] in labSession.closeExam() }
+            return
+        }
+        if reading != nil, let warning = labSession.takeExamWarning() {
+            editor?.showAbove { Screen.show(appearance.paint(warning)) }
+        }
         if page != nil { labSession.reviewGoals() }
         guard labSession.isStepReached else { return }
         editor?.showAbove { labSession.glance() }

@@ -12,6 +12,9 @@ package protocol ClusterView {
     /// The same from the API server's cache, one text for each value at the path; nil without the object.
     /// It takes none of the cluster's time. The name `*` stands for the list of all objects.
     func cachedValues(of reference: FieldReference) -> [String]?
+
+    /// Runs a lab's script where the learner does not see it; returns why it has failed, if it has.
+    func runHidden(_ script: String) -> String?
 }
 
 /// Where commands can be typed: a session, or in tests something that plays one.
@@ -55,6 +58,8 @@ extension Console {
 }
 
 extension ClusterView {
+    package func runHidden(_ script: String) -> String? { "this console runs no scripts" }
+
     package func cachedValues(of reference: FieldReference) -> [String]? {
         value(of: reference).map { [$0] }
     }

@@ -21,6 +21,8 @@ package enum Defaults {
     package static let conditionPoll: Duration = .milliseconds(500)
     /// How long a state is waited for where a lab does not say.
     package static let conditionLimit: Duration = .seconds(60)
+    /// How long a lab's set-up or trial may run, in the cluster's time.
+    static let hiddenScriptLimit: Duration = .seconds(3600)
     /// How much of a command's output is kept for judging. **Unit**: bytes.
     package static let terminalOutputBytes = 1 << 20
     /// The largest file that is taken from or put into a workspace folder. **Unit**: bytes.

@@ -18,6 +18,8 @@ package final class LearnerSession {
     package let home: HomeRecord
     /// Called for each new terminal before its shell starts.
     package var onTerminal: ((SessionTerminal) -> Void)?
+    /// Called before each of a lab's hidden scripts.
+    package var onHiddenScript: (() -> Void)?
     private let log: SessionLog
     private var terminals: [String: SessionTerminal] = [:]
 

@@ -131,6 +131,10 @@ package final class SessionConsole: Console {
         wait(until: condition, within: .zero)
     }
 
+    package func runHidden(_ script: String) -> String? {
+        HiddenScript(text: script).run(in: session)
+    }
+
     package func value(of reference: FieldReference) -> String? {
         let checker = ConditionChecker(cluster: session.cluster, machine: session.master)
         let peek: Peek = isPeeking ? .unrecorded : .recorded

@@ -23,6 +23,7 @@ package final class SessionControl: Sendable {
         var hasContainerWords = true
         var language = Language.english
         var scene: SceneName?
+        var isInExam = false
     }
 
     private let simulation: Simulation
@@ -66,6 +67,20 @@ package final class SessionControl: Sendable {
     package var scene: SceneName? {
         get { state.value.scene }
         set { state.value.scene = newValue }
+    }
+
+    /// Whether the open lab is a task of an exam.
+    package var isInExam: Bool {
+        get { state.value.isInExam }
+        set { state.value.isInExam = newValue }
+    }
+
+    /// What `why`, `draw` and the page's scenes say in place of their work; nil if they may do it.
+    package var refusalOfInsight: String? {
+        isInExam
+            ? Phrase(
+                "In an exam there are no hints, no `why` and no scenes.", "考试中没有提示、`why` 和示意图。"
+            ).text(in: language) : nil
     }
 
     /// Whether `step` is running.

@@ -30,6 +30,7 @@ package final class FileJournal: Sendable {
         var read: Set<UInt64> = []
         var newlyRead: [UInt64] = []
         var isPaused = false
+        var takesOnlyTypedWork = false
     }
 
     private let directory: String
@@ -68,8 +69,16 @@ package final class FileJournal: Sendable {
         return body()
     }
 
+    /// Runs `body`, and meanwhile records only the changes that typed commands make.
+    package func takingOnlyTypedWork<Result>(_ body: () -> Result) -> Result {
+        let before = exchange(&state.value.takesOnlyTypedWork, with: true)
+        defer { state.value.takesOnlyTypedWork = before }
+        return body()
+    }
+
     func note(_ kind: FileOperation.Kind, at path: [String]) {
         guard path.count > 1, path[0] == directory, !state.value.isPaused else { return }
+        if state.value.takesOnlyTypedWork, TypedWork.current == nil { return }
         state.value.operations.insert(FileOperation(kind, path.dropFirst().joined(separator: "/")))
     }
 

@@ -25,7 +25,7 @@ package enum ParallelReplay {
             width: ProcessInfo.processInfo.activeProcessorCount)
         pool.run(ways.count) { job in
             let way = ways[job].1
-            let isAlike = (way.seed, way.etcdMembers) == (model.seed, model.etcdMembers)
+            let isAlike = way.start == model.start
             guard let fresh = (isAlike ? shared : nil) ?? (try? workbench.session(for: way))
             else { return [] }
             let console = LabWorkbench.console(for: way, in: fresh.session)

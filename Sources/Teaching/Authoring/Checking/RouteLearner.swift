@@ -27,7 +27,7 @@ final class RouteLearner {
     ) throws(ClusterError) {
         (self.pauses, self.rewriteSeed) = (pauses, rewriteSeed)
         labSession = try LabSession(
-            workbench, recording: SessionRecording(seed: lab.seed, etcdMembers: lab.etcdMembers))
+            workbench, recording: lab.start)
     }
 
     func shutDown() { labSession.shutDown() }

@@ -36,8 +36,7 @@ package struct RoutePlayer {
         while let first = waiting.first {
             let model = routes[first].lab
             let isAlike = { (index: Int) in
-                (routes[index].lab.seed, routes[index].lab.etcdMembers)
-                    == (model.seed, model.etcdMembers)
+                routes[index].lab.start == model.start
             }
             let alike = waiting.filter(isAlike)
             waiting.removeAll(where: isAlike)

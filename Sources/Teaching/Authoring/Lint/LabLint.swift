@@ -103,7 +103,10 @@ package struct LabLint {
             onProgress(index, performances.count)
             var lab = lab
             lab.seed &+= performance.seedOffset
-            let console = try LabWorkbench(library: nil, texts: texts).console(for: lab)
+            let session = try LabWorkbench(library: nil, texts: texts).session(for: lab).session
+            let (failure, console) = (
+                LabWorkbench.layOut(lab, in: session), SessionConsole(session)
+            )
             console.session.advance(until: { false }, limit: performance.start)
             var rehearser = Rehearser(
                 lab, on: console, questions: QuestionLint(lab, texts), looks: index == 0
@@ -114,6 +117,11 @@ package struct LabLint {
             }
             rehearsals.append(
                 rehearser.run(offering: index == last ? FileLint(lab, texts).manifests : []))
+            if let failure {
+                rehearsals[index].failures = [
+                    .init(line: lab.steps[0].line, reason: "set-up: " + failure)
+                ]
+            }
         }
         return rehearsals
     }

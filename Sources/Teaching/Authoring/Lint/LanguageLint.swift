@@ -1,3 +1,4 @@
+import Cluster
 import Labs
 
 /// Checks that the two language versions of a lab differ only in their prose.
@@ -20,6 +21,9 @@ struct LanguageLint {
         compare("seed", "\(chinese.seed)", "\(english.seed)")
         compare("etcd-members", "\(chinese.etcdMembers)", "\(english.etcdMembers)")
         compare("points", "\(chinese.points)", "\(english.points)")
+        if chinese.profile != english.profile {
+            compare("profile", chinese.profile?.text ?? "", english.profile?.text ?? "")
+        }
         let (own, other) = (chinese.steps.map(\.name), english.steps.map(\.name))
         if own != other {
             messages.append((1, texts.otherSteps(own, other)))
@@ -65,6 +69,9 @@ struct LanguageLint {
         if own.scene != other.scene { parts.append("scene") }
         if own.points != other.points { parts.append("points") }
         if own.solution != other.solution { parts.append("solution") }
+        if own.setUp != other.setUp { parts.append("setup") }
+        if own.trial != other.trial { parts.append("trial") }
+        if own.clues != other.clues { parts.append("clue") }
         if own.hints.map(\.condition) != other.hints.map(\.condition) { parts.append("hint") }
         return parts
     }

@@ -1,3 +1,4 @@
+import Phrases
 import Labs
 import Session
 import Transcript
@@ -102,6 +103,9 @@ struct Rehearser {
             lookAtHints(of: step, index)
             if looks { rehearsal.steps[index].unseen = scorecard.openFacts }
             scorecard.finishStep(in: console)
+            if let failure = scorecard.failedSetUp, let next = scorecard.step {
+                fail(next.line, "set-up: " + failure)
+            }
             draw(step)
             rehearsal.questionFindings +=
                 questions?.findings(afterSteps: index + 1, in: console, seed: lab.seed) ?? []
@@ -157,6 +161,10 @@ struct Rehearser {
             if case .differs(let reason) = console.wait(until: wait.condition, within: wait.limit) {
                 fail(step.line, reason)
             }
+        }
+        guard step.trial.isEmpty else {
+            return Trial(step, Texts(.english)).failure(in: console).map { fail(step.line, $0) }
+                ?? ()
         }
         for check in step.checks {
             if case .differs(let reason) = console.holds(check) { fail(step.line, reason) }

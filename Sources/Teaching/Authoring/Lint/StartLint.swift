@@ -15,10 +15,11 @@ struct StartLint {
     var findings: [LintFinding] {
         zip(lab.steps, rehearsal.steps).flatMap { step, seen in
             // A check may hold before its step if the steps before have made it so: it says that
-            // this one must not undo that.
+            // this one must not undo that. So may one that says what a repair must leave as it is.
             var findings = step.checks.indices
                 .filter {
                     seen.heldAtStart[$0] && seen.heldBefore[$0] && !step.checks[$0].isRestriction
+                        && step.setUp == nil && step.trial.isEmpty
                 }
                 .map { texts.holdsAlready(step.checks[$0].description) }
             if isSilent(step), step.facts.isEmpty, seen.waitedBefore,

@@ -111,7 +111,8 @@ package struct ProofJudge {
         throws(ClusterError) -> Judgement
     {
         var recording = screen.recording
-        (recording.seed, recording.nodeCount) = (lab.seed, workbench.topology.nodes.count)
+        (recording.seed, recording.profile) = (lab.seed, lab.profile)
+        recording.nodeCount = (lab.profile?.topology ?? workbench.topology).nodes.count
         if var finding = workbench.refusal(of: recording, in: lab) {
             finding.line = screen.end + 1
             return Judgement(finding: finding)

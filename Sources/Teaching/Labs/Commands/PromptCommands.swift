@@ -27,6 +27,9 @@ package enum PromptCommands {
     package static let answer = "answer"
     /// The words that no shell ever sees.
     package static let withoutProgram = [answer, "optional", submit]
+    /// Words that open another cluster and take options. They leave no trace in the recording, and are words
+    /// only on the master: in a container, `drill` is a DNS client.
+    package static let (drill, exam) = ("drill", "exam")
 
     /// The request that a line is, if the shell that `reader` names is not to see it: a word in a
     /// container, or one of `withoutProgram`. Nil for other lines.
@@ -34,6 +37,9 @@ package enum PromptCommands {
         -> PromptRequest?
     {
         let words = line.split(separator: " ").map(String.init)
+        if let word = words.first, [drill, exam].contains(word), reader == .shellOnMaster {
+            return PromptRequest(word: word, arguments: Array(words.dropFirst()))
+        }
         if words.first == answer, reader != .program {
             return PromptRequest(
                 word: answer, arguments: [String(line.trimmed.dropFirst(answer.count)).trimmed])
@@ -46,7 +52,7 @@ package enum PromptCommands {
 
     /// Whether `line` begins with one of these words.
     package static func isWord(_ line: String) -> Bool {
-        word(of: line).map { names.contains($0) || withoutProgram.contains($0) } ?? false
+        word(of: line).map { (names + withoutProgram + [drill, exam]).contains($0) } ?? false
     }
 
     /// Whether `line`, which a text shows behind `prompt`, is one of these words or of `others`.

@@ -13,6 +13,11 @@ package struct OpenGoals {
     /// Whether a state is among the goals that are not reached.
     package let hasUnmetState: Bool
 
+    /// The one goal of a step whose states are not looked at now.
+    init(waitingWith sentence: String) {
+        (count, reached, sentences, hasUnmetState) = (1, 0, [sentence], false)
+    }
+
     /// `facts` are those that have not been seen yet.
     package init(
         _ step: Lab.Step, facts: [Fact], allFacts: Int = 0, in view: any ClusterView, _ texts: Texts

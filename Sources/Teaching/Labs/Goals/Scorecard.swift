@@ -15,6 +15,7 @@ package import Transcript
 ///    not come from what the learner typed.
 /// 2. A command counts for one step. One that came while a step waited only for a state counts for
 ///    the next step: a learner need not wait for a pod before looking into it.
+/// 3. A step with a trial is judged only when the learner asks. Until then its states are not looked at.
 package struct Scorecard {
     package let lab: Lab
     /// The step that is to be done now; the number of steps once all are.
@@ -28,6 +29,10 @@ package struct Scorecard {
     private var typed: TypedText
     /// The commands that came while the open step waited only for its states.
     private var early: [Turn] = []
+    /// Why the open step's last trial has failed.
+    private var failedTrial: String?
+    /// Why the open step's set-up has failed. Such a step cannot be finished.
+    package private(set) var failedSetUp: String?
 
     private struct Turn {
         let input: [String]
@@ -134,6 +139,8 @@ package struct Scorecard {
     /// How far the open step's goals are; nil once the lab is done.
     package func openGoals(_ texts: Texts, in view: any ClusterView) -> OpenGoals? {
         step.map { step in
+            if let failedSetUp { return OpenGoals(waitingWith: texts.failedSetUp(failedSetUp)) }
+            if !step.trial.isEmpty { return OpenGoals(waitingWith: failedTrial ?? texts.typeCheck) }
             let all = commands == nil ? lab.facts(of: step).count : 0
             return OpenGoals(step, facts: openFacts, allFacts: all, in: view, texts)
         }
@@ -142,8 +149,15 @@ package struct Scorecard {
     /// Finishes steps as long as all their goals are reached.
     ///
     /// Returns the goals of the step that stays open; nil if there is none, or a command is missing.
+    /// `isAsked` if the learner has typed `check`.
     @discardableResult
-    package mutating func settle(_ texts: Texts, in view: any ClusterView) -> OpenGoals? {
+    package mutating func settle(_ texts: Texts, in view: any ClusterView, isAsked: Bool = false)
+        -> OpenGoals?
+    {
+        if isAsked, failedSetUp == nil, let step, !step.trial.isEmpty {
+            failedTrial = Trial(step, texts).failure(in: view)
+            if failedTrial == nil { finishStep(in: view) }
+        }
         while nextCommand == nil, let goals = openGoals(texts, in: view) {
             guard goals.reached == goals.count else { return goals }
             finishStep(in: view)
@@ -157,11 +171,17 @@ package struct Scorecard {
         stepIndex += 1
         commands?.finishStep()
         openStep()
+        setUp(in: view)
         var turns = openFacts.isEmpty ? [] : early[...]
         while !openFacts.isEmpty, let turn = turns.popFirst() { _ = see(turn, in: view) }
         // What came after this step's last fact was meant for the step after it.
         early = Array(turns)
         wasTyped = false
+    }
+
+    /// Runs the open step's set-up. `finishStep` does so for all steps but the first.
+    package mutating func setUp(in view: any ClusterView) {
+        failedSetUp = lab.setUp(stepAt: stepIndex, in: view)
     }
 
     private mutating func openStep() {

@@ -1,3 +1,5 @@
+package import Drills
+package import Cluster
 package import Scenes
 package import Session
 package import Transcript
@@ -18,6 +20,10 @@ package struct Lab: Sendable {
     package var format = 1
     /// How many members the cluster's etcd has.
     package var etcdMembers = 1
+    /// Its machines, add-ons and objects; nil for the default cluster.
+    package var profile: Profile?
+    /// Set if it was made from faults. Such a lab has a name, and its number means nothing.
+    package var drill: Drill?
     /// The prose and the steps in the order of the file.
     package var blocks: [Block]
     /// **Order**: as they are asked.
@@ -46,6 +52,12 @@ package struct Lab: Sendable {
         package var task = ""
         /// What plain `draw` shows from this step on.
         package var scene: SceneName?
+        /// A hidden script that runs when the step opens.
+        package var setUp: String?
+        /// The lines of a hidden script after which the states must still hold (`Trial`).
+        package var trial: [String] = []
+        /// What a learner can see of a cause; each clue is any one of its texts.
+        package var clues: [[String]] = []
         package var waits: [Wait] = []
         /// What must be so once the step is done.
         package var checks: [StateCondition] = []
@@ -102,6 +114,21 @@ package struct Lab: Sendable {
     package struct Wait: Sendable, Hashable {
         package var condition: StateCondition
         package var limit: Duration
+    }
+
+    /// What names it behind `lab`, `run` and `submit`.
+    package var label: String { drill == nil ? String(number) : name }
+
+    /// Whether it is a task of an exam.
+    package var isExam: Bool { drill?.name.task != nil }
+
+    /// The session in which it starts.
+    package var start: SessionRecording {
+        var recording = SessionRecording(
+            seed: seed, nodeCount: profile?.topology.nodeCount ?? Topology.document.nodeCount,
+            etcdMembers: etcdMembers)
+        recording.profile = profile
+        return recording
     }
 
     package var steps: [Step] {

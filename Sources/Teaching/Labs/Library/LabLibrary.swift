@@ -1,3 +1,4 @@
+import Drills
 package import Phrases
 import Encoding
 import Foundation
@@ -10,6 +11,8 @@ package struct LabLibrary: Sendable {
     package var language: Language
     /// A lab that lies elsewhere, as `record` has written it: the path of its transcript.
     private var looseFile: String?
+    /// The folder of a teacher's own faults: `$KUBARIUM_FAULTS`.
+    package var ownFaults: String?
 
     package init(root: String, language: Language) {
         (self.root, self.language) = (root, language)
@@ -45,7 +48,11 @@ package struct LabLibrary: Sendable {
         where FileManager.default.fileExists(atPath: place + "/labs")
             && FileManager.default.fileExists(atPath: place + "/transcripts")
         {
-            return LabLibrary(root: place, language: language)
+            var library = LabLibrary(root: place, language: language)
+            if let folder = environment["KUBARIUM_FAULTS"], !folder.isEmpty {
+                library.ownFaults = folder.hasPrefix("/") ? folder : workingDirectory + "/" + folder
+            }
+            return library
         }
         throw LabError(
             "no labs found: set KUBARIUM_HOME to the folder that holds labs/ and transcripts/")
@@ -69,7 +76,7 @@ package struct LabLibrary: Sendable {
     }
 
     /// What names `lab` on the command line.
-    package func argument(for lab: Lab) -> String { looseFile ?? String(lab.number) }
+    package func argument(for lab: Lab) -> String { looseFile ?? lab.label }
 
     private static func number(_ name: String) -> Int? { Int(name.prefix { $0.isNumber }) }
 
@@ -105,11 +112,12 @@ package struct LabLibrary: Sendable {
         return (labs, faults)
     }
 
-    /// The lab with this number, or whose folder has this name: `3`, `03`, `03-downward-env`.
+    /// The lab with this number, or whose folder has this name: `3`, `03`, `03-downward-env`; or a drill by its name.
     ///
     /// Of several with one number, a lab and its copy perhaps, the first that can be read.
     package func lab(_ word: String) throws(LabError) -> Lab {
         if let looseFile, word == Self.name(ofFile: looseFile) { return try lab(atFile: looseFile) }
+        if let name = DrillName(word) { return try lab(of: name, in: faultCatalog()) }
         if names.contains(word) { return try lab(named: word) }
         let candidates = names.filter { Self.number($0) != nil && Self.number($0) == Int(word) }
         guard let first = candidates.first else {
@@ -146,7 +154,8 @@ package struct LabLibrary: Sendable {
         let folder = URL(fileURLWithPath: path).deletingLastPathComponent().path
         let file = folder + "/\(name).lab.md"
         var lab = try LabParser.parse(
-            try text(file), file: file, name: name, transcript: try transcript(path), isLoose: true)
+            try text(file), file: file, name: name, transcript: try transcript(path), isLoose: true,
+            profiles: { profile($0, beside: folder) })
         lab.transcriptFile = path
         return lab
     }
@@ -174,9 +183,16 @@ package struct LabLibrary: Sendable {
                 Array.init)
         }
         var lab = try LabParser.parse(
-            markdown, file: file, name: name, transcript: transcript, files: files)
+            markdown, file: file, name: name, transcript: transcript, files: files,
+            profiles: { profile($0, beside: folder) })
         lab.transcriptFile = transcriptFile
         return lab
+    }
+
+    /// The text of a profile: a file in `folder`, or one that comes with the labs.
+    private func profile(_ name: String, beside folder: String) -> String? {
+        if name.contains("/") { return nil }
+        return (try? text("\(folder)/\(name)")) ?? (try? text("\(root)/labs/profiles/\(name).yaml"))
     }
 
     private func text(_ path: String) throws(LabError) -> String {

@@ -1,4 +1,3 @@
-import Cluster
 import Encoding
 import Session
 package import Transcript
@@ -20,7 +19,7 @@ package import Transcript
 /// ```
 /// ````
 /// What a step may say is in `StepParser`, and what a question may in `QuestionParser`. The steps below
-/// a line `=== optional` come after the lab's end.
+/// a line `=== optional` come after the lab's end. A fence `setup` holds a hidden script for the next step.
 package struct LabParser {
     private var file: String
     private var head: [String: String] = [:]
@@ -32,15 +31,24 @@ package struct LabParser {
     /// How many of `blocks` stand above `=== optional`; nil without that line.
     private var requiredCount: Int?
 
-    private static let keys = ["title", "section", "seed", "points", "etcd-members", "format"]
+    /// The lines of the open ```` ```setup ```` fence.
+    private var script: [String]?
+    /// The set-up of the next step, and the line at which it begins.
+    private var setUp: (script: String, line: Int)?
+
+    private static let keys = [
+        "title", "section", "seed", "points", "etcd-members", "format", "nodes", "addons",
+        "profile",
+    ]
     /// The newest format of labs.
     static let newestFormat = 3
 
     /// Reads a lab; `name` is its folder's, `file` what errors are said of. A loose one is in no
-    /// library, so its name needs no number.
+    /// library, so its name needs no number. `profiles` gives the text of a profile that the head names.
     package static func parse(
         _ text: String, file: String, name: String, transcript: Transcript,
-        files: [String: [UInt8]] = [:], isLoose: Bool = false
+        files: [String: [UInt8]] = [:], isLoose: Bool = false,
+        profiles: (String) -> String? = { _ in nil }
     ) throws(LabError) -> Lab {
         var parser = LabParser(file: file)
         var isHead = true
@@ -55,8 +63,12 @@ package struct LabParser {
                 try parser.takeBody(line, index + 1)
             }
         }
-        return try parser.finish(
+        var lab = try parser.finish(
             name: name, transcript: transcript, files: files, isLoose: isLoose)
+        let head = try ClusterHead(parser.head, of: lab, profiles: profiles)
+        (lab.profile, lab.etcdMembers) = (head.profile, head.etcdMembers)
+        if let name = parser.head["profile"] { lab.files[name] = nil }
+        return lab
     }
 
     private init(file: String) { self.file = file }
@@ -78,7 +90,10 @@ package struct LabParser {
     }
 
     private mutating func takeBody(_ line: String, _ number: Int) throws(LabError) {
-        if step != nil {
+        if script != nil {
+            if line[...].trimmedEnd != "```" { return script?.append(line) ?? () }
+            setUp?.script = script.take()?.joined(separator: "\n") ?? ""
+        } else if step != nil {
             if line.trimmed == "```" { closeStep() } else { try step?.take(line, number) }
         } else if question != nil {
             if line.trimmed == "```" {
@@ -99,6 +114,11 @@ package struct LabParser {
         } else if line.trimmed == "=== optional", requiredCount == nil, try format > 2 {
             closeProse()
             requiredCount = blocks.count
+        } else if ["```setup", "```set-up"].contains(line.trimmed), try format > 2 {
+            guard setUp == nil else {
+                throw error(number, "at most one set-up stands before a step")
+            }
+            (script, setUp) = ([], ("", number))
         } else if line.hasPrefix("```step") {
             let name = String(line.dropFirst(7)).trimmed
             guard !name.isEmpty, !name.contains(" ") else {
@@ -112,8 +132,9 @@ package struct LabParser {
     }
 
     private mutating func closeStep() {
-        if let step { blocks.append(.step(step.step)) }
-        step = nil
+        guard var closed = step.take()?.step else { return }
+        closed.setUp = setUp.take()?.script
+        blocks.append(.step(closed))
     }
 
     private mutating func closeQuestion() throws(LabError) {
@@ -137,6 +158,7 @@ package struct LabParser {
     ) throws(LabError) -> Lab {
         if let step = step?.step { throw error(step.line, "the step \(step.name) has no end") }
         if let question { throw error(question.line, "the question has no end") }
+        if let setUp { throw error(setUp.line, "a set-up needs an end, and a step below it") }
         closeProse()
         guard let title = head["title"], !title.isEmpty else { throw error(1, "there is no title") }
         guard let seed = UInt64(head["seed"] ?? "1") else {
@@ -147,11 +169,6 @@ package struct LabParser {
         else {
             throw error(1, "points is not a number: \(head["points"] ?? "")")
         }
-        guard let members = Int(head["etcd-members"] ?? "1"),
-            Topology.refusal(nodeCount: Topology.document.nodes.count, etcdMembers: members) == nil
-        else {
-            throw error(1, "etcd-members is a number from 1 to 7: \(head["etcd-members"] ?? "")")
-        }
         guard let number = Int(name.prefix { $0.isNumber }) ?? (isLoose ? 0 : nil) else {
             throw error(1, "the folder's name does not begin with a number: \(name)")
         }
@@ -161,7 +178,7 @@ package struct LabParser {
             transcript: transcript, files: files)
         lab.file = file
         lab.format = try format
-        lab.etcdMembers = members
+
         (lab.questions, lab.optionalBlocks) = (questions, Array(blocks.dropFirst(lab.blocks.count)))
         try check(lab.withOptionalSteps)
         try checkPoints(lab)
@@ -197,6 +214,10 @@ package struct LabParser {
                 throw error(
                     step.line,
                     "the step \(step.name) has neither a section in the transcript nor a check")
+            }
+            if !step.trial.isEmpty, !step.facts.isEmpty || step.checks.isEmpty {
+                throw error(
+                    step.line, "the goals of a step with trial: are states, and it needs one")
             }
             if hasSection, !step.solution.isEmpty {
                 throw error(

@@ -22,12 +22,14 @@ import Transcript
 ///   EOF
 /// solution: kubectl create configmap prices --from-file=price=prices.txt
 /// ```
-/// `check:` is `goal:` with a state. A line that begins with two blanks goes on with the solution's command above it.
+/// `check:` is `goal:` with a state. A line that begins with two blanks goes on with the command above it.
 struct StepParser {
     private(set) var step: Lab.Step
     private let file: String
-    /// Whether the line above is a command of the solution.
-    private var isInSolution = false
+    /// The command above, which an indented line goes on with.
+    private var open: Command?
+
+    private enum Command { case solution, trial }
     /// What `missing:` speaks of.
     private var lastGoal: String?
 
@@ -39,15 +41,18 @@ struct StepParser {
     }
 
     private static let lines =
-        "do:, points:, scene:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:"
+        "do:, points:, scene:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:, trial:, clue:"
 
     mutating func take(_ line: String, _ number: Int) throws(LabError) {
-        if isInSolution, line.hasPrefix("  ") {
-            step.solution[step.solution.count - 1].input.append(
-                String(line.dropFirst(2).trimmedEnd))
+        if let open, line.hasPrefix("  ") {
+            let rest = String(line.dropFirst(2).trimmedEnd)
+            switch open {
+            case .solution: step.solution[step.solution.count - 1].input.append(rest)
+            case .trial: step.trial.append(rest)
+            }
             return
         }
-        isInSolution = false
+        open = nil
         let text = line.trimmed
         if text.isEmpty { return }
         if let rest = text.after("wait until ") {
@@ -78,6 +83,14 @@ struct StepParser {
             step.hints.append(try hint(rest, number))
         } else if let rest = text.after("points:") {
             try takePoints(rest.trimmed, number)
+        } else if let rest = text.after("trial:") {
+            try requireFormat3("trial:", number)
+            step.trial.append(rest.trimmed)
+            open = .trial
+        } else if let rest = text.after("clue:") {
+            try requireFormat3("clue:", number)
+            guard !rest.trimmed.isEmpty else { throw error(number, "the clue has no text") }
+            step.clues.append(rest.trimmed.parts(between: " | "))
         } else if let rest = text.after("solution:") {
             try takeSolution(rest.trimmed, number)
         } else {
@@ -198,7 +211,7 @@ struct StepParser {
     private mutating func takeSolution(_ text: String, _ number: Int) throws(LabError) {
         guard !text.isEmpty else { throw error(number, "the solution has no command") }
         step.solution.append(ConsoleCommand(input: [text]))
-        isInSolution = true
+        open = .solution
     }
 }
 

@@ -20,6 +20,19 @@ package enum Spent: Hashable, Sendable {
     case understood(String)
     /// The hint at this place of the step was shown.
     case hint(step: String, Int)
+    /// In a step with a clue, this has shown the cause or could have; it counts as a hint.
+    case insight(step: String, Insight)
+
+    /// The words that explain the cluster.
+    package enum Insight: String, CaseIterable, Sendable { case why, draw }
+
+    /// Whether it counts among the hints taken.
+    package var isHint: Bool {
+        switch self {
+        case .hint, .insight: true
+        case .solution, .question, .understood: false
+        }
+    }
 
     /// As a recording writes it.
     package func key(in lab: Lab) -> String {
@@ -28,6 +41,7 @@ package enum Spent: Hashable, Sendable {
         case .question(let name): "\(lab.name)/?\(name)"
         case .understood(let name): "\(lab.name)/!\(name)"
         case .hint(let step, let place): "\(lab.name)/\(step)/hint-\(place + 1)"
+        case .insight(let step, let insight): "\(lab.name)/\(step)/\(insight.rawValue)"
         }
     }
 }
@@ -38,5 +52,12 @@ extension Lab {
         steps.map { .solution($0.name) }
             + questions.flatMap { [Spent.question($0.name), .understood($0.name)] }
             + steps.flatMap { step in step.hints.indices.map { .hint(step: step.name, $0) } }
+            + insights
+    }
+
+    private var insights: [Spent] {
+        steps.filter { !$0.clues.isEmpty }.flatMap { step in
+            Spent.Insight.allCases.map { .insight(step: step.name, $0) }
+        }
     }
 }

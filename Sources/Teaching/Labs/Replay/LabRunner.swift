@@ -79,17 +79,26 @@ package struct LabRunner {
             next: command.input.joined(separator: "\n"))
     }
 
-    /// Waits for what a step waits for and checks it; a finding for what is not so.
+    /// Waits for what a step waits for, checks it, and sets the next one up; a finding for what is not so.
     package func settle(_ step: Lab.Step) -> Finding? {
         for wait in step.waits {
             if case .differs(let reason) = console.wait(until: wait.condition, within: wait.limit) {
                 return Finding(line: step.line, message: texts.notSo(reason), next: nil)
             }
         }
+        let failure =
+            step.trial.isEmpty
+            ? unmetCheck(of: step) : Trial(step, texts).failure(in: console)
+        if let failure { return Finding(line: step.line, message: failure, next: nil) }
+        let next = lab.steps.prefix { $0.name != step.name }.count + 1
+        return lab.setUp(stepAt: next, in: console).map {
+            Finding(line: lab.steps[next].line, message: texts.failedSetUp($0), next: nil)
+        }
+    }
+
+    private func unmetCheck(of step: Lab.Step) -> String? {
         for check in step.checks {
-            if case .differs(let reason) = console.holds(check) {
-                return Finding(line: step.line, message: texts.notSo(reason), next: nil)
-            }
+            if case .differs(let reason) = console.holds(check) { return texts.notSo(reason) }
         }
         return nil
     }

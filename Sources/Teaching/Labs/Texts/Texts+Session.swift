@@ -75,13 +75,13 @@ extension Texts {
 
     package func noStamp(_ lab: Lab) -> String {
         pick(
-            "this step was too long for a stamp; in place of this screen, hand in the file that `kubarium submit \(lab.number)` writes",
-            "这一步太长，无法生成 stamp；请提交 `kubarium submit \(lab.number)` 生成的文件，不要提交屏幕内容")
+            "this step was too long for a stamp; in place of this screen, hand in the file that `kubarium submit \(lab.label)` writes",
+            "这一步太长，无法生成 stamp；请提交 `kubarium submit \(lab.label)` 生成的文件，不要提交屏幕内容")
     }
     package func noStampAfterUpdate(_ lab: Lab) -> String {
         pick(
-            "this attempt began in an earlier release and gets no stamps; hand in the file that `kubarium submit \(lab.number)` writes",
-            "这次尝试始于较早的版本，不会生成 stamp；请提交 `kubarium submit \(lab.number)` 生成的文件")
+            "this attempt began in an earlier release and gets no stamps; hand in the file that `kubarium submit \(lab.label)` writes",
+            "这次尝试始于较早的版本，不会生成 stamp；请提交 `kubarium submit \(lab.label)` 生成的文件")
     }
     package var kubectlInContainer: String {
         pick(
@@ -175,8 +175,8 @@ extension Texts {
         let count = lab.etcdMembers
         return pick(
             "this lab needs a cluster with \(count) etcd \(count == 1 ? "member" : "members"): "
-                + "kubarium run \(lab.number)",
-            "此实验需要 etcd 成员数为 \(count) 的集群：kubarium run \(lab.number)")
+                + "kubarium run \(lab.label)",
+            "此实验需要 etcd 成员数为 \(count) 的集群：kubarium run \(lab.label)")
     }
     package func departs(_ command: String) -> String {
         pick(
@@ -193,6 +193,8 @@ extension Texts {
         labs              the labs, and which are done
         lab N             open lab N on a fresh cluster; exit brings yours back
         next              open the next lab
+        drill [TOPIC]     a broken cluster to repair; --level 1|2|3; --list names the faults
+        exam              drills against the clock, without hints; --tasks 8 --minutes 60
         task              show again what to do now
         check             what is missing from the open step
         hint              a hint for the open step; again, a clearer one
@@ -230,6 +232,8 @@ extension Texts {
         labs              列出所有实验及完成情况
         lab N             在新集群上打开实验 N；exit 回到你自己的集群
         next              打开下一个实验
+        drill [TOPIC]     修复一个出了故障的集群；--level 1|2|3；--list 列出所有故障
+        exam              限时排障考试，没有提示；--tasks 8 --minutes 60
         task              再次显示当前任务
         check             当前步骤还缺少什么
         hint              当前步骤的提示；再次输入得到更具体的提示

@@ -65,8 +65,8 @@ package struct Texts: Sendable {
     }
     package func proofIsExact(_ lab: Lab) -> String {
         pick(
-            "; if your screen showed this, hand in the file that `kubarium submit \(lab.number)` writes",
-            "；如果屏幕上确实是这样，请提交 `kubarium submit \(lab.number)` 生成的文件")
+            "; if your screen showed this, hand in the file that `kubarium submit \(lab.label)` writes",
+            "；如果屏幕上确实是这样，请提交 `kubarium submit \(lab.label)` 生成的文件")
     }
     package var stampLacksLine: String {
         pick("a typed line that this stamp names is missing above it", "这个 stamp 所记录的一行输入在它上方找不到")

@@ -105,6 +105,9 @@ struct ErrorReader {
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
             if PromptCommands.withoutProgram.contains(word) { return .wordNotAlone(word) }
+            if [PromptCommands.drill, PromptCommands.exam].contains(word) {
+                return isInside ? .wordOfHost(word) : .wordNotAlone(word)
+            }
             if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
             if isInside, ContainerWords.names.contains(word) { return .wordNotAlone(word) }
             if isInside, word == "bash" { return .notInImage(word) }
@@ -165,7 +168,10 @@ struct ErrorReader {
             return .unknownResource(word, near: nearest(word, known))
         }
         if let flag = between(line, "unknown flag: ", "")
-            ?? between(line, "unknown shorthand flag: ", " in ")
+            ?? between(line, "unknown shorthand flag: ", " in "),
+            // A log may hold another program's complaint.
+            !attempt.typedWords.contains("logs")
+                || attempt.typedWords.contains(where: { $0.hasPrefix(flag) })
         {
             return misspeltVerb ?? .unknownFlag(flag)
         }

@@ -36,6 +36,15 @@ extension LabSession {
         if mayPeek { progress.active.review(texts, in: SessionConsole(session, isPeeking: true)) }
     }
 
+    /// Counts a look at the page's scenes as a hint, where it is one; returns what to tell the learner.
+    package func takeInsight() -> String? {
+        guard let key = progress.active.spend(.draw) else { return nil }
+        // No entry of the recording tells of the look, so its head must.
+        state.plan.spent = (state.plan.spent + [key]).sorted()
+        save()
+        return texts.countsAsHint(.draw)
+    }
+
     /// How many steps of each lab are done, by the lab's name.
     package var doneSteps: [String: Int] { book.labs.mapValues(\.count) }
 

@@ -38,7 +38,7 @@ package struct Lesson {
             Self.sections(of: lab, upTo: step, standing)
             + (optional.map { Self.sections(of: $0.lab, upTo: $0.step, $0.standing) } ?? [])
         return [
-            "lab": Value(count: lab.number), "title": .string(lab.title),
+            "lab": lab.pageKey, "title": .string(lab.title),
             "step": Value(count: step),
             "steps": Value(count: lab.steps.count), "sections": .array(sections),
             "offersOptional": .bool(optional == nil && !lab.optionalBlocks.isEmpty),
@@ -85,4 +85,9 @@ package struct Lesson {
             "isRight": card.isRight.map(Value.bool) ?? .null,
         ]
     }
+}
+
+extension Lab {
+    /// What names it in a page's messages: its number, or a drill's name.
+    package var pageKey: Value { drill == nil ? Value(count: number) : .string(name) }
 }

@@ -9,8 +9,8 @@ extension LabWorkbench {
         guard recording.seed == lab.seed else {
             return Finding(line: 2, message: texts.otherSeed(lab.seed), next: nil)
         }
-        let nodes = topology.nodes.count
-        guard recording.nodeCount == nodes, recording.profile == nil else {
+        let nodes = (lab.profile?.topology ?? topology).nodes.count
+        guard recording.nodeCount == nodes, recording.profile == lab.profile else {
             return Finding(line: 3, message: texts.otherCluster(nodes), next: nil)
         }
         guard recording.etcdMembers == lab.etcdMembers else {

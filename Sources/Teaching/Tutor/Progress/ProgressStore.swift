@@ -21,7 +21,10 @@ package struct ProgressStore: Sendable {
     /// What is known of the learner. A damaged file is set aside, and `warning` says so.
     package func load() -> (book: ProgressBook, warning: String?) {
         folder.protect(
-            names: [Self.progressFile, "progress.json.damaged", "history", "sessions", "attempts"])
+            names: [
+                Self.progressFile, "progress.json.damaged", "history", "sessions", "attempts",
+                "practice.json",
+            ])
         folder.folder("sessions").protectAll()
         guard let bytes = try? folder.read(Self.progressFile) else { return (ProgressBook(), nil) }
         do { return (try ProgressBook(parsing: SavedText.text(bytes)), nil) } catch {

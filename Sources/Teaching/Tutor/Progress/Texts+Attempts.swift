@@ -33,7 +33,7 @@ extension Texts {
     }
     /// For a proof under its default name, from which `grade` cannot tell the learner.
     package func nameTheProof(_ lab: Lab) -> String {
-        let example = "\(lab.name.prefix { $0.isNumber })-ann.proof"
+        let example = (lab.drill == nil ? lab.name.prefix { $0.isNumber } + "-" : "") + "ann.proof"
         return pick(
             "the file's name does not say whose it is; add your name, as in \(example)",
             "文件名里没有你的名字；请加上，例如 \(example)")

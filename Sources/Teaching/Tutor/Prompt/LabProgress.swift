@@ -1,3 +1,4 @@
+import Encoding
 import Phrases
 package import Scenes
 package import Labs
@@ -26,6 +27,7 @@ package final class LabProgress: Sendable {
         var hasJustEnded = false
         /// The open step's goals when they were last looked at.
         var goals: OpenGoals?
+        var clues = ClueLog(nil)
     }
     private let simulation: Simulation
     private let state: Confined<State>
@@ -51,12 +53,34 @@ package final class LabProgress: Sendable {
         }
     }
 
-    package func open(_ lab: Lab, in view: any ClusterView) {
-        (state.value.scorecard, state.value.goals) = (Scorecard(lab), nil)
+    /// Returns why the lab's set-up has failed, if it has.
+    @discardableResult
+    package func open(_ lab: Lab, in view: any ClusterView) -> String? {
+        var scorecard = Scorecard(lab)
+        scorecard.setUp(in: view)
+        state.value.clues = ClueLog(lab.step(at: 0))
+        (state.value.scorecard, state.value.goals) = (scorecard, nil)
         (state.value.quiz, state.value.optional) = (Quiz(lab.questions), nil)
         changeQuiz { $0.ask(before: 0, in: view) }
         state.value.givenHints = []
         state.value.reached = 0
+        return scorecard.failedSetUp
+    }
+
+    /// Which commands have shown the open step's clues.
+    var clues: ClueLog {
+        get { state.value.clues }
+        set { state.value.clues = newValue }
+    }
+
+    /// Whether `why` and the scenes count as hints now.
+    package var hasClues: Bool { step?.clues.isEmpty == false }
+
+    /// Counts `insight` as a hint of the open step; returns its key if it has not counted before.
+    func spend(_ insight: Spent.Insight) -> String? {
+        guard let lab, let step, hasClues else { return nil }
+        let key = Spent.insight(step: step.name, insight).key(in: lab)
+        return state.value.spent.insert(key).inserted ? key : nil
     }
 
     /// The open step's solution is known from now on: it brings no points any more.
@@ -73,12 +97,14 @@ package final class LabProgress: Sendable {
         guard let lab else { return "## \(texts.noLab)\n" }
         guard let part = lab.optionalPart else { return "## \(texts.noOptional)\n" }
         guard step == nil else { return "## \(texts.optionalLater)\n" }
+        var failure: String?
         if state.value.optional == nil {
             let optional = LabProgress(simulation)
-            optional.open(part, in: view)
+            failure = optional.open(part, in: view)
             state.value.optional = optional
         }
-        return active.taskText(texts, in: view)
+        return Self.marked(failure.map { [texts.failedSetUp($0)] } ?? [])
+            + active.taskText(texts, in: view)
     }
 
     /// What plain `draw` shows now.
@@ -89,12 +115,8 @@ package final class LabProgress: Sendable {
     /// The questions understood and the hints taken in this session of the open lab.
     package var understanding: Understanding? {
         lab.map { lab in
-            let hints = lab.spendable.count { item in
-                if case .hint = item {
-                    state.value.spent.contains(item.key(in: lab))
-                } else {
-                    false
-                }
+            let hints = lab.spendable.count {
+                $0.isHint && state.value.spent.contains($0.key(in: lab))
             }
             return Understanding(
                 understood: book.understood(in: lab), questions: lab.questions.count, hints: hints)
@@ -174,6 +196,13 @@ package final class LabProgress: Sendable {
         if !result.record.writes.isEmpty {
             changeQuiz { $0.closePrediction(before: scorecard.stepIndex) }
         }
+        if let command, !command.isOwn, let line = command.input.first, !line.trimmed.isEmpty {
+            state.value.clues.take(line, result)
+        }
+        let programs = result.record.runs.compactMap(\.arguments.first)
+        let counted = Spent.Insight.allCases.filter {
+            programs.contains($0.rawValue) && spend($0) != nil
+        }
         let event = scorecard.take(command, result, written: written, in: view)
         state.value.scorecard = scorecard
         switch event {
@@ -181,18 +210,23 @@ package final class LabProgress: Sendable {
             attempt?.difference = difference
             return "## \(texts.labDiffers)\n" + (attempt.map { explanation(of: $0, texts) } ?? "")
         case .other:
-            let typed = scorecard.wasTyped ? "## \(texts.typedYourself)\n" : ""
-            return Self.sentences(attempt.map { ErrorReader($0).reasons } ?? [], texts) + typed
+            let typed = Self.marked(
+                (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint))
+            // After a set-up, it need not be the learner who has stopped the API server.
+            let reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
+                $0 != .unreachable || scorecard.step?.setUp == nil
+            }
+            return Self.sentences(reasons, texts) + typed
                 + settle(texts, in: view)
         case .matched, .stepTyped: return settle(texts, in: view)
         }
     }
 
-    /// Finishes the steps whose goals are reached; gives the lines to show.
-    package func settle(_ texts: Texts, in view: any ClusterView) -> String {
+    /// Finishes the steps whose goals are reached; gives the lines to show. `isAsked` after `check`.
+    package func settle(_ texts: Texts, in view: any ClusterView, isAsked: Bool = false) -> String {
         guard var scorecard = state.value.scorecard else { return "" }
         let (lab, first) = (scorecard.lab, scorecard.stepIndex)
-        let goals = scorecard.settle(texts, in: view)
+        let goals = scorecard.settle(texts, in: view, isAsked: isAsked)
         (state.value.scorecard, state.value.goals) = (scorecard, goals)
         var text = ""
         for (index, step) in zip(first..., lab.steps[first..<scorecard.stepIndex]) {
@@ -205,13 +239,21 @@ package final class LabProgress: Sendable {
                     : texts.stepDone(step.name, index + 1, of: lab.steps.count)) + "\n"
             text += Self.marked(changeQuiz { $0.reveal(after: index, texts, in: view) })
             changeQuiz { $0.ask(before: index + 1, in: view) }
-            if !texts.isBesideLesson {
-                text += Self.quoted(lab.prose(before: index + 1)) + task(at: index + 1, texts)
-            }
+            let finds = Self.marked(
+                texts.finds(
+                    in: exchange(&state.value.clues, with: ClueLog(lab.step(at: index + 1)))))
+            let next =
+                texts.isBesideLesson
+                ? "" : Self.quoted(lab.prose(before: index + 1)) + task(at: index + 1, texts)
+            // The text behind a last step explains the cause, and the finds go on from there.
+            text += index + 1 == lab.steps.count ? next + finds : finds + next
             if index + 1 == lab.steps.count {
                 text += doneText(lab, texts)
                 state.value.hasJustEnded = true
             }
+        }
+        if scorecard.stepIndex > first, let failure = scorecard.failedSetUp {
+            text += Self.marked([texts.failedSetUp(failure)])
         }
         guard let goals, lab.format > 1 else { return text }
         return text + news(of: goals, texts)
@@ -249,7 +291,8 @@ package final class LabProgress: Sendable {
     /// Whether only states of the cluster are missing from the open step of a lab with goals.
     var waitsForStates: Bool {
         guard let scorecard = state.value.scorecard, scorecard.lab.format > 1 else { return false }
-        return scorecard.onlyStatesAreLeft
+        return scorecard.onlyStatesAreLeft && scorecard.failedSetUp == nil
+            && scorecard.step?.trial.isEmpty == true
     }
 
     /// Looks at the goals again between two commands. `view` must only peek.
@@ -295,11 +338,15 @@ package final class LabProgress: Sendable {
     }
 
     /// What `check` shows: what is done, what differs, what to type next; `news` has just been said.
+    ///
+    /// It runs the open step's trial, if that has one.
     package func report(
         _ texts: Texts, after news: String = "", files: (String) -> String? = { _ in nil },
         in view: any ClusterView
     ) -> String {
-        let settled = settle(texts, in: view)
+        let (before, isTrial) = (stepIndex, step?.trial.isEmpty == false)
+        let settled = settle(texts, in: view, isAsked: true)
+        if isTrial, stepIndex > before { return settled }
         guard let scorecard = state.value.scorecard else { return "## \(texts.noLab)\n" }
         guard let step = scorecard.step else {
             // What has just been finished says so already.

@@ -1,3 +1,4 @@
+import Drills
 import Labs
 import Cluster
 import Session
@@ -20,20 +21,28 @@ extension LabSession {
         }
         // In the first release a lab was opened in the cluster at hand.
         if isReplaying { return state.plan.release == 1 ? begin(lab) : () }
-        if lab.name == progress.lab?.name, progress.step != nil { return remindOfTask() }
+        if let refusal = examDesk?.refusal(toOpen: lab) { return say("## \(refusal)\n") }
+        switchTo(lab)
+    }
+
+    /// Gives `lab` a cluster of its own. A task of an exam always goes on where it was.
+    func switchTo(_ lab: Lab) {
+        if lab.name == progress.lab?.name, progress.step != nil || lab.isExam {
+            return remindOfTask()
+        }
         save()
         // After a click in the course, no typed line names the lab.
         let question = (texts.isBesideLesson ? lab.name + ": " : "") + texts.goOn
-        if let number = store?.attempts(at: lab).unfinished, ask?(question) ?? false,
-            goOn(with: number, at: lab)
+        let attempts = store?.attempts(at: lab)
+        var start = lab.start
+        start.pace = session.control.pace
+        if lab.drill == nil { start.seed = learnersSeed ?? lab.seed }
+        if let number = lab.isExam ? attempts?.numbers.last : attempts?.unfinished,
+            lab.isExam || ask?(question) ?? false, goOn(with: number, at: lab)
         {
             remindOfTask()
-        } else if switchSession(
-            to: SessionRecording(
-                seed: learnersSeed ?? lab.seed, etcdMembers: lab.etcdMembers,
-                pace: session.control.pace))
-        {
-            if learnersSeed != nil { noteLearnersSeed() }
+        } else if switchSession(to: start) {
+            if start.seed == learnersSeed { noteLearnersSeed() }
             attachWorkspace(remembering: nil)
             say(open(lab))
         }
@@ -102,6 +111,14 @@ extension LabSession {
         say("## \(texts.ownClusterAgain)\n")
     }
 
+    /// Leaves the open lab for the learner's own cluster, or for a fresh one.
+    func leaveLab() {
+        guard aside == nil else { return comeBack() }
+        let start = SessionRecording(seed: Session.Defaults.seed, pace: session.control.pace)
+        if switchSession(to: start, isOwn: true) { attachWorkspace(remembering: nil) }
+        notePlace()
+    }
+
     /// What to do now: title, place in the lab, the text of the open step.
     package func showTask() {
         guard progress.lab != nil else { return say("## \(texts.noLab)\n") }
@@ -111,19 +128,37 @@ extension LabSession {
     /// The same, unless a page shows it.
     func remindOfTask() { if !texts.isBesideLesson { showTask() } }
 
-    /// What to say when a lab is done: how to hand it in, and where to go from here.
-    var endOfLab: String {
-        guard !isReplaying, let lab = progress.lab else { return "" }
-        let next = readableLabs.first { $0.number > lab.number }
-        return [
-            howToHandIn(lab), lab.optionalPart.map { texts.offerOptional($0.steps.count) },
-            next.map(texts.nextLab), aside.map { _ in texts.exitBringsBack },
-        ]
-        .compactMap { $0.map { "## \($0)\n" } }.joined()
+    /// If the lab has just been finished, says how to hand it in, and where to go from here.
+    func sayEndOfLab() {
+        guard progress.hasJustEnded, !isReplaying, let lab = progress.lab else { return }
+        let lines: [String?]
+        if lab.isExam {
+            save()
+            lines = [examDesk?.afterTask]
+        } else if let drill = lab.drill {
+            lines = [texts.offerDrill(after: drill.name), aside.map { _ in texts.exitBringsBack }]
+        } else {
+            let hasDrill = (try? workbench.library?.faultCatalog())?.faults.contains {
+                $0.labs.contains(lab.number)
+            }
+            lines = [
+                howToHandIn(lab), lab.optionalPart.map { texts.offerOptional($0.steps.count) },
+                hasDrill == true && workbench.library?.names.contains(lab.name) == true
+                    ? texts.offerDrill(lab) : nil,
+                readableLabs.first { $0.number > lab.number }.map(texts.nextLab),
+                aside.map { _ in texts.exitBringsBack },
+            ]
+        }
+        say(lines.compactMap { $0.map { "## \($0)\n" } }.joined())
     }
 
-    /// Opens the lab behind the open one; without one, the first that is not done.
+    /// Opens the lab behind the open one; without one, the first that is not done. After a drill it
+    /// opens another, and in an exam the next task.
     func openNext() {
+        if let name = progress.lab?.drill?.name {
+            return name.task.map { exam(.next(after: $0.number)) }
+                ?? drill(.new(DrillWish(level: name.level)))
+        }
         let labs = (try? workbench.library?.labs()) ?? []
         let next =
             progress.lab.map { lab in labs.first { $0.number > lab.number } }

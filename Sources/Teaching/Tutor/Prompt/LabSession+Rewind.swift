@@ -15,6 +15,7 @@ extension LabSession {
         /// Those entries, and then the files that came from outside since.
         let entries: [InputLogEntry]
         let spent: [String]
+        let clues: ClueLog
         let message: String
         let files: Files
         let attempt: SessionState.Attempt
@@ -100,7 +101,8 @@ extension LabSession {
         let rewind = Rewind(
             index: index, instant: instant,
             entries: Array(log[..<index]) + outside,
-            spent: progress.spent, message: "## " + texts.tookBack(count, what) + "\n",
+            spent: progress.spent, clues: progress.clues,
+            message: "## " + texts.tookBack(count, what) + "\n",
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
                 spared: Set(outside.compactMap { $0.input.outsidePath.flatMap(Workspace.name) }),
@@ -122,6 +124,7 @@ extension LabSession {
         for terminal in session.openTerminals { terminal.onShown { _ in } }
         session.onTerminal = nil
         replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
+        progress.clues.remember(rewind.clues)
         state.attempt.provedSteps = progress.lab.map(progress.book.doneSteps) ?? 0
         state.attempt.provedAnswers = progress.understanding?.understood ?? 0
         say(rewind.message)

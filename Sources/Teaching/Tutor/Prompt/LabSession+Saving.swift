@@ -1,3 +1,4 @@
+import Drills
 import Labs
 import Cluster
 import Session
@@ -20,6 +21,8 @@ extension LabSession {
         var problems: Set<String> = []
         var file: SessionFile?
         var isFileSaved = true
+        /// The drills of this run, where there is no store for them.
+        var drills: [Practice.Outcome] = []
     }
 
     /// The file that gets the session's proof after each command.
@@ -37,6 +40,7 @@ extension LabSession {
         var problems = session.cluster.saveDisks().map { [$0] } ?? []
         do {
             try saveAttempt()
+            try savePractice()
             if let warning = try store?.merge(progress.book) { say("## \(warning)\n") }
         } catch { problems.append(error.description) }
         kept.isFileSaved = true
@@ -114,6 +118,7 @@ extension LabSession {
 
     /// What to say about handing in, at the end of a lab and for `submit`.
     func howToHandIn(_ lab: Lab) -> String? {
+        if lab.isExam, seat?.deliver == nil { return texts.howToSubmitExam }
         if seat?.deliver != nil { return texts.handedInByItself }
         if let file = kept.file, file.keptLab(during: lab.name) == nil {
             return texts.handIn(file.path)

@@ -34,14 +34,16 @@ extension LabSession {
     package func takeSeat(_ seat: ClassSeat, opening wanted: Lab?) {
         self.seat = seat
         let place = (try? store?.folder.read(Self.placeFile)).map(SavedText.text) ?? ""
+        let earlier = place.isEmpty ? nil : try? workbench.library?.lab(place)
+        // An exam's task stays open, whichever lab is due.
+        let wanted = earlier?.isExam == true ? nil : wanted
         // A replay that has used up the seat's time or memory would do so at every start.
         if place == Self.restoring {
             say("## \(texts.notRestored)\n")
         } else if let store {
             try? store.write(Self.restoring, to: Self.placeFile)
             if let last = store.attempts(at: nil).numbers.last { goOn(with: last, at: nil) }
-            if let lab = readableLabs.first(where: { $0.name == place }),
-                wanted == nil || wanted?.name == place,
+            if let lab = earlier, wanted == nil || wanted?.name == place,
                 let last = store.attempts(at: lab).numbers.last, goOn(with: last, at: lab)
             {
                 remindOfTask()
@@ -49,9 +51,7 @@ extension LabSession {
             }
         }
         notePlace()
-        if let lab = wanted?.name ?? readableLabs.first(where: { $0.name == place })?.name {
-            open(lab)
-        }
+        if let lab = wanted ?? earlier { open(lab.name) }
     }
 
     /// Notes which lab a seat has open.
@@ -59,9 +59,9 @@ extension LabSession {
         if seat != nil { try? store?.write(progress.lab?.name ?? "", to: Self.placeFile) }
     }
 
-    /// Hands in the proof of the step that has just been done.
+    /// Hands in the proof of the step that has just been done. A drill is practice, and waits for `submit`.
     func handInStep(_ text: String, of lab: Lab) {
-        guard let deliver = seat?.deliver else { return }
+        guard let deliver = seat?.deliver, lab.drill == nil || lab.isExam else { return }
         // The replay gives the prompt's points to every proof that it does not refuse unseen.
         let isRefused = workbench.refusal(of: recording, in: lab) != nil
         let handIn = HandIn(

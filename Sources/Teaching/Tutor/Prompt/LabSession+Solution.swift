@@ -42,10 +42,11 @@ extension LabSession {
         let rest = solution.rest(of: step, from: progress.commandIndex) { terminal in
             session.existingTerminal(terminal)?.prompt ?? ""
         }
-        whilePlaying { for command in rest { play(command) } }
+        let check = step.trial.isEmpty ? [] : [ConsoleCommand(input: ["check"]).asTyped(in: step)]
+        whilePlaying { for command in rest + check { play(command) } }
         let limit = step.waits.map(\.limit).max() ?? Session.Defaults.conditionLimit
         let end = session.simulation.now.advanced(by: limit)
-        while progress.stepIndex == index, session.simulation.now < end {
+        while progress.stepIndex == index, step.trial.isEmpty, session.simulation.now < end {
             session.advance(until: { false }, limit: Session.Defaults.typingPause)
             feed(.told, to: "")
         }

@@ -12,6 +12,9 @@ extension LabSession {
     func grant(_ request: PromptRequest, after news: String) {
         let console = SessionConsole(session)
         let argument = request.arguments.first
+        if progress.lab?.isExam == true, ["hint", "solution"].contains(argument ?? request.word) {
+            return say("## \(texts.noHelpInExam)\n")
+        }
         switch (request.word, argument) {
         case ("help", nil): say(OwnLines.wrappedHelp(texts.help, to: columns()))
         case ("labs", nil): say(labList)
@@ -26,6 +29,8 @@ extension LabSession {
             sayWithStamp(
                 progress.active.report(
                     texts, after: news, files: { terminal.text(ofFile: $0) }, in: console))
+            noteStart()
+            sayEndOfLab()
         case ("hint", nil), ("check", "hint"):
             say(progress.active.nextHint(texts, in: console))
         case (PromptCommands.answer, let typed?): answer(typed)
@@ -34,6 +39,7 @@ extension LabSession {
             noteStart()
         case ("progress", nil): say(progressText)
         case ("solution", nil): showSolution()
+        case ("skip", nil) where progress.lab?.isExam == true: if !isReplaying { openNext() }
         case ("skip", nil): skip()
         case ("undo", nil): if !isReplaying { undo() }
         case ("reset", nil): if !isReplaying { reset(toLab: false) }

@@ -24,7 +24,7 @@ extension LabSession {
         takeFilesIn()
         // Files that were made without this folder have never been removed from it.
         if state.mirror?.isOfSameFolder(as: memory) == false {
-            let (names, files) = (session.home.topNames, session.master.files)
+            let (names, files) = (session.home.learnersTopNames, session.master.files)
             withMirror { $0.offer(names, from: files) }
         }
         layOutLabFiles(missingToo: false)
@@ -40,6 +40,13 @@ extension LabSession {
         let (operations, files) = (session.home.takeOperations(), session.master.files)
         let cause = cause ?? commands.last ?? ""
         withMirror { $0.carryOut(operations, from: files, cause: cause) }
+    }
+
+    /// Before a hidden script: gives out the learner's work, which the script might replace.
+    func shieldWorkspace() {
+        if isReplaying { return }
+        giveFilesOut()
+        state.mirror?.expectHiddenScript()
     }
 
     /// Brings what has changed in the folder to the master.
@@ -85,6 +92,6 @@ extension LabSession {
                 say("## \(texts.ownFileStays(name, labs: copy))\n")
             }
         }
-        giveFilesOut(cause: "lab \(lab.number)")
+        giveFilesOut(cause: "lab \(lab.label)")
     }
 }

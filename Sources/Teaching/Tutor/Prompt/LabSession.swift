@@ -36,7 +36,8 @@ package final class LabSession {
     package let texts: Texts
     package let workspace: Workspace?
     let store: ProgressStore?
-    private let known: Lab?
+    /// A lab that need not be read again when the recording opens it.
+    private var known: Lab?
     /// How many clusters have been made.
     private var generations = 1
     /// Images that no registry has, as the learner was told.
@@ -54,6 +55,9 @@ package final class LabSession {
     private var hidden = HiddenOutput()
     /// How many columns Kubarium's own lines may have.
     package var columns: () -> Int = { 100 }
+    /// The time of day, which only an exam's end depends on; nil where no exam can be sat.
+    /// **Unit**: seconds since 1970.
+    package var wallClock: (() -> Int)?
     var isReplaying = false
     private var onShown: @Sendable (Shown) -> Void
     private var editor: SessionEditor.Edit?
@@ -178,6 +182,7 @@ package final class LabSession {
     func attach() {
         for terminal in session.openTerminals { attach(terminal) }
         session.onTerminal = { [weak self] terminal in self?.attach(terminal) }
+        session.onHiddenScript = { [weak self] in self?.shieldWorkspace() }
         useEditor(editor)
         let place = session.cluster.topology.hostSecondsFromUTC
         session.simulation.onEndlessWork { [onShown] work in
@@ -218,6 +223,7 @@ package final class LabSession {
     /// Types at a terminal. Files that have changed in the workspace folder come in before a line.
     package func type(_ input: SessionInput, at terminal: String) {
         shutDownDropped()
+        if isExamOverdue { return closeExam() }
         guard case .line(let line) = input else { return feed(input, to: terminal) }
         takeFilesIn()
         if session.control.language != texts.language { feed(.language(texts.language), to: "") }
@@ -226,9 +232,14 @@ package final class LabSession {
         else { return feed(input, to: terminal) }
         onShown(.echo(prompt + line + "\n", isPlayed: false))
         listener(for: terminal)(Array((prompt + line + "\n").utf8), true)
-        if request.word == PromptCommands.submit { return submit(request.arguments.first) }
-        feed(.word(line), to: terminal)
-        save()
+        switch request.word {
+        case PromptCommands.submit: submit(request.arguments.first)
+        case PromptCommands.drill: drill(request.arguments)
+        case PromptCommands.exam: exam(request.arguments)
+        default:
+            feed(.word(line), to: terminal)
+            save()
+        }
     }
 
     private func shutDownDropped() {
@@ -278,18 +289,31 @@ package final class LabSession {
     package func open(_ lab: Lab) -> String {
         // The learner's own file of a name comes before the lab's.
         takeFilesIn()
+        known = lab
         feed(.lab(lab.name), to: "")
+        if lab.drill != nil { save() }
         return OwnLines.wrapped(progress.introduction(texts), to: columns())
     }
 
     /// Opens a lab: its files are in the master's home then.
     func begin(_ lab: Lab) {
-        progress.open(lab, in: SessionConsole(session))
+        session.control.isInExam = lab.isExam
+        if let failure = progress.open(lab, in: SessionConsole(session)) {
+            say("## \(texts.failedSetUp(failure))\n")
+        }
         state.stamper = Stamper()
+        passOverSetUp()
         if lab.etcdMembers != state.plan.etcdMembers { say("## \(texts.otherEtcd(lab))\n") }
         state.labStart = nil
         noteStart()
         if !isReplaying { layOutLabFiles(missingToo: true) }
+    }
+
+    /// Keeps the remarks on images and settings from telling what the open step's set-up has done.
+    private func passOverSetUp() {
+        guard progress.active.step?.setUp != nil else { return }
+        missedImages.formUnion(session.cluster.images.takeMissed().map(\.familiar))
+        _ = session.cluster.settingNotes.take()
     }
 
     func noteStart() {
@@ -328,6 +352,7 @@ package final class LabSession {
             command, result, texts, files: { terminal.text(ofFile: $0) }, written: written,
             in: console)
         sayWithStamp(news)
+        if progress.stepIndex != step { passOverSetUp() }
         onTold?(Told(command: command, result: result, written: written, step: step))
         if command != nil, terminal.reader == .shellElsewhere,
             result.output.contains(where: { $0.contains(" kubectl: ") && $0.hasSuffix("not found") }
@@ -347,7 +372,7 @@ package final class LabSession {
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }
         say(hidden.take(at: session.control.terminal))
-        if progress.hasJustEnded { say(endOfLab) }
+        sayEndOfLab()
         for request in progress.takeRequests() { grant(request, after: news) }
     }
 
@@ -402,8 +427,8 @@ package final class LabSession {
     func nextStamp(_ lab: Lab) -> String? {
         let stamp = state.stamper.next(
             lab, in: session, plan: state.plan, progress: progress, texts)
-        // A seat hands in by itself, and a kept cluster cannot be replayed.
-        return seat == nil && !state.storage.isKept ? stamp : nil
+        // A seat hands in by itself, a kept cluster cannot be replayed, and a drill is handed in as a proof.
+        return seat == nil && !state.storage.isKept && lab.drill == nil ? stamp : nil
     }
 
     /// Shows lines of our own, unless they are being said again by a replay.

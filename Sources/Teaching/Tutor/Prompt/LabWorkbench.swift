@@ -56,7 +56,7 @@ package struct LabWorkbench: Sendable {
 
     /// The session in which `lab` starts, without the lab's files.
     package func session(for lab: Lab) throws(ClusterError) -> FreshSession {
-        var workbench = self
+        var workbench = lab.profile == nil ? self : fitting(lab.start)
         workbench.topology.etcdMembers = lab.etcdMembers
         return try workbench.session(seed: lab.seed, pace: .instant)
     }
@@ -70,13 +70,18 @@ package struct LabWorkbench: Sendable {
         return SessionConsole(session, commandLimit: commandLimit)
     }
 
-    /// Puts the lab's files into the master's home, where none of that name is yet.
-    package static func layOut(_ lab: Lab, in session: LearnerSession) {
+    /// Runs the lab's set-up, and puts its files into the master's home, where none of that name is yet.
+    ///
+    /// Returns why the set-up has failed, if it has.
+    @discardableResult
+    package static func layOut(_ lab: Lab, in session: LearnerSession) -> String? {
+        let failure = lab.setUp(stepAt: 0, in: SessionConsole(session))
         for (name, contents) in lab.files.sorted(by: { $0.key < $1.key }) {
             let path = "/root/" + name
             if !session.master.files.exists(path) {
                 session.feed(.labFile(path: path, contents: contents), to: "")
             }
         }
+        return failure
     }
 }

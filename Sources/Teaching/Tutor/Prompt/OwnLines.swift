@@ -5,11 +5,15 @@ import Labs
 enum OwnLines {
     private static let mark = "## "
 
-    /// Whether a hint is a command: it stays one line, so that it can be copied.
+    /// Whether a hint, or an item of a list, is a command: it stays one line, so that it can be copied.
     ///
     /// A sentence may begin with a program's name, too. It ends with a full stop or a question
     /// mark, or has Chinese words.
     private static func hasCommand(_ line: Substring) -> Bool {
+        if line.hasPrefix(mark + "- `"), line.hasSuffix("`"), line.count(where: { $0 == "`" }) == 2
+        {
+            return true
+        }
         if line.hasSuffix(".") || line.hasSuffix("?") { return false }
         let words = line.split { $0 == " " || $0 == "：" }.dropFirst(2)
         guard words.joined().allSatisfy(\.isASCII) else { return false }

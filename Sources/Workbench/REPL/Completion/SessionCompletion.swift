@@ -25,7 +25,11 @@ package struct SessionCompletion: CompletionContext {
         (self.session, self.shell, self.labs) = (session, shell, labs)
     }
 
-    package var commands: [String] { shell.commandNames + PromptCommands.withoutProgram }
+    package var commands: [String] {
+        shell.commandNames + PromptCommands.withoutProgram + [
+            PromptCommands.drill, PromptCommands.exam,
+        ]
+    }
     package var variables: [String] { shell.variableNames }
     package var home: String { shell.value("HOME") ?? shell.process.machine.user.home }
     package var workingDirectory: String { shell.process.workingDirectory }
@@ -52,6 +56,8 @@ package struct SessionCompletion: CompletionContext {
         case "timeline": ["--svg"]
         case "draw": SceneName.Kind.allCases.map(\.rawValue)
         case "reset": ["lab"]
+        case "drill": ["--list", "--level", "--seed", "--fault", "--lab", "--continue"]
+        case "exam": ["new", "end", "report", "--tasks", "--minutes", "--level"]
         case "lab": labs
         case "ssh": session.cluster.machines.map(\.plan.name)
         case "systemctl":

@@ -93,7 +93,13 @@ struct PageDesk {
         run(site.command(path: path), in: .browser)
     }
 
-    func write(_ text: String, to name: String) {
+    func write(_ text: String, to name: String, replacing: Bool) {
+        guard replacing || session.home.contents(of: name) == nil else {
+            return page.tell(
+                labSession.texts.pick(
+                    "Not saved: \(name) exists, and the editor has not opened it. Choose another name, or use vi.",
+                    "未保存：\(name) 已存在，而编辑器没有打开过它。请换一个名字，或使用 vi。"))
+        }
         let isName = name.parts(between: "/").allSatisfy { !["", ".", ".."].contains($0) }
         guard isName, labSession.write(text, to: name) else {
             return page.tell(

@@ -1,3 +1,4 @@
+import Drills
 import Phrases
 import Machine
 import Encoding
@@ -71,16 +72,21 @@ package final class PageFeed {
         let texts = labSession.texts
         switch look {
         case .show(let words):
-            chosen = try? SceneName(words.split(separator: " ").map(String.init))
+            let words = words.split(separator: " ").map(String.init)
+            let namespace = labSession.progress.lab?.drill?.namespace
+            chosen = (try? SceneName(words, namespace: namespace)) ?? (try? SceneName(words))
+            if chosen != nil, let note = labSession.takeInsight() { tell(note) }
             publishScene(labSession)
         case .inspect(let id):
+            if let refusal = labSession.session.control.refusalOfInsight { return tell(refusal) }
+            if let note = labSession.takeInsight() { tell(note) }
             guard let found = Inspection(id, in: ClusterReader(labSession.session.cluster)) else {
                 return tell(texts.pick("That is no object of the cluster now.", "它现在不是集群中的对象。"))
             }
             reply("inspection", found.value(in: texts.language))
         case .read(let name):
-            let bytes = labSession.session.home.contents(of: name)
-            guard let bytes, bytes.count <= Defaults.pageTextBytes,
+            guard let bytes = labSession.session.home.contents(of: name) else { return }
+            guard bytes.count <= Defaults.pageTextBytes,
                 let text = String(validating: bytes, as: UTF8.self)
             else {
                 let limit = Defaults.pageTextBytes / 1000
@@ -177,13 +183,19 @@ package final class PageFeed {
             let name = chosen ?? named
                 ?? (try? SceneName([current.cluster.etcdGroup == nil ? "nodes" : "raft"]))
         else { return }
+        func refusal(_ text: String) -> Value {
+            ["title": "", "figures": [], "refusal": .string(text)]
+        }
         var value: Value
-        do {
-            value = try SceneMaker(ClusterReader(current.cluster)).scene(name).value(in: language)
-        } catch {
-            value = [
-                "title": "", "figures": [], "refusal": .string(error.reason.text(in: language)),
-            ]
+        if let text = current.control.refusalOfInsight {
+            value = refusal(text)
+        } else if chosen == nil, labSession.progress.active.hasClues {
+            value = refusal(labSession.texts.sceneIsHint)
+        } else {
+            do {
+                value = try SceneMaker(ClusterReader(current.cluster)).scene(name).value(
+                    in: language)
+            } catch { value = refusal(error.reason.text(in: language)) }
         }
         (value["name"], value["isChosen"]) = (.string(name.description), .bool(chosen != nil))
         send("scene", value, at: current.simulation.now.milliseconds)
@@ -256,14 +268,14 @@ package final class PageFeed {
             switch delivery {
             case .proof(let handIn, let isAsked):
                 link.send([
-                    "type": "proof", "lab": Value(count: handIn.lab.number),
+                    "type": "proof", "lab": handIn.lab.pageKey,
                     "value": .string(handIn.text), "points": Value(count: handIn.points),
                     "of": Value(count: handIn.lab.points), "steps": Value(count: handIn.steps),
                     "isAsked": .bool(isAsked),
                 ])
             case .nothing(let lab):
                 link.send([
-                    "type": "proof", "lab": lab.map { Value(count: $0.number) } ?? .null,
+                    "type": "proof", "lab": lab?.pageKey ?? .null,
                     "value": .null, "isAsked": true,
                 ])
             }
@@ -274,7 +286,7 @@ package final class PageFeed {
         let progress = labSession.progress
         guard let lab = progress.lab else { return .null }
         return [
-            "lab": Value(count: lab.number), "title": .string(lab.title),
+            "lab": lab.pageKey, "title": .string(lab.title),
             "step": Value(count: progress.stepIndex), "steps": Value(count: lab.steps.count),
             "text": .string(progress.step?.task ?? ""),
         ]

@@ -1,3 +1,4 @@
+package import Tutor
 import API
 import Encoding
 package import Session
@@ -21,11 +22,14 @@ package enum PageRequest {
     case rewind(SimulatedInstant), lab(String)
     /// Input for a terminal that is not in front; nil only opens it.
     case type(SessionInput?, terminal: String)
-    case write(name: String, text: String)
+    /// `replaces` if the editor has shown the file as it was.
+    case write(name: String, text: String, replaces: Bool)
     /// Has the API server validate a file.
     case check(String)
     case visit(site: String, path: String)
     case demo(DemoKey)
+    /// Only a class's server sends this: it is not among `types`.
+    case exam(ExamDesk.Order)
 
     /// The types of messages that a server passes on to a session.
     package static let types: Set = [
@@ -46,6 +50,14 @@ package enum PageRequest {
         case "step": self = .step
         case "submit": self = .submit
         case "lab": self = .lab(String(value.int ?? 0))
+        case "exam":
+            var order = ExamDesk.Order()
+            (order.tasks, order.minutes, order.level) = (
+                value["tasks"].int, value["minutes"].int, value["level"].int
+            )
+            (order.word, order.end) = (value["word"].string, value["end"].int)
+            order.seed = value["seed"].string.flatMap { UInt64($0) }
+            self = .exam(order)
         case "rewind":
             let milliseconds = Int64(min(max(value.int ?? 0, 0), 1 << 43))
             self = .rewind(SimulatedInstant(nanosecondsSinceEpoch: milliseconds * 1_000_000))
@@ -54,7 +66,9 @@ package enum PageRequest {
         case "end": self = .type(.endOfFile, terminal: terminal)
         case "open": self = .type(nil, terminal: terminal)
         case "write":
-            self = .write(name: Self.oneLine(value["name"]), text: value["text"].string ?? "")
+            self = .write(
+                name: Self.oneLine(value["name"]), text: value["text"].string ?? "",
+                replaces: value["replaces"].bool == true)
         case "check": self = .check(Self.oneLine(value))
         case "visit":
             self = .visit(site: Self.oneLine(value["site"]), path: Self.oneLine(value["path"]))

@@ -57,7 +57,11 @@ final class ClusterFaults: EtcdFaults {
         return (try? group.start(member)) != nil
     }
 
-    private func note(_ fault: String) { record.value.note(.fault(fault), at: simulation.now) }
+    /// The time line does not tell what a lab's hidden script has done.
+    private func note(_ fault: String) {
+        guard TypedWork.current != nil else { return }
+        record.value.note(.fault(fault), at: simulation.now)
+    }
 }
 
 extension Timeline {

@@ -1,3 +1,4 @@
+import Phrases
 import Simulation
 
 /// The picture for a terminal.

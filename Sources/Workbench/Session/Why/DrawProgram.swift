@@ -14,6 +14,7 @@ struct DrawProgram: Applet {
     let control: SessionControl
 
     func main(_ call: Call) async throws -> Int32 {
+        if let refusal = control.refusalOfInsight { return try await call.fail(refusal) }
         let options = try Options(call.arguments, table: "n,namespace= svg= sentences json list")
         let language = control.language
         let forms = ["svg", "sentences", "json", "list"].filter(options.has)

@@ -16,6 +16,7 @@ struct WhyProgram: Applet {
     let control: SessionControl
 
     func main(_ call: Call) async throws -> Int32 {
+        if let refusal = control.refusalOfInsight { return try await call.fail(refusal) }
         let options = try Options(call.arguments, table: "n,namespace= all")
         let story = HistoryText(
             chain: CausalChain(reader.history), secondsFromUTC: call.process.machine.secondsFromUTC)

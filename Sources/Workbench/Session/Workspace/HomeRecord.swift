@@ -16,6 +16,8 @@ package final class HomeRecord {
     private var newest: [String: (inode: UInt64, known: [UInt8])] = [:]
     /// The paths that were given as `OutsideFile.unread`.
     private var placeholders: Set<String> = []
+    /// The names at the top of the home that only a hidden script has made.
+    private var hiddenNames: Set<String> = []
 
     /// Starts to record.
     init(_ files: FileSystem, _ simulation: Simulation) {
@@ -58,6 +60,19 @@ package final class HomeRecord {
     /// The names at the top of the home, without counting as a look.
     package var topNames: [String] {
         journal.unrecorded { (try? files.list(Workspace.home)) ?? [] }
+    }
+
+    /// The same without what hidden scripts have made, unless the learner has changed it since.
+    package var learnersTopNames: [String] {
+        let changed = names(changedSince: -1).flatMap(Mirror.lineage)
+        return topNames.filter { !hiddenNames.contains($0) || changed.contains($0) }
+    }
+
+    /// Runs a hidden script: what it does in the home is no operation.
+    func keepingFromWorkspace<Result>(_ body: () -> Result) -> Result {
+        let before = topNames
+        defer { hiddenNames.formUnion(Set(topNames).subtracting(before)) }
+        return journal.takingOnlyTypedWork(body)
     }
 
     // MARK: - Files from outside

@@ -21,7 +21,7 @@ extension Mirror {
             guard let presence = present.removeValue(forKey: name) else { continue }
             bring(name, presence, to: files, &keeper, feed)
         }
-        isAttached = true
+        (isAttached, mayBeScripted) = (true, false)
         sayWhatIsLeftOut()
     }
 
@@ -82,6 +82,11 @@ extension Mirror {
         let isInward = Direction(ofFile: name) == .inward
         if inside == .folder && file == .folder || old == new && isInward && inside != .absent {
             return
+        }
+        if mayBeScripted, old == new {
+            sayOnce(
+                "the lab has changed \(name), which is the workspace's; the session has yours again"
+            )
         }
         // Content that the folder never had: a dot file's, or that of a session from elsewhere.
         if let own = inside.contents, own != outside.contents,

@@ -28,6 +28,8 @@ package struct Mirror: Sendable {
     package internal(set) var memory: Memory
     /// Whether the session has been compared with the whole folder yet.
     var isAttached = false
+    /// Whether a hidden script has run since the last `takeIn`.
+    var mayBeScripted = false
     /// What is in the folder and not in the session, and why.
     var leftOut: [String: String] = [:]
     /// The notes that are not to be said again.
@@ -83,6 +85,10 @@ package struct Mirror: Sendable {
             memory.known[name] = contents.flatMap { Known(.file($0, isExecutable: false)) }
         }
     }
+
+    /// Says that a hidden script changes the home now. The next `takeIn` undoes that for the folder's files,
+    /// or a later command would carry the script's work out.
+    package mutating func expectHiddenScript() { (isAttached, mayBeScripted) = (false, true) }
 
     /// Whether `memory` is that of a mirror of the same folder.
     package func isOfSameFolder(as memory: Memory?) -> Bool { memory?.folder == self.memory.folder }

@@ -1,5 +1,4 @@
 import Encoding
-import Transcript
 
 extension String {
     /// The text with blanks behind it until it is `width` columns wide; never shorter than it was.

@@ -1,0 +1,88 @@
+import Phrases
+
+/// One instance: the application with the names that the seed gives it, and one or two faults.
+package struct Drill: Sendable {
+    package let name: DrillName
+    /// The front one first.
+    package let faults: [Fault]
+    /// One for each fault.
+    package let symptoms: [Symptom]
+    private let application: Application
+    /// The application's, those that the faults need, and the faults' own.
+    let parts: [Part]
+
+    /// How many oddities there are from level 2 on.
+    private static let oddities = 3
+
+    /// **Throws** a sentence if a fault is unknown, or a file has a mistake.
+    package init(_ name: DrillName, in catalog: FaultCatalog) throws(DrillError) {
+        guard let templates = catalog.faults(of: name) else {
+            throw DrillError(
+                Phrase(
+                    "\(name) needs a fault that is not here; set KUBARIUM_FAULTS to the folder that has it",
+                    "\(name) 需要的故障不在这里；请把 KUBARIUM_FAULTS 设为包含它的文件夹"))
+        }
+        var variables = try Variables(seed: name.seed, salt: name.codes.joined())
+            .adding(picksOf: catalog.application)
+        let file = try catalog.application.filled(with: variables)
+        application = try Application(file)
+        var (parts, shared, added) = (
+            [application.part], try Symptom.named(in: file), Set<String>()
+        )
+        var dice = Dice(seed: name.seed, for: "parts " + name.codes.joined())
+        let decoys = file.all("sometimes").flatMap(\.words).filter { _ in
+            name.level > 1 && dice.below(3) == 0
+        }
+        let wanted =
+            decoys.map { (file, $0) }
+            + templates.flatMap { fault in fault.needs.map { (fault.file, $0) } }
+        for (asker, needed) in wanted where added.insert(needed).inserted {
+            guard let template = catalog.parts[needed] else {
+                let names = catalog.parts.keys.sorted().joined(separator: ", ")
+                throw asker.error(1, "there is no part \(needed); there are: \(names)")
+            }
+            variables = try variables.adding(picksOf: template)
+            let file = try template.filled(with: variables)
+            try file.allow(Part.keys + ["symptom", "proof"])
+            parts.append(try Part(file))
+            shared.merge(try Symptom.named(in: file)) { $1 }
+        }
+        faults = try templates.map { fault throws(DrillError) in
+            try Fault(fault.file.filled(with: variables.adding(picksOf: fault.file)))
+        }
+        symptoms = try faults.map { fault throws(DrillError) in try fault.symptom(among: shared) }
+        (self.name, self.parts) = (name, parts + faults.map(\.part))
+    }
+
+    /// The application's.
+    package var namespace: String { application.namespace }
+
+    /// That of the fault whose symptom is reported.
+    package var topic: String { faults[0].topic }
+
+    /// What would get rid of any symptom by removing one of the application's protections.
+    package var commonLazyRepairs: [String] { application.part.lazyRepairs }
+
+    /// How many of the lab's last goals are protections that only come with a fault.
+    package var plantedProtections: Int { faults.map(\.part.protections.count).reduce(0, +) }
+
+    /// The command that replaces the application's pods.
+    package var restart: String { application.restart }
+
+    /// The script that makes the working application.
+    package var preparation: String {
+        var dice = Dice(seed: name.seed, for: "oddities " + name.codes.joined())
+        let oddities = dice.shuffled(application.oddities).prefix(
+            name.level > 1 ? Self.oddities : 0)
+        return script(parts.flatMap(\.preparation) + application.startUp + oddities)
+    }
+
+    /// The script that breaks it. The front fault comes last, since it may stop kubectl.
+    package var planting: String { script(faults.reversed().flatMap(\.plant)) }
+
+    var trial: [String] { parts.reversed().flatMap(\.trial) }
+
+    private func script(_ pieces: [String]) -> String {
+        (application.functions + pieces).joined(separator: "\n")
+    }
+}

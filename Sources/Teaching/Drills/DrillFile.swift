@@ -1,0 +1,134 @@
+import Encoding
+package import Phrases
+
+/// A sentence that says what is wrong with a drill's file, or why no drill fits a wish.
+package struct DrillError: Error, Sendable {
+    package let reason: Phrase
+
+    package init(_ reason: Phrase) { self.reason = reason }
+}
+
+/// A file of `labs/drills`, as `key: value` entries.
+///
+/// ```
+/// # a comment
+/// hint: Look at the Service.
+/// zh: 看看 Service。                 translates the entry above
+/// plant: kubectl create -f - <<EOF
+///   kind: ConfigMap                  two blanks go on with the entry above
+///   EOF
+/// ```
+package struct DrillFile: Sendable {
+    /// One `key: value`.
+    struct Entry: Sendable {
+        let key: String
+        var value: String
+        var chinese: String?
+        let line: Int
+
+        var wording: Wording { Wording(english: value, chinese: chinese ?? value) }
+        var words: [String] { value.split(whereSeparator: \.isWhitespace).map(String.init) }
+    }
+
+    let path: String
+    private(set) var entries: [Entry] = []
+
+    /// **Throws** if a line is no entry.
+    package init(lines: [String], path: String) throws(DrillError) {
+        self.path = path
+        for (number, line) in zip(1..., lines) where !line.trimmed.isEmpty && line.first != "#" {
+            if line.hasPrefix("  "), let last = entries.indices.last {
+                entries[last].value += (entries[last].value.isEmpty ? "" : "\n") + line.dropFirst(2)
+                continue
+            }
+            guard let (key, value) = line.splitOnce(":"), !key.contains(" ") else {
+                throw error(number, "a line is `key: value`, or begins with two blanks or with #")
+            }
+            if key == "zh", let last = entries.indices.last {
+                entries[last].chinese = value.trimmed
+            } else {
+                entries.append(Entry(key: key, value: value.trimmed, line: number))
+            }
+        }
+        if let empty = entries.first(where: \.value.isEmpty) {
+            throw error(empty.line, "\(empty.key) has no value")
+        }
+    }
+
+    /// The file's name without its ending, and the name of its folder.
+    var place: (folder: String, name: String) {
+        let parts = path.parts(between: "/")
+        return (parts.dropLast().last ?? "", String((parts.last ?? "").prefix { $0 != "." }))
+    }
+
+    func error(_ line: Int, _ text: String) -> DrillError { DrillError("\(path):\(line): \(text)") }
+
+    func all(_ key: String) -> [Entry] { entries.filter { $0.key == key } }
+
+    /// **Throws** if the file has no such entry.
+    func some(_ key: String) throws(DrillError) -> [Entry] {
+        guard case let found = all(key), !found.isEmpty else {
+            throw error(1, "\(key): is missing")
+        }
+        return found
+    }
+
+    /// **Throws** if the file has several such entries.
+    func optional(_ key: String) throws(DrillError) -> Entry? {
+        if let second = all(key).dropFirst().first {
+            throw error(second.line, "\(key) is there twice")
+        }
+        return all(key).first
+    }
+
+    /// **Throws** unless the file has exactly one such entry.
+    func one(_ key: String) throws(DrillError) -> Entry {
+        _ = try optional(key)
+        return try some(key)[0]
+    }
+
+    /// The entries of `key`, each with the entry of `follower` that must stand right below it.
+    func pairs(_ key: String, _ follower: String) throws(DrillError) -> [(Entry, Entry)] {
+        var pairs: [(Entry, Entry)] = []
+        for (index, entry) in entries.enumerated() where entry.key == key {
+            guard let next = entries.dropFirst(index + 1).first, next.key == follower else {
+                throw error(entry.line, "\(key): needs a line \(follower): below it")
+            }
+            pairs.append((entry, next))
+        }
+        return pairs
+    }
+
+    /// **Throws** for the first entry with another key.
+    func allow(_ keys: [String]) throws(DrillError) {
+        guard let other = entries.first(where: { !keys.contains($0.key) }) else { return }
+        throw error(
+            other.line, "unknown key \(other.key); there are: \(keys.joined(separator: ", "))")
+    }
+}
+
+/// A text of a file in both languages. Unlike a `Phrase` it can be filled in, and keeps its line ends.
+package struct Wording: Hashable, Sendable {
+    var english: String
+    var chinese: String
+
+    package func text(in language: Language) -> String { language == .chinese ? chinese : english }
+}
+
+extension DrillFile {
+    /// The file with `variables` in the place of each `{{name}}`.
+    ///
+    /// **Throws** for a name that is no variable.
+    func filled(with variables: Variables) throws(DrillError) -> DrillFile {
+        var file = self
+        for (index, entry) in entries.enumerated() {
+            do {
+                file.entries[index].value = try variables.fill(entry.value)
+                if let chinese = entry.chinese {
+                    file.entries[index].chinese = try variables.fill(chinese)
+                }
+            } catch { throw self.error(entry.line, "there is no variable \(error.name)") }
+        }
+        return file
+    }
+}

@@ -1,0 +1,70 @@
+import Encoding
+
+/// The name of a drill's lab: all that is needed to make it again, without naming a fault.
+///
+/// ```
+/// drill-7-2-a9f3c1                 seed 7, level 2, and a code for the fault
+/// drill-7-3-a9f3c104be77           at level 3, two codes
+/// exam-51c0-3of8-7-2-a9f3c1        task 3 of the 8 of the paper 51c0
+/// ```
+package struct DrillName: Hashable, Sendable, CustomStringConvertible {
+    /// The place of a task in an exam.
+    package struct Task: Hashable, Sendable {
+        /// The same for all learners who sit one exam.
+        package let paper: String
+        /// Counted from 1.
+        package let number: Int
+        package let count: Int
+    }
+
+    package static let levels = 1...3
+    private static let codeLength = 6
+
+    /// Nil for practice.
+    package var task: Task?
+    package let seed: UInt64
+    package let level: Int
+    /// One for each fault, the front one first.
+    let codes: [String]
+
+    package init(faults: [String], seed: UInt64, level: Int, task: Task? = nil) {
+        (self.seed, self.level, self.task) = (seed, level, task)
+        codes = faults.map { Self.code(of: $0, seed: seed) }
+    }
+
+    /// Nil if `text` is no such name.
+    package init?(_ text: String) {
+        guard text.hasPrefix("drill-") || text.hasPrefix("exam-"),
+            let parts = text.wholeMatch(
+                of:
+                    /(?:drill|exam-([0-9a-f]{4})-([0-9]{1,2})of([0-9]{1,2}))-([0-9]+)-([1-3])-([0-9a-f]+)/
+            ),
+            let seed = UInt64(parts.4), let level = Int(parts.5),
+            parts.6.count == Self.codeLength * (level == 3 ? 2 : 1)
+        else { return nil }
+        (self.seed, self.level) = (seed, level)
+        codes = [parts.6.prefix(Self.codeLength), parts.6.dropFirst(Self.codeLength)]
+            .filter { !$0.isEmpty }.map(String.init)
+        if let paper = parts.1, let number = Int(parts.2 ?? ""), let count = Int(parts.3 ?? "") {
+            task = Task(paper: String(paper), number: number, count: count)
+        }
+        guard description == text else { return nil }
+    }
+
+    /// The seed is part of it, so that nobody learns to read the codes.
+    static func code(of fault: String, seed: UInt64) -> String {
+        String(Digest.sha256.hex(Array("\(seed) \(fault)".utf8)).prefix(codeLength))
+    }
+
+    /// The same instance as a drill, with hints and a debrief.
+    package var asPractice: DrillName {
+        var name = self
+        name.task = nil
+        return name
+    }
+
+    package var description: String {
+        (task.map { "exam-\($0.paper)-\($0.number)of\($0.count)" } ?? "drill")
+            + "-\(seed)-\(level)-\(codes.joined())"
+    }
+}

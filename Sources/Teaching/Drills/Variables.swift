@@ -1,0 +1,89 @@
+import Encoding
+import Simulation
+
+/// The values of a drill's `{{name}}`s, which `pick:` lines draw from the seed.
+///
+/// ```
+/// pick: port = 8080 8081 8443           one of these
+/// pick: near far = server5-node1 server6-node2       two different ones
+/// pick: victim = {{web}} {{store}}      a pick may use those above it
+/// ```
+struct Variables {
+    /// A `{{name}}` without a value.
+    struct Unknown: Error { let name: String }
+
+    private var values: [String: String] = [:]
+    private let seed: UInt64
+    private let salt: String
+
+    /// Drills with one `seed` and different `salt` get different values.
+    init(seed: UInt64, salt: String) { (self.seed, self.salt) = (seed, salt) }
+
+    /// These variables, and those that `file` picks.
+    func adding(picksOf file: DrillFile) throws(DrillError) -> Variables {
+        var result = self
+        for entry in file.all("pick") {
+            let text: String
+            do { text = try result.fill(entry.value) } catch {
+                throw file.error(entry.line, "there is no variable \(error.name)")
+            }
+            let sides = (text.splitOnce("=").map { [$0, $1] } ?? []).map {
+                $0.split(whereSeparator: \.isWhitespace).map(String.init)
+            }
+            guard sides.count == 2, !sides[0].isEmpty, sides[0].count <= sides[1].count else {
+                throw file.error(entry.line, "a pick is NAMES = VALUES, with a value for each name")
+            }
+            var dice = Dice(seed: seed, for: "\(salt) \(sides[0][0])")
+            for (name, value) in zip(sides[0], dice.shuffled(sides[1])) {
+                result.values[name] = value
+            }
+        }
+        return result
+    }
+
+    /// Other text in double braces, such as a Go template, stays as it is.
+    func fill(_ text: String) throws(Unknown) -> String {
+        var pieces = text.parts(between: "{{")[...]
+        var result = pieces.popFirst() ?? ""
+        for piece in pieces {
+            let name = piece.prefix { $0.isLetter || $0.isNumber }
+            guard !name.isEmpty, piece.dropFirst(name.count).hasPrefix("}}") else {
+                result += "{{" + piece
+                continue
+            }
+            guard let value = values[String(name)] else { throw Unknown(name: String(name)) }
+            result += value + piece.dropFirst(name.count + 2)
+        }
+        return result
+    }
+}
+
+/// Seeded choices. Stored names and proofs depend on them, so they do not use the standard library's
+/// algorithms, which may change.
+struct Dice {
+    private var generator: SeededGenerator
+
+    init(seed: UInt64, for purpose: String) {
+        generator = SeededGenerator(seed: seed, stream: "drill " + purpose)
+    }
+
+    mutating func below(_ count: Int) -> Int { Int(generator.next() % UInt64(count)) }
+
+    mutating func shuffled<Element>(_ elements: [Element]) -> [Element] {
+        var rest = elements
+        return elements.map { _ in rest.remove(at: below(rest.count)) }
+    }
+
+    /// One of `elements`, each as likely as its weight, which is at least 1.
+    mutating func choose<Element>(_ elements: [Element], weight: (Element) -> Int = { _ in 1 })
+        -> Element?
+    {
+        let weights = elements.map(weight)
+        guard !elements.isEmpty else { return nil }
+        var rest = below(weights.reduce(0, +))
+        return zip(elements, weights).first { _, weight in
+            rest -= weight
+            return rest < 0
+        }?.0
+    }
+}

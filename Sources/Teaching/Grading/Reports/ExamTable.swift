@@ -1,0 +1,60 @@
+import Drills
+package import Labs
+import Phrases
+import Session
+
+/// The results of the exams in a report: for each paper a row per learner, and a column per topic.
+package struct ExamTable {
+    private struct Result {
+        let learner: String
+        let task: DrillName.Task
+        let drill: Drill
+        let isSolved: Bool
+    }
+
+    private let results: [Result]
+
+    package init(_ report: GradeReport, labs: [Lab]) {
+        let drills = Dictionary(labs.compactMap { lab in lab.drill.map { (lab.name, $0) } }) {
+            first, _ in first
+        }
+        results = report.rows.compactMap { row in
+            guard let drill = row.submission.lab.flatMap({ drills[$0] }), let task = drill.name.task
+            else { return nil }
+            return Result(
+                learner: row.submission.learner, task: task, drill: drill,
+                isSolved: row.verdict.points > 0)
+        }
+    }
+
+    /// Empty if no exam was handed in. A topic of which nobody has solved a task has no column.
+    package func text(_ texts: Texts) -> String {
+        Set(results.map(\.task.paper)).sorted().map { paper in
+            let own = results.filter { $0.task.paper == paper }
+            let topics = Set(own.map(\.drill.topic)).sorted()
+            let head =
+                [texts.pick("EXAM \(paper)", "考试 \(paper)"), texts.pick("SOLVED", "解出")] + topics
+            let rows =
+                [head] + Set(own.map(\.learner)).sorted().map { row(of: $0, among: own, topics) }
+            let widths = head.indices.map { column in
+                rows.map { TextWidth.columns($0[column]) }.max() ?? 0
+            }
+            return "\n"
+                + rows.map { cells in
+                    zip(cells.dropLast(), widths).map { $0.padding(to: $1 + 2) }.joined()
+                        + cells[cells.count - 1] + "\n"
+                }.joined()
+        }.joined()
+    }
+
+    private func row(of learner: String, among results: [Result], _ topics: [String]) -> [String] {
+        func solved(_ results: [Result]) -> Int {
+            Set(results.filter { $0.learner == learner && $0.isSolved }.map(\.task.number)).count
+        }
+        return [learner.withoutControlCharacters, "\(solved(results))/\(results[0].task.count)"]
+            + topics.map { topic in
+                let own = results.filter { $0.drill.topic == topic }
+                return "\(solved(own))/\(Set(own.map(\.task.number)).count)"
+            }
+    }
+}

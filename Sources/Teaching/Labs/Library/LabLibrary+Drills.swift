@@ -1,0 +1,61 @@
+import Encoding
+package import Drills
+import Foundation
+import Phrases
+import Transcript
+
+/// The faults on disk: `labs/drills`, and a teacher's own in the folder `ownFaults`.
+extension LabLibrary {
+    /// **Throws** a sentence if the application cannot be read, or `ownFaults` is no folder.
+    package func faultCatalog() throws(LabError) -> FaultCatalog {
+        let folder = root + "/labs/drills"
+        if let ownFaults, (try? FileManager.default.contentsOfDirectory(atPath: ownFaults)) == nil {
+            throw LabError("KUBARIUM_FAULTS names no folder that can be read: \(ownFaults)")
+        }
+        var problems: [DrillError] = []
+        func files(below folder: String) -> [DrillFile] {
+            let paths = (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
+            return paths.filter { $0.lowercased().hasSuffix(".txt") && !("/" + $0).contains("/.") }
+                .sorted()
+                .compactMap { path in
+                    do throws(DrillError) { return try drillFile(folder + "/" + path) } catch {
+                        problems.append(error)
+                        return nil
+                    }
+                }
+        }
+        let parts = files(below: folder + "/parts")
+        let faults = ([folder + "/faults"] + [ownFaults].compactMap(\.self)).flatMap(files)
+        return try explaining { () throws(DrillError) in
+            FaultCatalog(
+                application: try drillFile(folder + "/application.txt"), parts: parts,
+                faults: faults,
+                problems: problems)
+        }
+    }
+
+    private func drillFile(_ path: String) throws(DrillError) -> DrillFile {
+        guard let data = FileManager.default.contents(atPath: path) else {
+            throw DrillError("\(path) cannot be read")
+        }
+        return try DrillFile(
+            lines: SavedText.lines(SavedText.text(Array(data))).map(String.init), path: path)
+    }
+
+    /// The lab of a drill, or of an exam's task.
+    package func lab(of name: DrillName, in catalog: FaultCatalog) throws(LabError) -> Lab {
+        let drill = try explaining { () throws(DrillError) in try Drill(name, in: catalog) }
+        var lab = try LabParser.parse(
+            drill.labText(in: language), file: name.description, name: name.description,
+            transcript: Transcript(), isLoose: true)
+        lab.drill = drill
+        return lab
+    }
+
+    /// Runs `body`, and gives its error in the library's language.
+    package func explaining<Result>(_ body: () throws(DrillError) -> Result) throws(LabError)
+        -> Result
+    {
+        do { return try body() } catch { throw LabError(error.reason.text(in: language)) }
+    }
+}

@@ -1,0 +1,56 @@
+import Encoding
+import Session
+
+/// The messages about set-ups, trials and clues.
+extension Texts {
+    var typeCheck: String { pick("when you think that it works, type: check", "认为修好之后，请输入：check") }
+
+    func failedTrial(_ reason: String) -> String {
+        pick("it worked for a moment, but not after the trial: ", "刚才是正常的，但没有通过考验：") + reason
+    }
+
+    package func failedSetUp(_ reason: String) -> String {
+        pick(
+            "the hidden set-up has failed, so this step cannot be done; try undo or reset lab: ",
+            "隐藏的准备脚本失败了，这一步无法完成；请试试 undo 或 reset lab：") + reason
+    }
+
+    package func countsAsHint(_ insight: Spent.Insight) -> String {
+        switch insight {
+        case .why: pick("here, why counts as a hint", "在这里，why 算作一次提示")
+        case .draw: pick("here, the scenes count as a hint", "在这里，示意图算作一次提示")
+        }
+    }
+
+    /// For each clue of a finished step, which command was the first to show it.
+    package func finds(in log: ClueLog) -> [String] {
+        log.finds.enumerated().flatMap { index, find -> [String] in
+            let clue =
+                log.finds.count == 1
+                ? pick("the clue", "线索") : pick("clue \(index + 1)", "第 \(index + 1) 条线索")
+            guard let find else {
+                let text = log.clues[index][0]
+                return [
+                    pick(
+                        "None of your commands showed \(clue): `\(text)`",
+                        "你的命令都没有显示出\(clue)：`\(text)`")
+                ]
+            }
+            return [
+                pick(
+                    "Your command \(find.number) of \(log.commands) was the first to show \(clue):",
+                    "你的 \(log.commands) 条命令中，第 \(find.number) 条最先显示出\(clue)："),
+                "  $ " + find.command, "  " + find.line.trimmed.prefix(Self.longestClue),
+            ].map(\.withoutControlCharacters)
+        }
+    }
+
+    /// **Unit**: characters.
+    private static let longestClue = 300
+
+    package var needsProof: String {
+        pick(
+            "this lab has a set-up or a trial, so only a proof or a screen with stamps can be judged",
+            "此实验带有隐藏的准备脚本或考验，因此只能评判证明文件或带 stamp 的屏幕内容")
+    }
+}

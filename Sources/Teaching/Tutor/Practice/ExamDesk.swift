@@ -1,0 +1,242 @@
+import Drills
+package import Labs
+import Phrases
+
+/// Runs a learner's exams, for the prompt and for the command line. It keeps nothing itself, so a
+/// window may be closed at any moment.
+///
+/// **Invariants**
+/// 1. The time runs by the clock on the wall, also while no window is open.
+/// 2. A task can be opened only while its exam runs. So the progress says which were solved in time.
+/// 3. A learner sits each exam once.
+package struct ExamDesk {
+    /// What follows the word `exam`.
+    package enum Request {
+        /// Goes on with the running exam, or repeats the last report; begins the usual exam if there was none.
+        case plain
+        case begin(Order)
+        case task(Int)
+        /// The first unsolved task behind this one.
+        case next(after: Int)
+        case end, report
+
+        /// **Throws** a sentence if `word` is none of ours, or comes with options.
+        package init(word: String?, _ order: Order, _ texts: Texts) throws(LabError) {
+            switch (word, order == Order()) {
+            case (nil, let isPlain): self = isPlain ? .plain : .begin(order)
+            case ("new", _): self = .begin(order)
+            case ("end", true): self = .end
+            case ("report", true): self = .report
+            case (let word?, let isPlain):
+                guard isPlain, let number = Int(word) else { throw LabError(texts.examUsage) }
+                self = .task(number)
+            }
+        }
+    }
+
+    /// The exam that is asked for; whatever is nil gets its usual value.
+    package struct Order: Equatable {
+        package var tasks: Int?
+        package var minutes: Int?
+        package var level: Int?
+        /// Decides the instances, and without `word` also the faults.
+        package var seed: UInt64?
+        /// A class's word, which decides the faults.
+        package var word: String?
+        /// Set by a class, whose exam ends for all at once. **Unit**: seconds since 1970.
+        package var end: Int?
+
+        package init() {}
+    }
+
+    /// What to show, and then what to work on.
+    package struct Answer {
+        package let lines: [String]
+        /// Nil if no exam runs.
+        package var task: Lab?
+    }
+
+    private typealias Sitting = PracticeRecord.Sitting
+
+    private let library: LabLibrary
+    private let store: ProgressStore
+    private let now: Int
+    private var texts: Texts { Texts(library.language) }
+
+    /// `now` is in seconds since 1970.
+    package init(_ library: LabLibrary, _ store: ProgressStore, now: Int) {
+        (self.library, self.store, self.now) = (library, store, now)
+    }
+
+    private var last: Sitting? { (try? store.practice())?.exams.last }
+    private var running: Sitting? { last.flatMap { now < $0.end ? $0 : nil } }
+
+    /// Whether the running exam has this task.
+    func admits(_ lab: Lab) -> Bool { running?.tasks.contains(lab.name) == true }
+
+    /// Why nothing else can be begun now; nil if no exam runs.
+    package var busy: String? { running.map { _ in texts.examIsRunning } }
+
+    /// Why `lab` cannot be opened now; nil if it can.
+    package func refusal(toOpen lab: Lab) -> String? {
+        guard let name = lab.drill?.name, lab.isExam else { return busy }
+        return admits(lab) ? nil : texts.examIsOver(practice: name.asPractice)
+    }
+
+    /// What to say when a task is solved.
+    var afterTask: String? {
+        running.map { sitting in
+            let open = unsolved(of: sitting).count
+            return open == 0 && sitting.isOfClass
+                ? texts.teacherEndsExam
+                : texts.afterTask(open: open, minutes: minutesLeft(in: sitting))
+        }
+    }
+
+    /// What to say once when the end is near, with a key for this exam; nil before.
+    var warning: (key: String, text: String)? {
+        guard let running, minutesLeft(in: running) <= min(5, running.paper.minutes / 2) else {
+            return nil
+        }
+        return ("end of " + running.tasks[0], texts.endIsNear(minutes: minutesLeft(in: running)))
+    }
+
+    /// The tasks of the last exam.
+    package func lastTasks() throws(LabError) -> [Lab] {
+        guard let last else { throw LabError(texts.noExamYet) }
+        return try last.tasks.map { name throws(LabError) in try library.lab(name) }
+    }
+
+    /// `open` is the name of the lab that is open. **Throws** a sentence that says what to do instead.
+    package func answer(_ request: Request, open: String? = nil) throws(LabError) -> Answer {
+        if case .begin(let order) = request, order.end != nil {
+            return try follow(order, open: open)
+        }
+        guard let sitting = running else {
+            switch request {
+            case .plain where last == nil: return try begin(Order())
+            case .begin(let order): return try begin(order)
+            case .plain, .task, .next, .end, .report:
+                guard let last else { throw LabError(texts.noExamYet) }
+                return try report(on: last)
+            }
+        }
+        let unsolved = unsolved(of: sitting)
+        let current = sitting.tasks.firstIndex { $0 == open }.map { $0 + 1 }
+        switch request {
+        case .begin, .plain, .report:
+            return try go(to: current ?? sitting.task, in: sitting)
+        case .task(let number):
+            guard (1...sitting.tasks.count).contains(number) else {
+                throw LabError(texts.noSuchTask(of: sitting.tasks.count))
+            }
+            return try go(to: number, in: sitting)
+        case .next(let number):
+            return try go(
+                to: unsolved.first { $0 > number } ?? unsolved.first ?? number, in: sitting)
+        // The report names the faults, which the others still look for.
+        case .end where sitting.isOfClass: throw LabError(texts.teacherEndsExam)
+        case .end: return try report(on: sitting)
+        }
+    }
+
+    private func begin(_ order: Order) throws(LabError) -> Answer {
+        let sitting = try sitting(for: order)
+        if let sat = try record().exams.first(where: { $0.tasks == sitting.tasks }) {
+            return Answer(lines: [texts.examWasSat] + (try report(on: sat).lines))
+        }
+        try change { $0.exams.append(sitting) }
+        let first = try go(to: 1, in: sitting)
+        return Answer(lines: [texts.examRules] + first.lines, task: first.task)
+    }
+
+    /// A class sends its exam at each start of a seat, and again if the teacher ends it early.
+    private func follow(_ order: Order, open: String?) throws(LabError) -> Answer {
+        let set = try sitting(for: order)
+        guard let last, last.tasks == set.tasks else {
+            let isNew = try !record().exams.contains { $0.tasks == set.tasks }
+            return isNew && now < set.end ? try begin(order) : Answer(lines: [])
+        }
+        if last.isReported { return Answer(lines: []) }
+        try change { $0.exams[$0.exams.count - 1].end = min(last.end, set.end) }
+        return try answer(.plain, open: open)
+    }
+
+    private func sitting(for order: Order) throws(LabError) -> Sitting {
+        let (catalog, used) = (
+            try library.faultCatalog(), Set(try record().exams.map(\.paper.word))
+        )
+        let seed = order.seed ?? (1...).first { !used.contains(String($0)) } ?? 1
+        return try library.explaining { () throws(DrillError) in
+            let paper = try ExamPaper(
+                word: order.word ?? String(seed), tasks: order.tasks, minutes: order.minutes,
+                level: order.level)
+            return Sitting(
+                paper: paper, tasks: try paper.names(in: catalog, seed: seed).map(\.description),
+                isOfClass: order.end != nil,
+                end: order.end ?? now + paper.minutes * 60)
+        }
+    }
+
+    private func go(to number: Int, in sitting: Sitting) throws(LabError) -> Answer {
+        try change { $0.exams[$0.exams.count - 1].task = number }
+        let solved = Set(1...sitting.tasks.count).subtracting(unsolved(of: sitting)).sorted()
+        return Answer(
+            lines: [
+                texts.examStanding(
+                    solved: solved, of: sitting.tasks.count, minutes: minutesLeft(in: sitting))
+            ],
+            task: try library.lab(sitting.tasks[number - 1]))
+    }
+
+    /// Ends the exam, if it still runs. What was missed comes up more often in practice.
+    private func report(on sitting: Sitting) throws(LabError) -> Answer {
+        let (catalog, unsolved) = (try library.faultCatalog(), unsolved(of: sitting))
+        let results = sitting.tasks.compactMap(DrillName.init).enumerated().map { index, name in
+            ExamResult(
+                name: name, faults: catalog.faults(of: name) ?? [],
+                isSolved: !unsolved.contains(index + 1))
+        }
+        try change { record in
+            guard let index = record.exams.lastIndex(of: sitting), !sitting.isReported else {
+                return
+            }
+            (record.exams[index].end, record.exams[index].isReported) = (
+                min(now, sitting.end), true
+            )
+            record.drills.insert(
+                contentsOf: results.map {
+                    Practice.Outcome(name: $0.name.asPractice.description, isSolved: $0.isSolved)
+                },
+                at: max(0, record.drills.count - 1))
+        }
+        return Answer(lines: texts.report(on: results) + [texts.offerExam])
+    }
+
+    /// The numbers of the tasks. **Order**: ascending.
+    private func unsolved(of sitting: Sitting) -> [Int] {
+        let book = store.load().book
+        return zip(1..., sitting.tasks).filter { book.labs[$1]?.values.contains(.done) != true }
+            .map(\.0)
+    }
+
+    private func minutesLeft(in sitting: Sitting) -> Int { (sitting.end - now + 59) / 60 }
+
+    private func record() throws(LabError) -> PracticeRecord {
+        do { return try store.practice() } catch { throw LabError(error.description) }
+    }
+
+    private func change(_ body: (inout PracticeRecord) -> Void) throws(LabError) {
+        do { try store.changePractice(body) } catch { throw LabError(error.description) }
+    }
+}
+
+/// How one task of an exam has gone.
+struct ExamResult {
+    let name: DrillName
+    /// Empty if their files are gone.
+    let faults: [Fault]
+    let isSolved: Bool
+
+    var topic: String { faults.first?.topic ?? "?" }
+}

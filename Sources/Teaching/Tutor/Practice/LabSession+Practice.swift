@@ -1,0 +1,137 @@
+import Drills
+import Labs
+import Session
+import Userland
+
+/// The words `drill` and `exam`.
+extension LabSession {
+    // MARK: - Drills
+
+    func drill(_ words: [String]) {
+        refusing(as: PromptCommands.drill) { () throws(LabError) in
+            let options = try WordOptions(
+                words, "level= seed= fault= lab= list continue", usage: texts.drillUsage)
+            let wish = DrillWish(
+                topic: options.operand, fault: options.text("fault"),
+                lab: try options.number("lab"),
+                seed: try options.number("seed"), level: try options.number("level") ?? 1)
+            drill(
+                try DrillDesk.Request(
+                    wish, lists: options.has("list"), continues: options.has("continue"), texts))
+        }
+    }
+
+    func drill(_ request: DrillDesk.Request) {
+        refusing(as: PromptCommands.drill) { () throws(LabError) in
+            guard let library = workbench.library else { throw LabError(texts.noLab) }
+            if let busy = examDesk?.busy { throw LabError(busy) }
+            save()
+            let desk = DrillDesk(
+                library, book: book, outcomes: (try? store?.practice().drills) ?? kept.drills)
+            switch request {
+            case .new(let wish): switchTo(try desk.lab(for: wish))
+            case .last: switchTo(try desk.lastLab())
+            case .list(let topic): say(try desk.list(of: topic, width: columns()))
+            }
+        }
+    }
+
+    /// Notes how the open drill has gone so far.
+    func savePractice() throws(ProgressStore.Failure) {
+        guard let lab = progress.lab, lab.drill != nil, !lab.isExam else { return }
+        let outcome = Practice.Outcome(
+            name: lab.name, isSolved: progress.book.points(of: lab) > 0,
+            hints: progress.understanding?.hints ?? 0)
+        func note(in drills: inout [Practice.Outcome]) {
+            drills = drills.filter { $0.name != outcome.name } + [outcome]
+        }
+        note(in: &kept.drills)
+        try store?.changePractice { note(in: &$0.drills) }
+    }
+
+    // MARK: - Exams
+
+    /// Nil where no exam can be sat.
+    var examDesk: ExamDesk? {
+        guard let library = workbench.library, let store, let now = wallClock?() else { return nil }
+        return ExamDesk(library, store, now: now)
+    }
+
+    func exam(_ words: [String]) {
+        refusing(as: PromptCommands.exam) { () throws(LabError) in
+            let options = try WordOptions(
+                words, "tasks= minutes= level= seed=", usage: texts.examUsage)
+            var order = ExamDesk.Order()
+            (order.tasks, order.minutes) = (
+                try options.number("tasks"), try options.number("minutes")
+            )
+            (order.level, order.seed) = (try options.number("level"), try options.number("seed"))
+            exam(try ExamDesk.Request(word: options.operand, order, texts))
+        }
+    }
+
+    /// Carries out a request of the learner's, or of a class.
+    package func exam(_ request: ExamDesk.Request) {
+        refusing(as: PromptCommands.exam) { () throws(LabError) in
+            guard let desk = examDesk else { throw LabError(texts.examNeedsState) }
+            save()
+            let answer = try desk.answer(request, open: progress.lab?.name)
+            say(answer.lines.map { "## \($0)\n" }.joined())
+            if let task = answer.task, task.name != progress.lab?.name { switchTo(task) }
+        }
+        if isExamOverdue {
+            if seat?.deliver == nil { say("## \(texts.howToSubmitExam)\n") }
+            leaveLab()
+        }
+    }
+
+    /// Whether the open lab is a task of an exam that no longer runs. Nothing may be typed there.
+    package var isExamOverdue: Bool {
+        guard let lab = progress.lab, lab.isExam, let desk = examDesk else { return false }
+        return !desk.admits(lab)
+    }
+
+    /// The line that says that an exam's end is near, once for each exam.
+    package func takeExamWarning() -> String? {
+        guard progress.lab?.isExam == true, let (key, text) = examDesk?.warning,
+            kept.said.insert(key).inserted
+        else { return nil }
+        return "## \(text)\n"
+    }
+
+    /// Shows the report, and leaves the task.
+    package func closeExam() {
+        say("## \(texts.timeIsUp)\n")
+        exam(.report)
+    }
+
+    private func refusing(as word: String, _ body: () throws(LabError) -> Void) {
+        do { try body() } catch { say("## \(word): \(error)\n") }
+    }
+}
+
+/// The options behind one of Kubarium's words, with at most one operand. Each mistake gets the usage.
+private struct WordOptions {
+    private let options: Options
+    private let mistake: LabError
+
+    init(_ words: [String], _ table: String, usage: String) throws(LabError) {
+        mistake = LabError(usage)
+        guard let options = try? Options(words, table: table), options.operands.count <= 1 else {
+            throw mistake
+        }
+        self.options = options
+    }
+
+    var operand: String? { options.operands.first }
+
+    func has(_ name: String) -> Bool { options.has(name) }
+
+    func text(_ name: String) -> String? { options[name] }
+
+    func number<Number: FixedWidthInteger>(_ name: String) throws(LabError) -> Number? {
+        guard let text = options[name] else { return nil }
+        guard let number = Number(text) else { throw mistake }
+        return number
+    }
+}

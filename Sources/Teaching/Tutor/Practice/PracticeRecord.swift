@@ -1,0 +1,61 @@
+package import Drills
+import Foundation
+import UserFiles
+
+/// A learner's drills and exams: `practice.json` in the folder of state. It holds names, and no faults.
+package struct PracticeRecord: Codable, Equatable, Sendable {
+    /// One learner's go at an exam.
+    struct Sitting: Codable, Equatable, Sendable {
+        let paper: ExamPaper
+        /// The names of its tasks' labs.
+        let tasks: [String]
+        /// Whether a class has set it.
+        let isOfClass: Bool
+        /// When the time is up, or was. **Unit**: seconds since 1970.
+        var end: Int
+        /// The number of the task that was opened last.
+        var task = 1
+        /// Whether the learner has seen its report.
+        var isReported = false
+    }
+
+    /// The version of the file's layout.
+    var kubarium = 1
+    /// **Order**: as they were last worked on.
+    package var drills: [Practice.Outcome] = []
+    /// **Order**: oldest first.
+    var exams: [Sitting] = []
+}
+
+extension ProgressStore {
+    private static let practiceFile = "practice.json"
+
+    /// **Throws** a sentence if the file is damaged or of a later release; it is then left as it is.
+    package func practice() throws(Failure) -> PracticeRecord {
+        guard let bytes = try? folder.read(Self.practiceFile) else { return PracticeRecord() }
+        guard let record = try? JSONDecoder().decode(PracticeRecord.self, from: Data(bytes)),
+            record.kubarium == 1
+        else {
+            throw Failure(
+                description: "\(folder.path)/\(Self.practiceFile) cannot be read by this release; "
+                    + "move it away to begin your drills anew")
+        }
+        return record
+    }
+
+    /// Changes the record; another window may do so at the same moment.
+    func changePractice(_ change: (inout PracticeRecord) -> Void) throws(Failure) {
+        do { try folder.make() } catch { throw failure(error) }
+        try folder.whileLocked {
+            Result { () throws(Failure) in
+                let before = try practice()
+                var record = before
+                change(&record)
+                let encoder = JSONEncoder()
+                encoder.outputFormatting = [.sortedKeys]
+                guard record != before, let data = try? encoder.encode(record) else { return }
+                try write(String(decoding: data, as: UTF8.self) + "\n", to: Self.practiceFile)
+            }
+        }.get()
+    }
+}

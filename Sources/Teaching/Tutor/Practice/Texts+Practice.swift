@@ -1,0 +1,141 @@
+import Drills
+package import Labs
+import Phrases
+
+/// The messages about drills and exams.
+extension Texts {
+    // MARK: - Drills
+
+    var drillUsage: String {
+        usage(
+            "drill [TOPIC] [--level 1|2|3] [--seed N] [--fault NAME] [--lab N] | drill --list [TOPIC] | drill --continue"
+        )
+    }
+    var noDrillYet: String {
+        pick("there was no drill yet; begin one with: drill", "还没有做过排障练习；请用 drill 开始")
+    }
+    func offerDrill(after name: DrillName) -> String {
+        let harder = name.level + 1
+        return pick("another one: next", "再来一个：next")
+            + (DrillName.levels.contains(harder)
+                ? pick("; a harder one: drill --level \(harder)", "；更难的：drill --level \(harder)")
+                : "")
+    }
+    func offerDrill(_ lab: Lab) -> String {
+        pick(
+            "to repair a cluster with what you have learnt: drill --lab \(lab.number)",
+            "用刚学到的知识修复一个集群：drill --lab \(lab.number)")
+    }
+    /// What the page shows in place of a scene that nobody has asked for.
+    package var sceneIsHint: String {
+        pick(
+            "A scene may show the cause. If you choose one, that counts as a hint.",
+            "示意图可能会显示原因。选择一幅图算作一次提示。")
+    }
+
+    // MARK: - Exams
+
+    var examUsage: String {
+        usage(
+            "exam [new] [--tasks N] [--minutes N] [--level 1|2|3] [--seed N] | exam TASK | exam end | exam report"
+        )
+    }
+    var examRules: String {
+        pick(
+            "Each task has a cluster of its own, which waits as you leave it. A task counts once it has passed `check`. "
+                + "`next` or `exam N` goes to another, and `exam` shows the time left. That also runs while this window is closed.",
+            "每道题都有自己的集群，离开时保持原样。题目通过 `check` 后才算解出。`next` 或 `exam N` 切换题目，`exam` 显示剩余时间。关闭窗口后，时间仍在继续。"
+        )
+    }
+    var teacherEndsExam: String {
+        pick("a class's exam ends for all at once; the report comes then", "课堂考试对所有人同时结束；届时会显示报告")
+    }
+    var offerExam: String { pick("for another exam, type: exam new", "再考一场请输入：exam new") }
+    func endIsNear(minutes: Int) -> String {
+        pick(
+            "the exam ends in \(counted(minutes, "minute")); a repair counts only once it has passed check",
+            "考试还剩 \(minutes) 分钟；修复须通过 check 才算数")
+    }
+    var examNeedsState: String {
+        pick("an exam must be saved; start without --no-state", "考试需要保存进度；请不带 --no-state 启动")
+    }
+    var examIsRunning: String {
+        pick(
+            "an exam is running; go on with: exam, or end it with: exam end",
+            "考试正在进行；用 exam 继续，或用 exam end 结束")
+    }
+    var examWasSat: String {
+        pick("you have sat this exam already; another seed gives another", "你已经参加过这场考试；换一个种子可得到另一场")
+    }
+    func examIsOver(practice name: DrillName) -> String {
+        pick(
+            "this task's exam is not running; to practise it, open: \(name)",
+            "这道题的考试不在进行中；如需练习，请打开：\(name)")
+    }
+    var noExamYet: String {
+        pick("there was no exam yet; begin one with: exam", "还没有参加过考试；请用 exam 开始")
+    }
+    func noSuchTask(of count: Int) -> String {
+        pick("the exam has the tasks 1 to \(count)", "本场考试的题号为 1 到 \(count)")
+    }
+    var noHelpInExam: String {
+        pick(
+            "in an exam there are no hints and no solutions; next goes to another task",
+            "考试中没有提示和参考解答；next 可切换到另一道题")
+    }
+    var timeIsUp: String { pick("the exam's time is up", "考试时间已到") }
+    var howToSubmitExam: String {
+        pick(
+            "to hand in, leave Kubarium and type: kubarium submit exam",
+            "如需提交，请退出 Kubarium 后输入：kubarium submit exam")
+    }
+    package var noTaskSolved: String { pick("no task of the last exam is solved", "上一场考试没有解出任何题目") }
+
+    package func nameTheFolder(_ folder: String) -> String {
+        pick("give the folder \(folder) your name, and hand it in", "请把文件夹 \(folder) 改成你的名字后提交")
+    }
+
+    func examStanding(solved: [Int], of count: Int, minutes: Int) -> String {
+        let list =
+            solved.isEmpty ? "" : " (" + solved.map(String.init).joined(separator: ", ") + ")"
+        return pick(
+            "exam: \(solved.count) of \(counted(count, "task")) solved\(list), \(counted(minutes, "minute")) left",
+            "考试：共 \(count) 题，已解出 \(solved.count) 题\(list)，还剩 \(minutes) 分钟")
+    }
+
+    func afterTask(open: Int, minutes: Int) -> String {
+        open == 0
+            ? pick(
+                "all tasks are solved; for the report, type: exam end", "所有题目都已解出；查看报告请输入：exam end")
+            : pick(
+                "\(counted(open, "task")) and \(counted(minutes, "minute")) left; type: next",
+                "还剩 \(open) 题、\(minutes) 分钟；请输入：next")
+    }
+
+    /// A row for each topic, and below it each task that was missed.
+    func report(on results: [ExamResult]) -> [String] {
+        let topics = Set(results.map(\.topic)).sorted()
+        let width = (topics.map(\.count).max() ?? 0) + 2
+        let rows = topics.flatMap { topic in
+            let own = results.filter { $0.topic == topic }
+            return [topic.padding(to: width) + "\(own.count(where: \.isSolved))/\(own.count)"]
+                + own.filter { !$0.isSolved }.flatMap(missed)
+        }
+        let solved = results.count(where: \.isSolved)
+        return [
+            pick(
+                "The exam is over: \(solved) of \(counted(results.count, "task")) solved.",
+                "考试结束：共 \(results.count) 题，解出 \(solved) 题。")
+        ] + rows
+    }
+
+    private func missed(_ result: ExamResult) -> [String] {
+        let (number, name) = (result.name.task?.number ?? 0, result.name.asPractice)
+        let causes = result.faults.map { $0.title.text(in: language) }.joined(
+            separator: pick("; ", "；"))
+        return [
+            pick("  task \(number): \(causes)", "  第 \(number) 题：\(causes)"),
+            pick("  again, with hints: `lab \(name)`", "  带提示重做：`lab \(name)`"),
+        ]
+    }
+}

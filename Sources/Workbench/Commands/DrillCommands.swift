@@ -1,0 +1,120 @@
+import ArgumentParser
+import Drills
+import Foundation
+import Labs
+import Tutor
+
+/// `kubarium drill`: a broken cluster to repair.
+struct DrillCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "drill", abstract: "Repair a cluster that breaks in a new way each time.",
+        discussion: """
+            Without --seed, it picks from the labs that you have finished, and prefers what went badly. \
+            With it, the same command gives everybody the same drill.
+            """)
+
+    @Argument(help: "The topic, as --list shows it.")
+    var topic: String?
+    @Option(help: "1: one fault; 2: harmless oddities besides; 3: one fault hides another.")
+    var level = 1
+    @Option(help: "This fault.")
+    var fault: String?
+    @Option(help: "A fault that practises this lab.")
+    var lab: Int?
+    @Flag(help: "List the faults by topic.")
+    var list = false
+    @Flag(name: .customLong("continue"), help: "Go on with the last drill.")
+    var continues = false
+    @OptionGroup var session: SessionOptions
+    @OptionGroup var kept: KeptOptions
+    @OptionGroup var language: LanguageOptions
+    @OptionGroup var terminal: TerminalOptions
+
+    func validate() throws { try session.requireOwnCluster(for: "a drill") }
+
+    func run() throws {
+        let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
+        let library = try language.library()
+        if let busy = (try? kept.state.examDesk(library))?.busy { throw Failure(busy, code: 1) }
+        let desk = kept.state.drillDesk(library)
+        let wish = DrillWish(
+            topic: topic, fault: fault, lab: lab, seed: options.chosenSeed, level: level)
+        let found: Lab
+        do throws(LabError) {
+            switch try DrillDesk.Request(wish, lists: list, continues: continues, language.texts) {
+            case .list(let topic):
+                return print(try desk.list(of: topic, width: ScreenSize.tableWidth), terminator: "")
+            case .new(let wish): found = try desk.lab(for: wish)
+            case .last: found = try desk.lastLab()
+            }
+        } catch { throw Failure(error.description) }
+        let start: SessionRunner.Start = continues ? .latest : .ask
+        try MainActor.assumeIsolated {
+            try SessionRunner(options, kept, language, screen, library: library).run(
+                lab: found, from: start)
+        }
+    }
+}
+
+/// `kubarium exam`: drills against the clock.
+struct ExamCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "exam", abstract: "Repair several clusters against the clock, without hints.",
+        discussion: """
+            While an exam runs, this command goes on with it. With --class and --learner, a class gets \
+            the same faults, and each learner instances of their own; `kubarium submit exam` writes the proofs.
+            """)
+
+    @Argument(
+        help:
+            "A task's number, `new` for another exam, `end` to end this one, or `report` for the last report."
+    )
+    var word: String?
+    @Option(help: "How many tasks; 8 without it.")
+    var tasks: Int?
+    @Option(help: "How long it lasts; 60 without it.")
+    var minutes: Int?
+    @Option(help: "The level of its drills; 2 without it.")
+    var level: Int?
+    @OptionGroup var session: SessionOptions
+    @OptionGroup var language: LanguageOptions
+    @OptionGroup var terminal: TerminalOptions
+
+    func validate() throws { try session.requireOwnCluster(for: "an exam") }
+
+    func run() throws {
+        let (options, kept, language, screen) = (
+            session, try KeptOptions.parse([]), self.language, terminal
+        )
+        let library = try language.library()
+        var order = ExamDesk.Order()
+        (order.tasks, order.minutes, order.level) = (tasks, minutes, level)
+        (order.seed, order.word) = (options.chosenSeed, options.classWord)
+        let answer: ExamDesk.Answer
+        let desk = try kept.state.examDesk(library)
+        do { answer = try desk.answer(ExamDesk.Request(word: word, order, language.texts)) } catch {
+            throw Failure(error.description)
+        }
+        for line in answer.lines { print("## " + line) }
+        guard let task = answer.task else { return }
+        try MainActor.assumeIsolated {
+            try SessionRunner(options, kept, language, screen, library: library).run(
+                lab: task, from: .latest)
+        }
+    }
+}
+
+extension StateOptions {
+    /// The time of day. **Unit**: seconds since 1970.
+    static func now() -> Int { time(nil) }
+
+    func drillDesk(_ library: LabLibrary) -> DrillDesk {
+        DrillDesk(
+            library, book: store?.load().book ?? ProgressBook(),
+            outcomes: (try? store?.practice().drills) ?? [])
+    }
+
+    func examDesk(_ library: LabLibrary) throws(Failure) -> ExamDesk {
+        ExamDesk(library, try requiredStore(), now: Self.now())
+    }
+}

@@ -1,0 +1,48 @@
+import Cluster
+import Encoding
+import Machine
+import Simulation
+import Userland
+
+/// A lab's own shell script, which changes the cluster and its machines while nobody watches.
+///
+/// It runs on the master with the administrator's credentials, whatever the learner has done to
+/// `~/.kube/config`, in a folder that is removed afterwards. No terminal, history or recording has it,
+/// and nothing that it writes reaches the workspace folder.
+struct HiddenScript {
+    let text: String
+
+    /// Runs it with `bash -e`. Returns its last line of output if it fails.
+    func run(in session: LearnerSession) -> String? {
+        session.onHiddenScript?()
+        let (master, simulation, folder) = (
+            session.master, session.simulation, Cluster.administratorFolder
+        )
+        defer { try? master.files.removeAll(folder) }
+        var environment = MasterHost.environment
+        do { environment.merge(try session.cluster.layOutAdministrator(in: master.files)) } catch {
+            return error.text
+        }
+        environment["HOME"] = folder
+        let sink = CollectingSink(simulation)
+        let process = master.processes.start(
+            ShellProgram(.bash), arguments: ["bash", "-e", "-c", text], environment: environment,
+            workingDirectory: folder,
+            streams: Process.Streams(input: FixedSource(simulation), output: sink, error: sink),
+            on: master)
+        let status = session.home.keepingFromWorkspace {
+            try? simulation.run(limit: Defaults.hiddenScriptLimit) {
+                var status: Int32?
+                await simulation.reconciles.whileOpen { status = try? await process.wait() }
+                return status
+            }
+        }
+        guard let status else {
+            process.signal(.kill)
+            return
+                "it has not ended after \(Defaults.hiddenScriptLimit.components.seconds / 60) minutes"
+        }
+        if status == 0 { return nil }
+        return SessionConsole.lines(Array(sink.text.utf8)).last ?? "exit code \(status)"
+    }
+}

@@ -1,0 +1,57 @@
+"""Drills and exams in headless Chromium."""
+
+import re
+import subprocess
+import unittest
+
+from browser import Browser
+from support import KUBARIUM, PROMPT, ROOT, Class
+
+
+def repair_of(task):
+    """The commands that repair an exam's task, from the drill that is the same instance."""
+    drill = re.sub(r"exam-\w+-\d+of\d+", "drill", task)
+    words = [KUBARIUM, "run", drill, "--no-state", "--lang", "en"]
+    shown = subprocess.run(words, cwd=ROOT, input="skip\n", capture_output=True, text=True, check=True).stdout
+    return re.findall(r"^\[root@.*?\]\$ (.*)", shown, re.MULTILINE)[1:-1]
+
+
+class DrillTests(unittest.TestCase):
+    def test_a_drill_by_the_pages_buttons_and_an_exam_that_the_teacher_sets(self):
+        with Class() as room, Browser(room.url) as ann, Browser(room.teacher) as teacher:
+            ann.keys("Ann", "\n")
+            ann.sees(".xterm-rows", re.escape(PROMPT))
+            ann.choose("#drills select", "services")
+            ann.look("drills")
+            ann.click("#drills button", "Start a drill")
+            ann.sees("#task", "A user reports:")
+            ann.sees(".canvas", "counts as a hint")
+            self.assertNotIn("The fault was", ann.text("#text"))
+            ann.choose("#stage select", "owners")
+            ann.sees("#notice", "scenes count as a hint")
+            ann.sees(".canvas", "persistentvolumeclaim/orders|pvc/orders")
+            ann.click("#task button", "Check the repair")
+            ann.sees("#task", "Not every request")
+            ann.look("drill")
+            ann.type("skip")
+            ann.sees("#text", "The fault was")
+            ann.sees(".xterm-rows", "1 hint")
+
+            teacher.execute_script("confirm = () => true; document.querySelector('#tasks').value = 2")
+            teacher.click("#exam button", "Start an exam")
+            ann.sees("#heading", "task 1 of 2")
+            ann.sees(".canvas", "In an exam")
+            teacher.sees("#learners", "Exam, task 1 of 2")
+            for command in repair_of(re.search(r"exam-\S+", ann.text("#heading"))[0]):
+                ann.type(command)
+            ann.type("check")
+            teacher.sees("#learners", r"exam \w+: 1/2")
+            ann.type("exam end")
+            ann.sees(".xterm-rows", "ends for all at once")
+            teacher.look("exam")
+            teacher.click("#end-exam")
+            ann.sees(".xterm-rows", "The exam is over: 1 of 2")
+            ann.sees("#heading", "Your own cluster")
+            teacher.click("#grade")
+            teacher.sees("#grades", r"SOLVED.*Ann +1/2")
+            self.assertEqual(ann.errors() + teacher.errors(), [])
