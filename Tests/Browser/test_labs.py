@@ -180,7 +180,8 @@ spec:
         page.click("#save")
         page.sees("#notice", "sub/notes exists, and the editor has not opened it")
         page.click("#tools button", "Terminal")
-        page.run("rev sub/notes", "suoicerp")
+        page.type("rev sub/notes")
+        page.sees(".xterm-rows", "suoicerp")
 
     def test_no_scene_overlaps_with_30_pods_and_long_names(self):
         page, name = self.web(), "a-name-that-is-as-long-as-a-name-may-be-and-then-some"
