@@ -153,7 +153,7 @@ enum PodTarget {
         return try await invocation.get(owner.mapping, name)
     }
 
-    /// `owner` if it is a pod, else the first of its pods, which may be still to come.
+    /// `owner` if it is a pod, else the first of its pods that runs, else its first, which may be still to come.
     static func pod(
         of owner: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceInfo {
@@ -165,7 +165,8 @@ enum PodTarget {
         let deadline = invocation.now.advanced(by: limit)
         while true {
             let found = try await podsOf(owner, pods, invocation)
-            if let first = found.first {
+            let running = found.filter { $0.object["status"]["phase"] == "Running" }
+            if let first = running.first ?? found.first {
                 if isLogs, found.count > 1 {
                     try await invocation.printError(
                         "Found \(found.count) pods, using pod/\(first.name)\n")
