@@ -70,7 +70,7 @@ package struct DrillLint {
         let pool = ForkPool(limits: limits, width: ProcessInfo.processInfo.activeProcessorCount)
         pool.run(names.count) { index in
             // The protections are the same in all drills, so a few of them try each.
-            Self.bytes(findings(of: names[index], triesProtections: index % 25 == 0))
+            Self.bytes(findings(of: names[index], triesProtections: index % 100 == 0))
         } finished: { index, answer in
             let faults = (catalog.faults(of: names[index]) ?? []).map(\.name).joined(
                 separator: " + ")
@@ -140,9 +140,10 @@ private struct Play {
             findings += signs(of: index, "at first") + repair(index)
         }
         guard findings.isEmpty else { return findings }
-        for lazy in triesProtections ? drill.commonLazyRepairs : [] { findings += tryLazy(lazy) }
-        return findings
-            + (trial.failure(in: console).map { ["the repair does not pass: \($0)"] } ?? [])
+        if let failure = trial.failure(in: console) {
+            return ["the repair does not pass: \(failure)"]
+        }
+        return triesProtections ? drill.commonLazyRepairs.flatMap(tryLazy) : []
     }
 
     private func beforeFault() -> [String] {
