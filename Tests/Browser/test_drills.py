@@ -42,8 +42,9 @@ class DrillTests(unittest.TestCase):
             ann.sees("#heading", "task 1 of 2")
             ann.sees(".canvas", "In an exam")
             teacher.sees("#learners", "Exam, task 1 of 2")
-            for command in repair_of(re.search(r"exam-\S+", ann.text("#heading"))[0]):
-                ann.type(command)
+            for number, command in enumerate(repair_of(re.search(r"exam-\S+", ann.text("#heading"))[0])):
+                ann.type(f"{command}; echo repaired{number}$?")
+                ann.sees(".xterm-rows", f"repaired{number}0")
             ann.type("check")
             teacher.sees("#learners", r"exam \w+: 1/2")
             ann.type("exam end")
