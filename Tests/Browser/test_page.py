@@ -79,7 +79,7 @@ class PageTests(unittest.TestCase):
     def finish_lab_0(self, ann: Browser):
         for line in ["get pods", "describe pod hello", "logs hello", "run shop --image=ngimx"]:
             ann.run("kubectl " + line)
-        ann.sees(".canvas", "✕ ?shop")
+        ann.sees(".canvas", "✕ ?shop (ErrImagePull|ImagePullBackOff)")
         for line in ["describe pod shop", "set image pod/shop shop=nginx"]:
             ann.run("kubectl " + line)
         ann.sees(".canvas", "✓ ?shop")
