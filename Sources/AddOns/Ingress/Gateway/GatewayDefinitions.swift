@@ -1,0 +1,187 @@
+/// The kinds of the Gateway API's standard channel, with their schemas.
+///
+/// This file holds the definitions and what their schemas share. A short piece is YAML in flow
+/// style on one line; a long one is a block, which `nested` indents.
+enum GatewayDefinitions {
+    /// Five CustomResourceDefinitions, as YAML.
+    static let manifest: String = [
+        definition(
+            "GatewayClass", "gatewayclasses", short: "gc", scope: "Cluster", schema: gatewayClass,
+            columns: [
+                column("Controller", ".spec.controllerName"),
+                column("Accepted", #".status.conditions[?(@.type=="Accepted")].status"#), age,
+                "{name: Description, type: string, jsonPath: .spec.description, priority: 1}",
+            ]),
+        definition(
+            "Gateway", "gateways", short: "gtw", schema: gateway,
+            columns: [
+                column("Class", ".spec.gatewayClassName"),
+                column("Address", ".status.addresses[*].value"),
+                column("Programmed", #".status.conditions[?(@.type=="Programmed")].status"#), age,
+            ]),
+        definition(
+            "GRPCRoute", "grpcroutes", versions: ["v1"], schema: grpcRoute,
+            columns: [column("Hostnames", ".spec.hostnames"), age]),
+        definition(
+            "HTTPRoute", "httproutes", schema: httpRoute,
+            columns: [column("Hostnames", ".spec.hostnames"), age]),
+        definition(
+            "ReferenceGrant", "referencegrants", short: "refgrant", versions: ["v1beta1", "v1"],
+            hasStatus: false, schema: referenceGrant, columns: [age]),
+    ].joined(separator: "---\n")
+
+    static let apiGroup = "gateway.networking.k8s.io"
+
+    /// All `versions` are served with the same schema, and the first is stored.
+    private static func definition(
+        _ kind: String, _ plural: String, short: String? = nil, scope: String = "Namespaced",
+        versions: [String] = ["v1", "v1beta1"], hasStatus: Bool = true, schema: String,
+        columns: [String]
+    ) -> String {
+        let served = versions.map { version in
+            #"""
+            - name: \#(version)
+              served: true
+              storage: \#(version == versions.first)
+              subresources: {\#(hasStatus ? "status: {}" : "")}
+              additionalPrinterColumns:
+              - \#(columns.joined(separator: "\n  - "))
+              schema:
+                openAPIV3Schema:\#(nested(6, schema))
+            """#
+        }
+        return #"""
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata:
+              name: \#(plural).\#(apiGroup)
+              annotations:
+                api-approved.kubernetes.io: https://github.com/kubernetes-sigs/gateway-api/pull/3328
+                \#(apiGroup)/bundle-version: v1.3.0
+                \#(apiGroup)/channel: standard
+            spec:
+              group: \#(apiGroup)
+              scope: \#(scope)
+              names:
+                kind: \#(kind)
+                listKind: \#(kind)List
+                plural: \#(plural)
+                singular: \#(kind.lowercased())
+                categories: [gateway-api]\#(short.map { "\n    shortNames: [\($0)]" } ?? "")
+              versions:\#(nested(2, served.joined(separator: "\n")))
+
+            """#
+    }
+
+    private static let age = "{name: Age, type: date, jsonPath: .metadata.creationTimestamp}"
+
+    private static func column(_ name: String, _ path: String) -> String {
+        "{name: \(name), type: string, jsonPath: '\(path)'}"
+    }
+
+    // MARK: Ways to write a schema
+
+    /// `block` on lines of its own, each indented by `spaces`.
+    static func nested(_ spaces: Int, _ block: String) -> String {
+        block.split(separator: "\n").map { "\n" + String(repeating: " ", count: spaces) + $0 }
+            .joined()
+    }
+
+    /// The schema of a plain value: its description, then `facts` in flow style.
+    static func field(_ description: String, _ facts: String...) -> String {
+        "{description: \"\(description)\", \(facts.joined(separator: ", "))}"
+    }
+
+    /// The facts of a string of that `length`, all of which matches `pattern`.
+    static func text(_ length: ClosedRange<Int>, _ pattern: String? = nil) -> String {
+        "type: string, " + (length.lowerBound > 0 ? "minLength: \(length.lowerBound), " : "")
+            + "maxLength: \(length.upperBound)" + (pattern.map { ", pattern: '\($0)'" } ?? "")
+    }
+
+    /// The facts of a string that is one of `values`.
+    static func choice(_ values: String) -> String { "type: string, enum: [\(values)]" }
+
+    /// The facts of a list whose items differ in `key`.
+    static func keyed(by key: String) -> String {
+        "x-kubernetes-list-type: map\nx-kubernetes-list-map-keys: [\(key)]"
+    }
+
+    // MARK: Shared pieces
+
+    private static let label = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
+    static let domain = #"\#(label)(\.\#(label))*"#
+
+    static let objectName = text(1...253)
+    static let sectionName = text(1...253, "^\(domain)$")
+    static let namespaceName = text(1...63, "^\(label)$")
+    static let groupName = text(0...253, "^$|^\(domain)$")
+    static let kindName = text(1...63, "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$")
+    static let hostname = text(1...253, #"^(\*\.)?\#(domain)$"#)
+    static let portNumber = "type: integer, format: int32, minimum: 1, maximum: 65535"
+    static let controllerName = text(
+        1...253, #"^\#(domain)\/[A-Za-z0-9\/\-._~%!$&''()*+,;=:]+$"#)
+
+    /// The properties that every object has.
+    static let header = #"""
+        apiVersion: \#(field("The group and version of this object.", "type: string"))
+        kind: \#(field("The kind of this object.", "type: string"))
+        metadata: {type: object}
+        """#
+
+    /// The properties that point to another object; `group` and `kind` are their defaults.
+    static func reference(group: String? = nil, kind: String? = nil, local: Bool = false) -> String
+    {
+        let groups = groupName + (group.map { ", default: '\($0)'" } ?? "")
+        let kinds = kindName + (kind.map { ", default: \($0)" } ?? "")
+        return #"""
+            group: \#(field("Its API group; empty for the core group.", groups))
+            kind: \#(field("Its kind.", kinds))
+            name: \#(field("Its name.", objectName))
+            \#(local ? "" : "namespace: " + field("Its namespace.", namespaceName))
+            """#
+    }
+
+    static let parent = #"""
+        description: A Gateway, or some of its listeners.
+        type: object
+        required: [name]
+        properties:\#(nested(2, reference(group: apiGroup, kind: "Gateway")))
+          sectionName: \#(field("Only the listener of this name.", sectionName))
+          port: \#(field("Only the listeners on this port.", portNumber))
+        """#
+
+    /// A reference to a Service. It ends with its properties, so that more can follow.
+    static let backend = #"""
+        description: A Service that receives requests.
+        type: object
+        required: [name]
+        x-kubernetes-validations:
+        - message: Must have port for Service reference
+          rule: size(self.group) > 0 || self.kind != 'Service' || has(self.port)
+        properties:\#(nested(2, reference(group: "", kind: "Service")))
+          port: \#(field("The port of the Service, not that of its pods.", portNumber))
+        """#
+
+    private static let conditionType = text(
+        0...316, "^(\(domain)/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$")
+    private static let reason = text(1...1024, "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$")
+
+    static let conditions = #"""
+        description: What the controller has found.
+        type: array
+        maxItems: 8
+        \#(keyed(by: "type"))
+        items:
+          type: object
+          required: [lastTransitionTime, message, reason, status, type]
+          properties:
+            type: \#(field("The question that this condition answers.", conditionType))
+            status: \#(field("The answer.", choice("'True', 'False', Unknown")))
+            reason: \#(field("Why, in one word.", reason))
+            message: \#(field("Why, for a reader.", text(0...32768)))
+            lastTransitionTime:
+              \#(field("When the answer last changed.", "type: string, format: date-time"))
+            observedGeneration:
+              \#(field("The generation it saw.", "type: integer, format: int64, minimum: 0"))
+        """#
+}
