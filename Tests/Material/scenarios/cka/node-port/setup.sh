@@ -1,0 +1,1 @@
+kubectl create deployment kiosk --image=nginx:alpine --port=80

@@ -1,0 +1,1 @@
+while [ ! -f /tmp/.step2 ]; do sleep 1; done; echo "Ready for step 2"

@@ -1,0 +1,3 @@
+#!/bin/bash
+set -euo pipefail
+helm template test /root/greeter --show-only templates/greeting.yaml | grep 'text: "hello"'

@@ -1,0 +1,3 @@
+#!/bin/bash
+set -euo pipefail
+helm status demo -n charts -o json | jq -e '.info.status == "deployed"'

@@ -1,0 +1,2 @@
+kubectl delete pod till --now
+touch /tmp/closed

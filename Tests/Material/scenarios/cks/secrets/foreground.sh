@@ -1,0 +1,3 @@
+while [ ! -f /tmp/background-finished ]; do sleep 1; done
+source ~/.bashrc
+clear

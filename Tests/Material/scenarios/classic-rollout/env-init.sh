@@ -1,0 +1,1 @@
+kubectl create deployment frontend --image=nginx:1.26 --replicas=2

@@ -1,0 +1,1 @@
+docker image inspect bakery:v1 > /dev/null
