@@ -76,6 +76,9 @@ package final class FileJournal: Sendable {
         return body()
     }
 
+    /// From now on records only the changes that typed commands make.
+    package func takeOnlyTypedWork() { state.value.takesOnlyTypedWork = true }
+
     func note(_ kind: FileOperation.Kind, at path: [String]) {
         guard path.count > 1, path[0] == directory, !state.value.isPaused else { return }
         if state.value.takesOnlyTypedWork, TypedWork.current == nil { return }

@@ -29,6 +29,10 @@ extension Interpreter {
             as ShellFailure
         {
             await complain(failure, io)
+            // No command inside has run whose status `set -e` could have looked at.
+            if state.options.contains(.errexit), state.conditionDepth == 0 {
+                throw Unwind.exit(failure.status)
+            }
             return failure.status
         }
         return try await runCompound(command.kind, inner, isTail: isTail)

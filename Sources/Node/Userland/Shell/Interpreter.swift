@@ -78,8 +78,11 @@ final class Interpreter: Sendable {
             let status = try await run(
                 entry.pipeline, io, isTail: isTail && isLast && !entry.pipeline.isNegated)
             state.lastStatus = status
-            guard status != 0, !isCondition, state.conditionDepth == 0, entry.pipeline.failsByItself
-            else { continue }
+            let hasFailed =
+                status != 0 && !isCondition && state.conditionDepth == 0
+                && entry.pipeline.failsByItself
+            state.onCommandEnd?(state.line, hasFailed)
+            guard hasFailed else { continue }
             if state.functionNames.isEmpty || state.options.contains(.errtrace),
                 let action = state.traps.removeValue(forKey: "ERR")
             {
@@ -158,8 +161,7 @@ final class Interpreter: Sendable {
         copy.subshellDepth += 1
         copy.traps = state.traps.filter { $0.key == "ERR" && state.options.contains(.errtrace) }
         (copy.held, copy.heldForever) = ([], [])
-        copy.isInteractive = false
-
+        (copy.isInteractive, copy.onCommandEnd) = (false, nil)
         copy.loopDepth = 0
         let (snapshot, shellID) = (copy, shellID)
         let program = InlineProgram { process in

@@ -8,7 +8,7 @@ package import Simulation
 /// yet a whole command is kept too (`wantsMore`), and the next one goes on with it.
 package final class ShellSession: Sendable {
     package let process: Process
-    private let interpreter: Interpreter
+    let interpreter: Interpreter
     private let io: Descriptors
     private struct Input {
         var pending = ""

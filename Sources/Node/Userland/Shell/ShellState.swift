@@ -74,6 +74,8 @@ struct ShellState: Sendable {
     var jobs: [Job] = []
     var line = 1
     var isInteractive = false
+    /// Hears of the end of each command outside subshells: its line, and whether `set -e` would stop there.
+    var onCommandEnd: (@Sendable (_ line: Int, _ hasFailed: Bool) -> Void)?
     var callDepth = 0
     var loopDepth = 0
     var subshellDepth = 0

@@ -39,7 +39,8 @@ enum HostPrograms {
         }
         var code = [
             "bold": "[1m", "smul": "[4m", "rmul": "[24m", "rev": "[7m", "sgr0": "(B\u{1b}[m",
-            "clear": "[H\u{1b}[2J", "el": "[K",
+            "clear": "[H\u{1b}[2J", "el": "[K", "civis": "[?25l", "cnorm": "[?12l\u{1b}[?25h",
+            "sc": "7", "rc": "8", "cuu1": "[A", "dim": "[2m", "smso": "[7m", "rmso": "[27m",
         ][name]
         if let ground = ["setaf": 3, "setab": 4][name],
             let color = UInt8(options.operands.last ?? "")

@@ -1,0 +1,40 @@
+import Machine
+
+/// For those who run somebody's script, and tell what became of it.
+extension ShellSession {
+    /// What a shell knows that a script can leave to the next command.
+    package struct Definitions: Sendable {
+        fileprivate let state: ShellState
+        fileprivate let folder: String
+    }
+
+    /// The line of the command that was begun last.
+    package var line: Int { interpreter.state.line }
+
+    /// Its variables, aliases, functions and working directory as they are now.
+    package var definitions: Definitions {
+        Definitions(state: interpreter.state, folder: process.workingDirectory)
+    }
+
+    /// Calls `handler` after each command outside subshells, with its line and whether `set -e` would stop there.
+    package func onCommandEnd(_ handler: @escaping @Sendable (Int, Bool) -> Void) {
+        interpreter.state.onCommandEnd = handler
+    }
+
+    /// Takes what another shell has defined between `old` and `new`. The prompt and the options stay.
+    package func adopt(_ new: Definitions, since old: Definitions) {
+        for (name, variable) in new.state.variables where name != "PS1" {
+            let before = old.state.variables[name]
+            if before?.value != variable.value || before?.isExported != variable.isExported
+                || variable.array != nil
+            {
+                interpreter.state.variables[name] = variable
+            }
+        }
+        for (name, text) in new.state.aliases where old.state.aliases[name] != text {
+            interpreter.state.aliases[name] = text
+        }
+        interpreter.state.functions.merge(new.state.functions) { _, defined in defined }
+        if new.folder != old.folder { process.workingDirectory = new.folder }
+    }
+}
