@@ -105,7 +105,9 @@ package struct TarArchive: Sendable {
                 contents.isTruncated = true
                 break
             }
-            if member.kind == .file { member.content = Array(bytes[position..<position + size]) }
+            if member.kind != .directory {
+                member.content = Array(bytes[position..<position + size])
+            }
             contents.archive.members.append(member)
             position += (size + block - 1) / block * block
         }
