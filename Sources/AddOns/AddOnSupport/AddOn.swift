@@ -47,6 +47,28 @@ package struct AddOn: Sendable {
             .joined(separator: "\n")
     }
 
+    /// The source of a manifest that was `old` in releases 1 and 2.
+    package static func replacing(_ old: String, with new: String) -> String {
+        (old.parts(between: "\n").map { $0 + " #-" } + new.parts(between: "\n").map { $0 + " #+" })
+            .joined(separator: "\n")
+    }
+
+    /// The definitions of kinds without schemas. Each entry is a kind and its short names.
+    package static func kinds(of group: String, _ namespaced: [String], global: String...) -> String
+    {
+        (namespaced + global).reduce("# Only the kinds: Kubarium has no controller for them.\n") {
+            text, entry in
+            let words = entry.split(separator: " ").map(String.init)
+            let resource = GroupVersionResource(
+                group: group, version: "v1",
+                resource: words[0].lowercased() + (words[0].hasSuffix("s") ? "es" : "s"))
+            return text + "---\n"
+                + definition(
+                    words[0], resource, isNamespaced: namespaced.contains(entry),
+                    shortNames: Array(words.dropFirst()))
+        }
+    }
+
     /// The YAML of a ServiceAccount with a ClusterRole. Each rule is `VERBS RESOURCES [GROUP]`, with
     /// commas within the lists.
     package static func account(_ name: String, in namespace: String, _ rules: String...) -> String

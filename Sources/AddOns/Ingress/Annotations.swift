@@ -25,6 +25,9 @@ struct Annotations: Sendable {
     /// Those that the controller does not read. **Order**: sorted.
     private(set) var unsimulated: [String] = []
 
+    /// As without annotations.
+    init() {}
+
     /// **Throws** for a value that ingress-nginx refuses.
     init(_ annotations: [String: String]) throws(Status) {
         var reader = AnnotationReader(annotations)

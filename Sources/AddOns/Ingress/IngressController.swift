@@ -3,7 +3,7 @@ import AddOnSupport
 import Client
 import Encoding
 import Machine
-import PKI
+
 import PodNetwork
 import Simulation
 import Userland
@@ -11,16 +11,15 @@ import Userland
 /// Watches Ingresses, Services and EndpointSlices, and configures the proxy in the same container.
 ///
 /// Upstream: kubernetes/ingress-nginx.
-/// Differs: no controller implements the Gateway API; only its kinds can be installed. The Ingress
-/// controller has no admission webhook and no ConfigMap, and passes on only HTTP/1.1 without upgrades.
+/// Differs: the Ingress controller has no admission webhook and no ConfigMap, and passes on only HTTP/1.1
+/// without upgrades.
 struct IngressController: Sendable {
     private let container: AddOnContainer
     private let loops: Operator
     private let proxy: ReverseProxy
     private let ingresses: Informer<IngressObject>
     private let classes: Informer<IngressClass>
-    private let services: Informer<Service>
-    private let slices: Informer<EndpointSlice>
+    private let directory: ServiceDirectory
     private let secrets: Informer<Secret>
 
     private static let file = "/etc/nginx/nginx.conf"
@@ -29,30 +28,18 @@ struct IngressController: Sendable {
         self.container = container
         loops = Operator("nginx-ingress-controller", in: container)
         (ingresses, classes) = (loops.watch(IngressObject.self), loops.watch(IngressClass.self))
-        (services, slices) = (loops.watch(Service.self), loops.watch(EndpointSlice.self))
+        directory = ServiceDirectory(loops)
         secrets = loops.watch(Secret.self)
         proxy = ReverseProxy(container, secrets: secrets)
     }
 
     func run() async throws {
         loops.reconcile(ingresses) { await check($0) }
-        loops.sync(on: [ingresses, classes, services, slices]) { try await sync() }
-        let fake = try Applicant(
-            subject: "/O=Acme Co/CN=Kubernetes Ingress Controller Fake Certificate",
-            privateKey: container.simulation.random("ingress").bytes(32), names: ["ingress.local"])
-        var tls = TLSServerOptions(certificateChain: [
-            try fake.certificate(from: container.simulation.now, lifetime: .hours(24 * 365))
-        ])
-        tls.chainForName = { host in
-            let pem = proxy.table.value.server(for: host).secret.flatMap {
-                secrets.get($0)?.bytes("tls.crt")
-            }
-            let chain = PEM.decode(String(decoding: pem ?? [], as: UTF8.self), type: "CERTIFICATE")
-            return chain.isEmpty ? nil : chain
-        }
+        loops.sync(on: [ingresses, classes] + directory.sources) { try await sync() }
+        let tls = try proxy.tls { proxy.table.value.server(for: $0).secret }
         try await loops.run(beside: [
             { try await container.serve(on: 80, proxy.answer) },
-            { [tls] in try await container.serve(on: 443, tls: tls, proxy.answer) },
+            { try await container.serve(on: 443, tls: tls, proxy.answer) },
         ])
     }
 
@@ -93,14 +80,13 @@ struct IngressController: Sendable {
 
     private func sync() async throws {
         var table = RoutingTable()
-        let served = ingresses.list().filter(isOwn).sorted {
-            $0.metadata.creationTimestamp ?? "" < $1.metadata.creationTimestamp ?? ""
-        }.filter { (try? table.add($0)) != nil }
+        let served = ingresses.list().filter(isOwn).oldestFirst.filter {
+            (try? table.add($0)) != nil
+        }
         let backends = Set(
             table.servers.values.flatMap { $0.locations + $0.canaries }.map(\.backend))
         proxy.table.value = table
-        proxy.endpoints.value = Dictionary(
-            uniqueKeysWithValues: backends.map { ($0, pods(of: $0)) })
+        proxy.endpoints.value = directory.pods(of: backends)
         let text = NginxConfiguration(table: table, endpoints: proxy.endpoints.value).text
         if text != container.process.files.text(Self.file) {
             try container.process.files.put(Self.file, text)
@@ -114,25 +100,6 @@ struct IngressController: Sendable {
         }
     }
 
-    private func pods(of backend: Backend) -> [String] {
-        if let name = services.get(backend.service)?.spec.externalName, Int(backend.port) != nil {
-            return ["\(name):\(backend.port)"]
-        }
-        guard let service = services.get(backend.service),
-            let port = service.spec.ports.first(where: {
-                [$0.name, "\($0.port)"].contains(backend.port)
-            })
-        else { return [] }
-        return slices.of(service).flatMap { slice -> [PodNetwork.Endpoint] in
-            guard let number = slice.ports.first(where: { $0.name ?? "" == port.name })?.port else {
-                return []
-            }
-            return slice.endpoints.filter { $0.conditions.ready ?? true }.compactMap {
-                IPv4Address($0.addresses.first ?? "")
-            }.map { PodNetwork.Endpoint($0, number) }
-        }.sorted().map(\.description)
-    }
-
     /// The addresses of the Service that `--publish-service` names, or else that of the node.
     private var publishedAddresses: [Value] {
         let name = container.process.flag("publish-service").last?.split(separator: "/") ?? []
@@ -141,7 +108,7 @@ struct IngressController: Sendable {
             return node.addresses.prefix(1).map { ["ip": .string($0.description)] }
         }
         guard name.count == 2,
-            let service = services.get(namespace: String(name[0]), name: String(name[1]))
+            let service = directory.services.get(namespace: String(name[0]), name: String(name[1]))
         else { return [] }
         let addresses =
             service.spec.type == "LoadBalancer"

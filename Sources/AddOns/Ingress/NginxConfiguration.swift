@@ -48,10 +48,11 @@ struct NginxConfiguration {
     }
 
     private func heads(of location: Location) -> [String] {
-        switch location.match {
+        switch location.match.kind {
         case .exact: ["= " + location.path]
         case .elements:
-            [location.stem + "/"] + (location.stem.isEmpty ? [] : ["= " + location.stem])
+            [location.match.stem + "/"]
+                + (location.match.stem.isEmpty ? [] : ["= " + location.match.stem])
         case .start: [location.path]
         case .pattern: ["~* " + GoText.quoted("^" + location.path)]
         }
@@ -69,7 +70,7 @@ struct NginxConfiguration {
         if endpoints[location.backend, default: []].isEmpty {
             return lines + ["return 503; # \(location.backend.name) has no endpoints"]
         }
-        if case .pattern(let pattern) = location.match, let target = wishes.rewriteTarget {
+        if case .pattern(let pattern) = location.match.kind, let target = wishes.rewriteTarget {
             lines.append("rewrite \(GoText.quoted(pattern.source)) \(target) break;")
         }
         if let host = wishes.upstreamHost { lines.append("proxy_set_header Host \(host);") }

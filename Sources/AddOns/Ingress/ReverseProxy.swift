@@ -1,3 +1,4 @@
+import PKI
 import Client
 import API
 import Machine
@@ -7,7 +8,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// The nginx of the controller: passes each request straight to a pod, in turn.
+/// The nginx of an Ingress or Gateway controller: passes each request straight to a pod, in turn.
 final class ReverseProxy: Sendable {
     let table: Confined<RoutingTable>
     /// `HOST:PORT` of each pod, or of the name of an ExternalName Service.
@@ -38,32 +39,77 @@ final class ReverseProxy: Sendable {
         ]
     }
 
-    func answer(_ request: HTTPRequest, _ connection: Connection) async -> HTTPResponse {
+    /// A response, and who gave it.
+    struct Answer {
+        var response: HTTPResponse
+        var backend: Backend?
+        var pod = "-"
+    }
+
+    /// Shows each host the certificate in the Secret that `secret` names, or else a self-signed one.
+    func tls(_ secret: @escaping @Sendable (_ host: String) -> NamespacedName?) throws
+        -> TLSServerOptions
+    {
+        let fake = try Applicant(
+            subject: "/O=Acme Co/CN=Kubernetes Ingress Controller Fake Certificate",
+            privateKey: container.simulation.random("ingress").bytes(32), names: ["ingress.local"])
+        var tls = TLSServerOptions(certificateChain: [
+            try fake.certificate(from: container.simulation.now, lifetime: .hours(24 * 365))
+        ])
+        tls.chainForName = { [secrets] in secret($0).flatMap(secrets.get)?.certificateChain }
+        return tls
+    }
+
+    /// Counts a request as open while `body` answers it, and writes its line to the log.
+    func logged(_ request: HTTPRequest, _ connection: Connection, _ body: () async -> Answer) async
+        -> HTTPResponse
+    {
         open.value += 1
         defer { open.value -= 1 }
-        let server = table.value.server(for: request.host)
-        let location = server.locations.first { $0.matches(request.path) }.map {
-            choose(beside: $0, of: server, request)
-        }
-        var (response, pod) = (Self.page(404), "-")
-        if let location {
+        let answer = open.value > Self.openMax ? Answer(500) : await body()
+        let line = SiteProgram.logLine(
+            request, answer.response, from: connection.remote.address, at: container.simulation.now)
+        try? await container.process.output.write(
+            "\(line) [\(answer.backend?.name ?? "")] \(answer.pod)\n")
+        return answer.response
+    }
+
+    /// Answers by the table of Ingresses.
+    func answer(_ request: HTTPRequest, _ connection: Connection) async -> HTTPResponse {
+        await logged(request, connection) {
+            let server = table.value.server(for: request.host)
+            guard let found = server.locations.first(where: { $0.match.matches(request.path) })
+            else {
+                return Answer(404)
+            }
+            let location = choose(beside: found, of: server, request)
+            var answer: Answer
             if let refusal = refusal(
                 request, connection, location.annotations, hasTLS: server.secret != nil)
                 ?? challenge(request, location)
             {
-                response = refusal
+                answer = Answer(response: refusal, backend: location.backend)
             } else {
-                (response, pod) = await forward(request, connection, to: location)
+                let limit = Duration.seconds(location.annotations.readTimeout)
+                answer = await forward(request, connection, to: location, within: limit)
             }
             for (name, value) in location.annotations.sharing?.headers(for: request) ?? [] {
-                response.headers[name] = value
+                answer.response.headers[name] = value
             }
+            return answer
         }
-        let line = SiteProgram.logLine(
-            request, response, from: connection.remote.address, at: container.simulation.now)
-        try? await container.process.output.write(
-            "\(line) [\(location?.backend.name ?? "")] \(pod)\n")
-        return response
+    }
+
+    /// Passes a request on as it is.
+    func pass(
+        _ request: HTTPRequest, _ connection: Connection, to backend: Backend,
+        within limit: Duration?
+    ) async -> Answer {
+        let plain = Location(
+            match: PathMatch("/", .start), backend: backend, annotations: Annotations())
+        return await forward(
+            request, connection, to: plain, within: limit ?? .seconds(plain.annotations.readTimeout)
+        )
     }
 
     /// `location`, with the backend of a canary for the same path if that takes the request.
@@ -76,7 +122,7 @@ final class ReverseProxy: Sendable {
             endpoints.value[canary.backend]?.isEmpty == false
         else { return location }
         return Location(
-            path: location.path, match: location.match, backend: canary.backend,
+            match: location.match, backend: canary.backend,
             annotations: location.annotations)
     }
 
@@ -102,7 +148,7 @@ final class ReverseProxy: Sendable {
     private func refusal(
         _ request: HTTPRequest, _ connection: Connection, _ wishes: Annotations, hasTLS: Bool
     ) -> HTTPResponse? {
-        if open.value > Self.openMax { return Self.page(500) }
+
         if connection.tlsSession == nil, wishes.forcesTLS || hasTLS && wishes.redirectsToTLS {
             return Self.page(308, to: "https://" + request.host + request.target)
         }
@@ -120,9 +166,12 @@ final class ReverseProxy: Sendable {
         return wishes.bodyLimit > 0 && request.body.count > wishes.bodyLimit ? Self.page(413) : nil
     }
 
-    /// Tries up to three pods; returns the response and the last pod.
-    private func forward(_ request: HTTPRequest, _ connection: Connection, to location: Location)
-        async -> (HTTPResponse, String)
+    /// Tries up to three pods, each for `limit`.
+    private func forward(
+        _ request: HTTPRequest, _ connection: Connection, to location: Location,
+        within limit: Duration
+    )
+        async -> Answer
     {
         var headers = request.headers
         for (name, value) in Self.headers(
@@ -134,9 +183,9 @@ final class ReverseProxy: Sendable {
         headers["Transfer-Encoding"] = nil
         let target = location.rewritten(request.path) + request.target.drop { $0 != "?" }
         let web = WebClient(
-            process: container.process, limit: .seconds(location.annotations.readTimeout))
+            process: container.process, limit: limit)
         let pods = endpoints.value[location.backend] ?? []
-        var result = (Self.page(503), "-")
+        var result = Answer(response: Self.page(503), backend: location.backend)
         let affinity = location.annotations.affinity
         let kept = affinity?.pod(of: request, among: pods)
         for attempt in pods.indices.prefix(3) {
@@ -153,10 +202,10 @@ final class ReverseProxy: Sendable {
                     response.headers.append(
                         "Set-Cookie", affinity.cookie(for: pod, at: location.path))
                 }
-                return (response, pod)
+                return Answer(response: response, backend: location.backend, pod: pod)
             } catch {
                 await container.log("[error] upstream failed", ["err": "\(error)"])
-                result = (
+                (result.response, result.pod) = (
                     Self.page((error as? WebClient.Failure)?.kind == .timedOut ? 504 : 502),
                     pod
                 )
@@ -170,7 +219,7 @@ final class ReverseProxy: Sendable {
         return pods[turns.value[backend, default: 0] % pods.count]
     }
 
-    private static func page(_ status: Int, to location: String? = nil) -> HTTPResponse {
+    static func page(_ status: Int, to location: String? = nil) -> HTTPResponse {
         SiteProgram.page(
             status, HTTPHeaders(location.map { [("Location", $0)] } ?? []), server: "nginx")
     }
@@ -178,5 +227,19 @@ final class ReverseProxy: Sendable {
 
 extension HTTPRequest {
     /// The `Host` header without a port.
-    fileprivate var host: String { String((headers["Host"] ?? "").prefix { $0 != ":" }) }
+    var host: String { String((headers["Host"] ?? "").prefix { $0 != ":" }) }
+}
+
+extension ReverseProxy.Answer {
+    /// The proxy's own page.
+    init(_ status: Int) { self.init(response: ReverseProxy.page(status)) }
+}
+
+extension Secret {
+    /// The certificates in `tls.crt`; nil if there is none.
+    var certificateChain: [[UInt8]]? {
+        let chain = PEM.decode(
+            String(decoding: bytes("tls.crt") ?? [], as: UTF8.self), type: "CERTIFICATE")
+        return chain.isEmpty ? nil : chain
+    }
 }

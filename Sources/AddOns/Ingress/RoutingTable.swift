@@ -12,12 +12,14 @@ struct Backend: Hashable, Sendable {
         port = target["port"]["name"].string ?? String(target["port"]["number"].int ?? 0)
     }
 
+    init(service: NamespacedName, port: String) { (self.service, self.port) = (service, port) }
+
     var name: String { "\(service.namespace)-\(service.name)-\(port)" }
 }
 
-/// One path of a host.
-struct Location: Sendable {
-    enum Match: Sendable {
+/// Which paths a rule takes.
+struct PathMatch: Sendable {
+    enum Kind: Sendable {
         case exact
         /// Whole path elements: `/a` matches `/a/b`, but not `/ab`.
         case elements
@@ -26,28 +28,37 @@ struct Location: Sendable {
     }
 
     let path: String
-    let match: Match
-    let backend: Backend
-    let annotations: Annotations
+    let kind: Kind
+
+    init(_ path: String, _ kind: Kind) { (self.path, self.kind) = (path, kind) }
 
     /// Without a slash at the end.
     var stem: String { path.hasSuffix("/") ? String(path.dropLast()) : path }
 
     /// Of several that match, the greatest wins.
-    var rank: Int { if case .exact = match { .max } else { path.count } }
+    var rank: Int { if case .exact = kind { .max } else { path.count } }
 
     func matches(_ requested: String) -> Bool {
-        switch match {
+        switch kind {
         case .exact: requested == path
         case .elements: requested == stem || requested.hasPrefix(stem + "/")
         case .start: requested.hasPrefix(path)
         case .pattern(let pattern): pattern.matches(requested)
         }
     }
+}
+
+/// One path of a host.
+struct Location: Sendable {
+    let match: PathMatch
+    let backend: Backend
+    let annotations: Annotations
+
+    var path: String { match.path }
 
     /// The path that the backend gets.
     func rewritten(_ requested: String) -> String {
-        guard case .pattern(let pattern) = match, let target = annotations.rewriteTarget else {
+        guard case .pattern(let pattern) = match.kind, let target = annotations.rewriteTarget else {
             return requested
         }
         return pattern.expand(target, matching: requested) ?? requested
@@ -79,7 +90,7 @@ struct RoutingTable: Sendable {
             try Annotations(ingress.metadata.annotations), ingress.metadata.namespace
         )
         let fallback = Backend(ingress.spec["defaultBackend"], in: namespace).map {
-            Location(path: "/", match: .start, backend: $0, annotations: annotations)
+            Location(match: PathMatch("/", .start), backend: $0, annotations: annotations)
         }
         var rules: [(host: String, paths: [Location])] = []
         for rule in ingress.spec["rules"].array ?? [[:]] {
@@ -95,7 +106,7 @@ struct RoutingTable: Sendable {
                 servers[host] = server
                 continue
             }
-            server.paths = (server.paths + paths).sorted { $0.rank > $1.rank }
+            server.paths = (server.paths + paths).sorted { $0.match.rank > $1.match.rank }
             server.fallback = server.fallback ?? fallback
             let tls = ingress.spec["tls"].array?.first { entry in
                 Self.names(of: host).contains {
@@ -127,7 +138,7 @@ struct RoutingTable: Sendable {
             throw .badRequest("a backend must be a Service")
         }
         let path = entry["path"].string ?? "/"
-        var match: Location.Match =
+        var match: PathMatch.Kind =
             entry["pathType"] == "Exact"
             ? .exact : entry["pathType"] == "Prefix" ? .elements : .start
         if annotations.usesRegex || annotations.rewriteTarget ?? path != path {
@@ -135,6 +146,6 @@ struct RoutingTable: Sendable {
                 throw .badRequest(error.description)
             }
         }
-        return Location(path: path, match: match, backend: backend, annotations: annotations)
+        return Location(match: PathMatch(path, match), backend: backend, annotations: annotations)
     }
 }

@@ -1,7 +1,7 @@
 import API
 package import AddOnSupport
 
-/// Differs: cert-manager, the Gateway API and the VerticalPodAutoscaler have only their kinds, without
+/// Differs: cert-manager and the VerticalPodAutoscaler have only their kinds, without
 /// schemas; no controller acts on their objects. Flannel's pods are stand-ins beside Calico.
 extension AddOn {
     /// The add-ons that exercises install for their objects alone.
@@ -14,14 +14,6 @@ extension AddOn {
                 of: "cert-manager.io", ["Certificate cert", "CertificateRequest", "Issuer"],
                 global: "ClusterIssuer") + certManagerNamespace),
         AddOn(
-            "gateway-api",
-            url:
-                "https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml",
-            manifest: kinds(
-                of: "gateway.networking.k8s.io",
-                ["Gateway gtw", "HTTPRoute", "GRPCRoute", "ReferenceGrant"],
-                global: "GatewayClass gc")),
-        AddOn(
             "vpa",
             url:
                 "https://raw.githubusercontent.com/kubernetes/autoscaler/master/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml",
@@ -31,22 +23,6 @@ extension AddOn {
             url: "https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",
             manifest: flannel),
     ]
-
-    /// Each entry is a kind and its short names.
-    private static func kinds(of group: String, _ namespaced: [String], global: String...) -> String
-    {
-        (namespaced + global).reduce("# Only the kinds: Kubarium has no controller for them.\n") {
-            text, entry in
-            let words = entry.split(separator: " ").map(String.init)
-            let resource = GroupVersionResource(
-                group: group, version: "v1",
-                resource: words[0].lowercased() + (words[0].hasSuffix("s") ? "es" : "s"))
-            return text + "---\n"
-                + definition(
-                    words[0], resource, isNamespaced: namespaced.contains(entry),
-                    shortNames: Array(words.dropFirst()))
-        }
-    }
 
     private static let certManagerNamespace = """
         --- #+

@@ -22,6 +22,12 @@ package struct PublicSite: Sendable {
         "github.com/jetstack/cert-manager/releases/cert-manager.yaml": "cert-manager",
     ]
 
+    /// Where installation guides find the Gateway API's definitions with `kubectl kustomize`.
+    private static let gatewayKustomizations = [
+        "nginx-gateway-fabric/config/crd/gateway-api/standard/kustomization.yaml",
+        "gateway-api/config/crd/kustomization.yaml",
+    ]
+
     private let addOns: [AddOn]
 
     /// A site that also serves the manifests of `addOns`.
@@ -47,6 +53,11 @@ package struct PublicSite: Sendable {
             body = addOns.first { $0.name + ".yaml" == parts.last }?.manifest().bytes
         case "k8s.io", "kubernetes.io":
             body = Examples.website[String(path.trimmingPrefix("/examples/"))]?.bytes
+        case "raw.githubusercontent.com"
+        where Self.gatewayKustomizations.contains(parts.dropFirst(2).joined(separator: "/")):
+            body = addOns.first { $0.name == "gateway-api" }.map {
+                "resources: [\"\($0.url)\"]\n".bytes
+            }
         case "raw.githubusercontent.com": body = Examples.repositories[repository]?.files[rest]
         case "github.com" where rest.hasPrefix("archive/"):
             guard let files = Examples.repositories[repository] else {
@@ -70,6 +81,7 @@ package struct PublicSite: Sendable {
         } else if parts.count > 6, parts[3] == "releases" {
             parts.removeSubrange(4...5)
         }
+        if parts.dropFirst().first == "nginxinc" { parts[1] = "nginx" }
         // The first manifest of ingress-nginx serves each provider that has none of its own.
         if parts.dropLast(2).last == "provider" { parts.remove(at: parts.count - 2) }
         return parts

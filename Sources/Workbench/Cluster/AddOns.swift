@@ -23,7 +23,7 @@ package enum AddOns {
                 url:
                     "https://raw.githubusercontent.com/projectcalico/calico/v3.25.0/manifests/calico.yaml",
                 manifest: AddOnManifests.calico),
-        ] + AddOn.withoutControllers
+        ] + AddOn.withoutControllers + [.gatewayAPI, .gatewayFabric]
 
     /// The add-on of this name. **Throws** a sentence that lists the names.
     package static func named(_ name: String) throws(ClusterError) -> AddOn {

@@ -7,6 +7,12 @@ extension Rows {
           tags: 'v1.[0-13].[0-8]'
           bin: nginx-ingress-controller
           entrypoint: /usr/bin/nginx-ingress-controller
+        ghcr.io/nginx/nginx-gateway-fabric:
+          is: part of an add-on
+          mb: 40
+          tags: '1.[0-6].[0-2]'
+          bin: nginx-gateway
+          entrypoint: /usr/bin/nginx-gateway
         quay.io/metallb/controller:
           is: part of an add-on
           mb: 30

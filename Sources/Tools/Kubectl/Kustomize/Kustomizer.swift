@@ -101,9 +101,7 @@ struct Kustomizer {
         guard directoriesLeft >= 0 else {
             throw .message("the kustomizations form a cycle, or include more than 200 directories")
         }
-        if folder.contains("github.com/") {
-            throw .message("remote directories are not supported by Kubarium; use git clone")
-        }
+        if folder.contains("github.com/") { return try await remoteKustomization(in: folder) }
         let environment = invocation.environment
         let paths = ["kustomization.yaml", "kustomization.yml", "Kustomization"].map {
             Self.path($0, in: folder)
@@ -129,6 +127,19 @@ struct Kustomizer {
         try Self.checkFields(of: .object(file), in: environment.absolute(folder))
         try Self.checkImages(of: .object(file))
         return .object(file)
+    }
+
+    /// The kustomization at `github.com/OWNER/REPOSITORY/FOLDER?ref=TAG`, if the simulated Internet has it.
+    private func remoteKustomization(in address: String) async throws(KubectlError) -> Value {
+        let parts = (address.splitOnce("github.com/")?.1 ?? "").prefix { $0 != "?" }
+            .split(separator: "/")
+        let path = (parts.prefix(2) + ["main"] + parts.dropFirst(2)).joined(separator: "/")
+        guard
+            let file = try? await documents(
+                "https://raw.githubusercontent.com/\(path)/kustomization.yaml"
+            ).first
+        else { throw .message("remote directories are not supported by Kubarium; use git clone") }
+        return file
     }
 
     /// The members of the objects that a field holds, or lists.

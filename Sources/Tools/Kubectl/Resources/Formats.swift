@@ -40,7 +40,7 @@ extension Formats {
     ///
     /// Upstream: cli-runtime pkg/printers/tableprinter.go printRows.
     static func cell(_ value: Value) -> String {
-        guard case .string(let text) = value else { return value.isNull ? "<none>" : plain(value) }
+        guard case .string(let text) = value else { return value.isNull ? "" : plain(value) }
         let end = text.unicodeScalars.firstIndex { "\n\r\u{0C}".unicodeScalars.contains($0) }
         let line = end.map { text[..<$0] + "..." } ?? text[...]
         return String(line).replacing("\t", with: " ")

@@ -44,7 +44,8 @@ final class OutsideWorld: Sendable {
     init(_ network: SimulatedNetwork, _ topology: Topology) throws(ClusterError) {
         addOns =
             AddOns.all.map { $0.fitting(topology) }
-            + (topology.has(.addOnManifests) ? [.ingressNginxOnBareMetal] : [])
+            + (topology.has(.addOnManifests)
+                ? [.ingressNginxOnBareMetal, .gatewayFabricOnNodePorts] : [])
         simulation = network.simulation
         router = network.makeHost("router", addresses: [topology.nameServer])
         do {

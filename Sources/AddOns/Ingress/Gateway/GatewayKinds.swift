@@ -1,0 +1,104 @@
+import API
+
+private let group = "gateway.networking.k8s.io"
+
+/// Names the controller of a Gateway.
+struct GatewayClass: APIObject {
+    static let resource = GroupVersionResource(
+        group: group, version: "v1", resource: "gatewayclasses")
+    static let kind = "GatewayClass"
+    static let isNamespaced = false
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
+}
+
+/// An entrance: ports, host names and certificates.
+struct Gateway: APIObject {
+    static let resource = GroupVersionResource(group: group, version: "v1", resource: "gateways")
+    static let kind = "Gateway"
+    static let isNamespaced = true
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
+}
+
+/// Rules that lead the HTTP requests of a Gateway to Services.
+struct HTTPRoute: APIObject {
+    static let resource = GroupVersionResource(group: group, version: "v1", resource: "httproutes")
+    static let kind = "HTTPRoute"
+    static let isNamespaced = true
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
+}
+
+/// The same for gRPC, which is not simulated.
+struct GRPCRoute: APIObject {
+    static let resource = GroupVersionResource(group: group, version: "v1", resource: "grpcroutes")
+    static let kind = "GRPCRoute"
+    static let isNamespaced = true
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
+}
+
+/// Lets objects of other namespaces refer to some of its own.
+struct ReferenceGrant: APIObject {
+    static let resource = GroupVersionResource(
+        group: group, version: "v1beta1", resource: "referencegrants")
+    static let kind = "ReferenceGrant"
+    static let isNamespaced = true
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
+}
+
+extension ReferenceGrant {
+    /// Whether `source` may refer to the object `name` of a `kind` of the core group, in the grant's namespace.
+    func permits<Source: APIObject>(_ source: Source, toReferTo kind: String, _ name: String)
+        -> Bool
+    {
+        let spec = value["spec"]
+        return spec.list("from").contains {
+            ($0.text("group"), $0.text("kind"), $0.text("namespace"))
+                == (group, Source.kind, source.metadata.namespace)
+        }
+            && spec.list("to").contains {
+                $0.text("group").isEmpty && $0.text("kind") == kind
+                    && $0["name"].string ?? name == name
+            }
+    }
+}
+
+/// Why a condition of a listener or a route is false.
+struct Objection: Error, Sendable {
+    let reason: String
+    let message: String
+
+    init(_ reason: String, _ message: String) { (self.reason, self.message) = (reason, message) }
+}
+
+/// A host name of a listener or a route. `*.example.com` covers any number of labels, and the empty one all hosts.
+struct HostPattern: Hashable, Sendable {
+    let text: String
+
+    func covers(_ host: String) -> Bool {
+        text.isEmpty || text == host || text.hasPrefix("*") && host.hasSuffix(text.dropFirst())
+    }
+
+    /// The hosts that both cover; nil if there are none.
+    func intersection(_ other: HostPattern) -> HostPattern? {
+        covers(other.text) ? other : other.covers(text) ? self : nil
+    }
+
+    /// Of several that cover a host, the greatest wins.
+    var rank: Int { text.isEmpty || text.hasPrefix("*") ? text.count : .max }
+}
+
+/// The Gateway API's objects leave most fields out.
+extension Value? {
+    func list(_ name: String) -> [Value] { self?.list(name) ?? [] }
+    func text(_ name: String) -> String { self?.text(name) ?? "" }
+    func texts(_ name: String) -> [String] { self?.texts(name) ?? [] }
+}

@@ -1,0 +1,82 @@
+import API
+
+/// Writes what a `GatewayPlan` has found as the status of one object.
+struct GatewayStatus {
+    /// The object as it is now.
+    let object: Value
+    /// RFC 3339.
+    let now: String
+
+    private var old: Value? { object["status"] }
+
+    var ofClass: Value { ["conditions": [condition("Accepted", nil, among: old)]] }
+
+    func ofGateway(_ listeners: [GatewayPlan.Listener], addresses: [String]) -> Value {
+        let invalid = listeners.filter { !$0.isProgrammed }.map { $0.spec.text("name") }
+        let message = "invalid listeners: " + invalid.joined(separator: ", ")
+        let isDead = invalid.count == listeners.count
+        var accepted = condition(
+            "Accepted", isDead ? Objection("ListenersNotValid", message) : nil, among: old)
+        if !invalid.isEmpty {
+            (accepted["reason"], accepted["message"]) = ("ListenersNotValid", .string(message))
+        }
+        return [
+            "addresses": .array(addresses.map { ["type": "IPAddress", "value": .string($0)] }),
+            "conditions": [
+                accepted,
+                condition("Programmed", isDead ? Objection("Invalid", message) : nil, among: old),
+            ],
+            "listeners": .array(listeners.map(entry)),
+        ]
+    }
+
+    /// The entries of other controllers stay.
+    func ofRoute(_ attachments: [GatewayPlan.Attachment], controller: String) -> Value {
+        let others = old.list("parents").filter { $0.text("controllerName") != controller }
+        let own = attachments.map { attachment -> Value in
+            let before = old.list("parents").first { $0["parentRef"] == attachment.parent }
+            return [
+                "parentRef": attachment.parent, "controllerName": .string(controller),
+                "conditions": [
+                    condition("Accepted", attachment.refusal, among: before),
+                    condition("ResolvedRefs", attachment.unresolved, among: before),
+                ],
+            ]
+        }
+        return ["parents": .array(others + own)]
+    }
+
+    private func entry(_ listener: GatewayPlan.Listener) -> Value {
+        let before = old.list("listeners").first { $0["name"] == listener.spec["name"] }
+        let cause = listener.isProgrammed ? nil : listener.refusal ?? listener.unresolved
+        let kind: Value = [
+            "group": .string(HTTPRoute.resource.group), "kind": .string(HTTPRoute.kind),
+        ]
+        return [
+            "name": listener.spec["name"] ?? "",
+            "attachedRoutes": Value(count: listener.routes.count),
+            "supportedKinds": listener.takesHTTPRoutes ? [kind] : [],
+            "conditions": [
+                condition("Accepted", listener.refusal, among: before),
+                condition(
+                    "Programmed", cause.map { Objection("Invalid", $0.message) }, among: before),
+                condition("ResolvedRefs", listener.unresolved, among: before),
+            ],
+        ]
+    }
+
+    /// True without an objection. It keeps the time of the same condition in `before`, unless it has changed.
+    private func condition(_ type: String, _ objection: Objection?, among before: Value?) -> Value {
+        let status = objection == nil ? "True" : "False"
+        let same = before.list("conditions").first {
+            $0.text("type") == type && $0.text("status") == status
+        }
+        return [
+            "type": .string(type), "status": .string(status),
+            "reason": .string(objection?.reason ?? type),
+            "message": .string(objection?.message ?? ""),
+            "observedGeneration": object["metadata"]["generation"] ?? 1,
+            "lastTransitionTime": same["lastTransitionTime"] ?? .string(now),
+        ]
+    }
+}

@@ -1,0 +1,106 @@
+import Simulation
+import Userland
+import API
+import Encoding
+import PodNetwork
+
+/// One rule of an HTTPRoute: which requests it takes, and what becomes of them.
+///
+/// Source: the Gateway API's specification of `HTTPRouteRule`.
+struct RouteRule: Sendable {
+    /// All that one entry of `matches` demands.
+    struct Match: Sendable {
+        let path: PathMatch
+        private let method: String?
+        private let headers: [Test]
+        private let parameters: [Test]
+
+        init(_ match: Value) throws(Objection) {
+            let text = match["path"]["value"].string ?? "/"
+            path =
+                switch match["path"]["type"].string {
+                case "Exact": PathMatch(text, .exact)
+                case "RegularExpression": PathMatch(text, .pattern(try RouteRule.pattern(text)))
+                default: PathMatch(text, .elements)
+                }
+            method = match["method"].string
+            headers = try match.list("headers").map(Test.init)
+            parameters = try match.list("queryParams").map(Test.init)
+        }
+
+        func takes(_ request: HTTPRequest) -> Bool {
+            let query = request.target.drop { $0 != "?" }.dropFirst().split(separator: "&").map {
+                String($0).splitOnce("=") ?? (String($0), "")
+            }
+            return path.matches(request.path) && method ?? request.method == request.method
+                && headers.allSatisfy { $0.accepts(request.headers[$0.name]) }
+                && parameters.allSatisfy { test in
+                    test.accepts(query.first { $0.0 == test.name }?.1)
+                }
+        }
+
+        /// Of several that take a request, the greatest wins.
+        var rank: [Int] { [path.rank, method == nil ? 0 : 1, headers.count, parameters.count] }
+    }
+
+    /// A header or a query parameter that a request must have.
+    private struct Test: Sendable {
+        let name: String
+        private let value: String
+        private let pattern: LinearPattern?
+
+        init(_ entry: Value) throws(Objection) {
+            (name, value) = (entry.text("name"), entry.text("value"))
+            pattern = entry["type"] == "RegularExpression" ? try RouteRule.pattern(value) : nil
+        }
+
+        func accepts(_ found: String?) -> Bool {
+            found.map { pattern?.matches($0) ?? ($0 == value) } ?? false
+        }
+    }
+
+    /// One entry of `backendRefs`.
+    struct Target: Sendable {
+        /// Nil if the reference is invalid; its share of the requests gets 500.
+        let backend: Backend?
+        let weight: Int
+        let filters: [RouteFilter]
+    }
+
+    let matches: [Match]
+    let filters: [RouteFilter]
+    let targets: [Target]
+    let timeout: Duration?
+
+    /// `resolve` gives the backend of a reference, if it is valid.
+    init(_ rule: Value, resolve: (Value) -> Backend?) throws(Objection) {
+        let listed = rule.list("matches")
+        matches = try (listed.isEmpty ? [[:]] : listed).map(Match.init)
+        filters = try rule.list("filters").map(RouteFilter.init)
+        targets = try rule.list("backendRefs").map { reference throws(Objection) in
+            Target(
+                backend: resolve(reference), weight: reference["weight"].int ?? 1,
+                filters: try reference.list("filters").map(RouteFilter.init))
+        }
+        timeout = ["request", "backendRequest"].compactMap {
+            rule["timeouts"][$0].string.flatMap(GoDuration.parse)
+        }.filter { $0 > .zero }.min()
+    }
+
+    /// The target of one request; `draw` gives a number below its argument.
+    func target(_ draw: (Int) -> Int) -> Target? {
+        let total = targets.reduce(0) { $0 + $1.weight }
+        guard total > 0 else { return nil }
+        var rest = draw(total)
+        return targets.first { target in
+            rest -= target.weight
+            return rest < 0
+        }
+    }
+
+    private static func pattern(_ text: String) throws(Objection) -> LinearPattern {
+        do { return try LinearPattern("^(?:\(text))$") } catch {
+            throw Objection("UnsupportedValue", error.description)
+        }
+    }
+}

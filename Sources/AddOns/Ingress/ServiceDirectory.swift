@@ -1,0 +1,48 @@
+import API
+import AddOnSupport
+import Client
+import Encoding
+import PodNetwork
+
+/// Knows which pods stand behind the port of a Service.
+struct ServiceDirectory: Sendable {
+    let services: Informer<Service>
+    private let slices: Informer<EndpointSlice>
+
+    init(_ loops: Operator) {
+        (services, slices) = (loops.watch(Service.self), loops.watch(EndpointSlice.self))
+    }
+
+    var sources: [any ChangeSource] { [services, slices] }
+
+    /// `HOST:PORT` of each ready pod, or of the name of an ExternalName Service.
+    func pods(of backends: Set<Backend>) -> [Backend: [String]] {
+        Dictionary(uniqueKeysWithValues: backends.map { ($0, pods(of: $0)) })
+    }
+
+    private func pods(of backend: Backend) -> [String] {
+        if let name = services.get(backend.service)?.spec.externalName, Int(backend.port) != nil {
+            return ["\(name):\(backend.port)"]
+        }
+        guard let service = services.get(backend.service),
+            let port = service.spec.ports.first(where: {
+                [$0.name, "\($0.port)"].contains(backend.port)
+            })
+        else { return [] }
+        return slices.of(service).flatMap { slice -> [PodNetwork.Endpoint] in
+            guard let number = slice.ports.first(where: { $0.name ?? "" == port.name })?.port else {
+                return []
+            }
+            return slice.endpoints.filter { $0.conditions.ready ?? true }.compactMap {
+                IPv4Address($0.addresses.first ?? "")
+            }.map { PodNetwork.Endpoint($0, number) }
+        }.sorted().map(\.description)
+    }
+}
+
+extension Array where Element: APIObject {
+    /// The order in which objects get what several of them ask for.
+    var oldestFirst: [Element] {
+        sorted { $0.metadata.creationTimestamp ?? "" < $1.metadata.creationTimestamp ?? "" }
+    }
+}
