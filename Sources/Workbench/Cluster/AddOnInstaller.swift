@@ -44,7 +44,16 @@ struct AddOnInstaller: Sendable {
                 try await cluster.simulation.sleep(for: .seconds(1))
             }
         }
+        if let name = profile.defaultStorageClass { try await makeDefault(name, client) }
         try await cluster.simulation.sleep(for: profile.age)
+    }
+
+    private func makeDefault(_ name: String, _ client: KubeClient) async throws(ClusterError) {
+        let mark: Value = ["storageclass.kubernetes.io/is-default-class": "true"]
+        do {
+            try await client.patch(
+                StorageClass.self, name: name, ["metadata": ["annotations": mark]])
+        } catch { throw ClusterError("the profile's defaultStorageClass: \(error.message)") }
     }
 
     /// Like `install`, for a kept cluster; then waits for its pods. Both get a limited time.

@@ -11,6 +11,8 @@ import Simulation
 /// etcdMembers: 3
 /// addOns: [metrics-server]
 /// age: 19h                                 # how long the objects have been there
+/// defaultStorageClass: local-path          # of an add-on
+/// taintsControlPlane: false                # pods may run there
 /// ---
 /// apiVersion: v1                           # any number of objects
 /// kind: ConfigMap
@@ -20,6 +22,9 @@ package struct Profile: Hashable, Sendable {
     package let text: String
     private var machines = Topology.document.nodes.map(\.name)
     private var etcdMembers = 1
+    private var network: ProfileNetwork?
+    private(set) var taintsControlPlane = true
+    private(set) var defaultStorageClass: String?
     private(set) var addOns: [String] = []
     private(set) var age = Duration.zero
     /// Each has its namespace, if its kind has one.
@@ -45,6 +50,9 @@ package struct Profile: Hashable, Sendable {
         for (name, value) in fields where name != "kind" { try take(name, value) }
         if let refusal = Topology.refusal(nodeCount: machines.count, etcdMembers: etcdMembers) {
             throw ClusterError(refusal)
+        }
+        if let problem = network?.problem(in: topology) {
+            throw ClusterError("network: " + problem)
         }
         let names = topology.machines.map(\.name) + topology.etcdHosts.map(\.name)
         guard Set(names).count == names.count else {
@@ -78,9 +86,7 @@ package struct Profile: Hashable, Sendable {
         switch name {
         case "machines":
             guard let words, !words.isEmpty, words.count == value.array?.count,
-                words.allSatisfy({
-                    $0.wholeMatch(of: /[a-z]([-a-z0-9]{0,38}[a-z0-9])?/) != nil && $0 != "localhost"
-                })
+                words.allSatisfy(Self.isHostName)
             else {
                 throw ClusterError(
                     "machines is a list of host names: up to 40 small letters, digits and dashes")
@@ -101,10 +107,22 @@ package struct Profile: Hashable, Sendable {
                 throw ClusterError("age is a length of time up to 48h, such as 90m")
             }
             age = length
+        case "network": network = try ProfileNetwork(value)
+        case "taintsControlPlane":
+            guard let isSo = value.bool else { throw ClusterError("\(name) is true or false") }
+            taintsControlPlane = isSo
+        case "defaultStorageClass":
+            guard let text = value.string else { throw ClusterError("\(name) is a name") }
+            defaultStorageClass = text
         default:
             throw ClusterError(
-                "unknown field \(name); there are: machines, etcdMembers, addOns, age")
+                "unknown field \(name); there are: machines, etcdMembers, addOns, age, network, taintsControlPlane, defaultStorageClass"
+            )
         }
+    }
+
+    static func isHostName(_ word: String) -> Bool {
+        word.wholeMatch(of: /[a-z]([-a-z0-9]{0,38}[a-z0-9])?/) != nil && word != "localhost"
     }
 
     private static func placed(_ object: Value) throws(ClusterError) -> Value {
@@ -129,6 +147,7 @@ package struct Profile: Hashable, Sendable {
     package var topology: Topology {
         var topology = Topology(nodeCount: machines.count, etcdMembers: etcdMembers)
         for (index, name) in machines.enumerated() { topology.nodes[index].name = name }
+        network?.apply(to: &topology)
         topology.profile = self
         return topology
     }

@@ -24,6 +24,8 @@ package struct Topology: Sendable {
     }
 
     package var nodes: [Node]
+    /// The machine for `kubeadm join`; nil for the next one of the default cluster.
+    var spare: Node?
     /// False for a control plane without nodes: its machine is not a node, no scheduler runs, and
     /// pods stay as they were written. Kubernetes' integration tests run this way.
     package var hasNodes = true
@@ -108,6 +110,7 @@ package struct Topology: Sendable {
 
     /// The nodes, and one more machine for `kubeadm join` if the cluster has room for it.
     package var machines: [Node] {
+        if let spare { return nodes + [spare] }
         let hasRoom =
             hasNodes && nodes.count != 50
             && Self.refusal(nodeCount: nodes.count + 1, etcdMembers: etcdMembers) == nil

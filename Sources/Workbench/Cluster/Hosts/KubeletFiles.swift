@@ -88,7 +88,8 @@ enum KubeletFiles {
             """
         try files.put(configuration, text)
         let taint = "--register-with-taints=node-role.kubernetes.io/control-plane:NoSchedule"
-        try files.put(flags, "KUBELET_KUBEADM_ARGS=\"\(node.isControlPlane ? taint : "")\"\n")
+        let isTainted = node.isControlPlane && topology.profile?.taintsControlPlane != false
+        try files.put(flags, "KUBELET_KUBEADM_ARGS=\"\(isTainted ? taint : "")\"\n")
     }
 
     /// Stores the kubelet's certificate and key, and a kubeconfig at `path` that names them.
