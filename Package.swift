@@ -247,7 +247,7 @@ let teaching: [Target] =
         tests: nil)
     + component(
         "Authoring", in: "Teaching",
-        imports: inSession + ["Drills", "Grading", "Labs", "Scenes", "Tutor"],
+        imports: inSession + ["ContainerRuntime", "Drills", "Grading", "Labs", "Scenes", "Tutor"],
         tests: nil)
 
 let workbench: [Target] =
@@ -308,8 +308,8 @@ let workbench: [Target] =
     + component(
         "Classroom", in: "Workbench",
         imports: [
-            "API", "Drills", "Encoding", "Grading", "Labs", "PKI", "Phrases", "REPL", "Simulation",
-            "UserFiles",
+            "API", "Drills", "Encoding", "Grading", "Labs", "PKI", "Phrases", "REPL", "Session",
+            "Simulation", "Tutor", "UserFiles",
             websocket,
         ]
             + nio, tests: ["TestSupport"], testdata: ["testdata"])

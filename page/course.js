@@ -7,7 +7,7 @@ export const score = ({ points, of }) => (points === undefined ? say("not judged
 
 /**
  * @param {import("./messages.js").Link} link
- * @param {(lab: number) => void} open
+ * @param {(lab: import("./messages.js").LabKey) => void} open
  */
 export function showCourse(link, open) {
   /** @type {import("./messages.js").Lab[]} */
@@ -18,13 +18,13 @@ export function showCourse(link, open) {
   let handIns = [];
 
   /** @param {import("./messages.js").Lab} lab */
-  function entry({ number, name, title, steps }) {
+  function entry({ key, number, name, title, steps }) {
     const done = Math.min(progress[name] ?? 0, steps);
-    const handIn = handIns.find(({ lab }) => lab === number);
+    const handIn = handIns.find(({ lab }) => lab === key);
     const note = handIn ? say("Handed in: {0}", score(handIn)) : done > 0 && `${done}/${steps}`;
     return el(
       `button.lab.${done === steps ? "complete" : ""}`,
-      { key: name, value: number, onclick: () => open(number) },
+      { key: name, value: key, onclick: () => open(key) },
       el("b", done === steps ? "✓" : String(number)),
       el("span", title, note && el("small", note), done > 0 && el("progress", { max: steps, value: done })),
     );
@@ -45,6 +45,10 @@ export function showCourse(link, open) {
   link.on({
     welcome(value) {
       labs = value.labs;
+      draw();
+    },
+    labs(value) {
+      labs = value;
       draw();
     },
     progress(value) {

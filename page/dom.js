@@ -51,7 +51,7 @@ export function onSubmit(selector, action) {
 /** Lists the labs in #lab. */
 export function showLabs(labs) {
   const chosen = $("#lab").value;
-  update($("#lab"), labs.map(({ number, title }) => el("option", { value: number }, `${number}: ${title}`)));
+  update($("#lab"), labs.map(({ key, label, title }) => el("option", { value: key }, `${label}: ${title}`)));
   if (chosen) $("#lab").value = chosen;
 }
 

@@ -95,7 +95,7 @@ link.on({
     lesson = value;
     isOpening = false;
     $("#hand-in").disabled = !value;
-    $("#hint").disabled = !value || String(value.lab).startsWith("exam");
+    $("#hint").disabled = !value || value.kind === "exam";
     showScore();
   },
   points(value) {
@@ -135,7 +135,8 @@ function offerCode(event) {
   event.preventDefault();
   past.show(null);
   showPane("work");
-  typist.offer(code.textContent ?? "");
+  if (code.matches(".runs")) typist.execute(code.textContent ?? "", code.matches(".interrupts"));
+  else typist.offer(code.textContent ?? "");
   terminal?.focus();
 }
 $("#lesson").onclick = $("#lesson").onkeydown = offerCode;

@@ -1,6 +1,6 @@
 // The lesson: a lab's text up to the open step, its questions, and the task with its goals.
 import { $, el, update } from "./dom.js";
-import { blocks, line } from "./markdown.js";
+import { blocks, line, usePictures } from "./markdown.js";
 import { say } from "./words.js";
 
 /** @typedef {import("./messages.js").Lesson} Lesson */
@@ -44,10 +44,10 @@ function card({ number, isPrediction, text, options, form, reply, isRight }, run
 
 /** @type {(lesson: Lesson, run: Run) => (HTMLElement | false)[]} */
 function task(lesson, run) {
-  const { task, goals, hints = [] } = lesson.sections[lesson.sections.length - 1];
+  const { task, goals, judge, solution, hints = [] } = lesson.sections[lesson.sections.length - 1];
   /** @type {(label: string, word: string) => HTMLElement} */
   const word = (label, word) => el("button", { onclick: () => run(word, true) }, say(label));
-  const kind = typeof lesson.lab === "number" ? "lab" : lesson.lab.startsWith("exam") ? "exam" : "drill";
+  const { kind } = lesson;
   const examWords = kind === "exam" && [word("Next task", "next"), word("Time left", "exam")];
   if (task === null) {
     const onward = examWords || [
@@ -57,12 +57,14 @@ function task(lesson, run) {
     const done = say(kind === "lab" ? "The lab is done." : "The shop works again.");
     return [el("p.good", `✓ ${done}`), !!lesson.score && el("div.row", onward)];
   }
-  if (goals && kind !== "lab") {
+  if (goals && judge !== "goals") {
+    const label = judge === "reading" ? "Go on" : kind === "lab" ? "Check" : "Check the repair";
+    const onclick = () => confirm(say("With the solution, this step brings no points. Show it?")) && run("solution", true);
     return [
       el("p", line(task)),
       ...goals.missing.map((text) => el("p.goals", el("small", line(text)))),
-      el("div.row", word("Check the repair", "check"), examWords),
-      ...hints.map((hint) => el("p.hint", line(hint))),
+      el("div.row", word(label, "check"), examWords, solution === "" && el("button", { onclick }, say("Solution"))),
+      ...hints.map((hint) => (judge === "trial" ? el("p.hint", line(hint)) : el("div.hint", blocks(hint)))),
     ];
   }
   if (!goals) return [el("p", line(task))];
@@ -91,6 +93,7 @@ function task(lesson, run) {
 export function showLesson(link, run) {
   let shown = "";
   link.on({
+    pictures: usePictures,
     lesson(lesson) {
       if (!lesson) {
         shown = "";
@@ -99,19 +102,20 @@ export function showLesson(link, run) {
         update($("#task"), []);
         return;
       }
-      const { lab, title, step, steps, sections } = lesson;
+      const { lab, kind, label, title, step, steps, sections } = lesson;
       const dashes = Array.from({ length: steps }, (_, index) => el(`i.${index < step ? "done" : ""}`));
       update($("#heading"), [
-        el("p.label", typeof lab === "string" ? lab : `${say("Lab {0}", lab)} · ${place(lesson)}`),
+        el("p.label", kind !== "lab" ? lab : `${say("Lab {0}", label)} · ${place(lesson)}`),
         el("h2", title),
         el("div.steps", { ariaHidden: true }, dashes),
       ]);
-      const parts = sections.map(({ prose, question, task, isDone }, index) =>
+      const parts = sections.map(({ prose, question, task, solution, isDone }, index) =>
         el(
           `section.${isDone ? "earlier" : ""}`,
           { key: `${lab} ${index}` },
           blocks(prose),
           question && card(question, run),
+          solution && el("div.hint", el("h3", say("Solution")), blocks(solution)),
           isDone && task && el("p.finished", el("i.tick.reached", "✓"), el("span", line(task))),
         ),
       );

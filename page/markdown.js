@@ -8,19 +8,39 @@ const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'" };
 /** @param {string} text As marked has escaped it. */
 const plain = (text) => text.replace(/&(amp|lt|gt|quot|#39);/g, (_, name) => ENTITIES[name]);
 
+/** What `CodeMark.swift` writes behind code that a click runs. */
+const MARK = /^\{\{exec( interrupt)?\}\}/;
+
+/** @type {Record<string, string>} */
+let pictures = {};
+
+/** @param {Record<string, string>} urls The open lab's pictures. */
+export function usePictures(urls) {
+  pictures = urls;
+}
+
 /**
- * Code, which a click puts at the prompt if the page has one. Only whole commands are stops for the Tab key.
- * @type {(kind: string, text: string) => HTMLElement}
+ * Code, which a click puts at the prompt if the page has one; with a mark behind it, the click runs it.
+ * Only whole commands are stops for the Tab key.
+ * @type {(kind: string, text: string, behind?: string) => HTMLElement}
  */
-const code = (kind, text) =>
-  el(
-    `code.${kind}`,
-    $("#terminal") && { role: "button", title: say("Put it at the prompt"), tabIndex: / /.test(text) ? 0 : -1 },
+function code(kind, text, behind = "") {
+  const mark = MARK.exec(behind);
+  const title = say(mark ? "Run it" : "Put it at the prompt");
+  return el(
+    `code.${kind}.${mark ? "runs" : ""}.${mark?.[1] ? "interrupts" : ""}`,
+    $("#terminal") && { role: "button", title, tabIndex: mark || / /.test(text) ? 0 : -1 },
     text,
   );
+}
 
 /** @type {(tokens?: MarkdownToken[]) => (Node | string)[]} */
-const nodes = (tokens = []) => tokens.flatMap(node);
+const nodes = (tokens = []) =>
+  tokens.flatMap((token, index) => {
+    if (token.type === "codespan") return code("span", plain(token.text), tokens[index + 1]?.raw);
+    const isBehindCode = token.type === "text" && tokens[index - 1]?.type === "codespan";
+    return node(isBehindCode ? { ...token, text: token.text.replace(MARK, "") } : token);
+  });
 
 /** @type {(token: MarkdownToken) => (Node | string)[] | Node | string} */
 function node(token) {
@@ -39,9 +59,13 @@ function node(token) {
     case "br":
       return el("br");
     case "code":
-      return code("block", token.text);
-    case "codespan":
-      return code("span", plain(token.text));
+      return code("block", token.text, token.lang);
+    case "hr":
+      return el("hr");
+    case "image":
+      return Object.hasOwn(pictures, token.href ?? "")
+        ? el("img", { src: pictures[token.href ?? ""], alt: plain(token.text) })
+        : `[${plain(token.text) || token.href}]`;
     case "list":
       return el(
         token.ordered ? "ol" : "ul",

@@ -21,6 +21,8 @@ export type Figure =
   | { type: "lanes"; lanes: string[]; messages: Passage[] };
 export type Scene = { name: string; isChosen: boolean; title: string; figures: Figure[]; refusal?: string };
 
+/** One of our labs by its number; any other by its name. */
+export type LabKey = number | string;
 export type Question = {
   number: number;
   isPrediction: boolean;
@@ -38,11 +40,17 @@ export type Section = {
   isDone: boolean;
   question: Question | null;
   hints?: string[];
+  /** What finishes the open step: its goals by themselves, or `check`. */
+  judge?: "goals" | "trial" | "checker" | "reading";
+  /** A scenario's solution as Markdown; empty until the learner has asked for it. */
+  solution?: string;
   goals?: { count: number; reached: number; missing: string[] };
 };
 export type Lesson = {
-  /** A lab's number, or the name of a drill or of an exam's task. */
-  lab: number | string;
+  lab: LabKey;
+  kind: "lab" | "drill" | "exam";
+  /** What names it at the prompt. */
+  label: string;
   title: string;
   step: number;
   steps: number;
@@ -51,8 +59,21 @@ export type Lesson = {
   /** Null in a demonstration. */
   score: { points: number; of: number; understood: number; questions: number } | null;
 };
-export type Lab = { number: number; name: string; title: string; steps: number; chapter: string };
-export type HandIn = { lab: number | string; points?: number; of?: number };
+export type Lab = { key: LabKey; label: string; number: number; name: string; title: string; steps: number; chapter: string };
+export type Cell = { standing: "done" | "shown" | "open" | "ahead"; stumbles: number };
+export type Grid = {
+  lab: LabKey;
+  steps: string[];
+  rows: { name: string; cells: Cell[] }[];
+  groups: { step: number; kind: "error" | "answer"; text: string; learners: string[] }[];
+};
+/** `step` is the one that was open after the command. */
+export type Turn = { command: string; output: string; entries: number; step: number };
+export type CellPlace = { name: string; lab: LabKey; step: number };
+export type Replay = CellPlace & { attempt?: number; turns: Turn[] };
+/** Without `attempt`, where the learner is now. */
+export type Moment = { name: string; lab?: LabKey; attempt?: number; entries?: number; step?: number };
+export type HandIn = { lab: LabKey; points?: number; of?: number };
 export type Printed = { terminal: string; text: string; isEcho: boolean };
 export type Terminal = {
   name: string;
@@ -81,6 +102,14 @@ export type File = { name: string; text: string };
 
 export type Incoming = {
   welcome: { labs: Lab[]; topics: string[]; token?: string };
+  /** The labs again, after the class has got one more. */
+  labs: Lab[];
+  /** The open lab's pictures as data: URLs, by the addresses in its text. */
+  pictures: Record<string, string>;
+  grid: Grid;
+  replay: Replay;
+  /** CSV; empty if nothing has been handed in. */
+  gradebook: string;
   refused: string;
   seat: string;
   notice: string;
@@ -107,7 +136,11 @@ export type Incoming = {
 
 export type Outgoing = {
   keys: string;
-  lab: number;
+  lab: LabKey;
+  grid: LabKey;
+  replay: CellPlace;
+  moment: Moment & { task: string; check: string };
+  gradebook: null;
   submit: null;
   hand: boolean;
   show: string;

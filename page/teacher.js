@@ -2,6 +2,7 @@
 import { Connection, keyFromAddress } from "./connection.js";
 import { score } from "./course.js";
 import { $, el, notice, onSubmit, place as stepText, sentence, showLabs, update } from "./dom.js";
+import { chosenLab, offerMoment, showGrid } from "./grid.js";
 import { fill } from "./panes.js";
 import { Past } from "./past.js";
 import { showStage } from "./stage.js";
@@ -24,7 +25,7 @@ const examTask = (lab) => /^exam-(\w+)-(\d+)of(\d+)/.exec(lab)?.slice(1) ?? null
 
 function labText(lab) {
   const task = examTask(lab);
-  return task ? `Exam, task ${task[1]} of ${task[2]}` : typeof lab === "number" ? `Lab ${lab}` : "Drill";
+  return task ? `Exam, task ${task[1]} of ${task[2]}` : typeof lab === "number" || lab.includes(".") ? `Lab ${lab}` : "Drill";
 }
 
 /** An entry for each lab, and one for all tasks of an exam. */
@@ -75,6 +76,7 @@ connection.on({
     showLabs(labs);
     if (watched) connection.send("watch", watched);
   },
+  labs: showLabs,
   learners(all) {
     all.sort((a, b) => a.name.localeCompare(b.name));
     const removed = all.filter(({ presence }) => presence === "removed");
@@ -92,7 +94,7 @@ connection.on({
   exam: showExam,
 });
 
-onSubmit("#labs", () => connection.send("lab", Number($("#lab").value)));
+onSubmit("#labs", () => connection.send("lab", chosenLab()));
 onSubmit("#exam", () => {
   const [tasks, minutes, level] = ["#tasks", "#minutes", "#level"].map((input) => Number($(input).value));
   if (confirm("Start the exam now, for everybody?")) connection.send("exam", { tasks, minutes, level });
@@ -109,6 +111,8 @@ $("#grade").onclick = () => {
   showGrades("Grading…");
   connection.send("grade");
 };
+$("#give").onclick = () => offerMoment(connection, { name: watched });
+showGrid(connection);
 const past = new Past(connection);
 past.onChange(() => past.moment !== null && fill($("#earlier"), past, ""));
 showStage(connection, past, { isLive: false });

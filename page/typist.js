@@ -15,6 +15,8 @@ export class Typist {
   #terminals = [];
   #link;
   #isHeld = false;
+  /** @type {string | undefined} Code that runs as soon as Ctrl-C has brought the prompt back. */
+  #due;
 
   /** @param {import("./messages.js").Link} link */
   constructor(link) {
@@ -22,6 +24,7 @@ export class Typist {
     link.on({
       terminals: (terminals) => {
         this.#terminals = terminals;
+        if (this.#due !== undefined && !this.#isBusy) this.execute(this.#due, false);
       },
       held: (isHeld) => {
         if (this.#isHeld && !isHeld) notice("");
@@ -38,6 +41,10 @@ export class Typist {
 
   get front() {
     return this.#terminals.find(({ isFront }) => isFront)?.name ?? "";
+  }
+
+  get #isBusy() {
+    return this.#terminals.some(({ isFront, prompt }) => isFront && prompt === null);
   }
 
   /** A name that no terminal has. */
@@ -59,6 +66,22 @@ export class Typist {
     if (free.some(({ isFront }) => isFront)) this.#link.send("keys", `${CLEAR}${text}\r`);
     else this.#link.send("line", { terminal: free[0]?.name ?? this.freeName, text });
   };
+
+  /**
+   * Types `code` and Enter into whatever runs in front; with `interrupts`, presses Ctrl-C first.
+   * @param {string} code
+   * @param {boolean} interrupts
+   */
+  execute(code, interrupts) {
+    this.#due = undefined;
+    if (this.refuses()) return;
+    if (interrupts && this.#isBusy) {
+      this.#due = code;
+      this.#link.send("keys", "\x03");
+      return;
+    }
+    this.#link.send("keys", `${this.#isBusy ? "" : CLEAR}${withoutKeys(code).replaceAll("\n", "\r")}\r`);
+  }
 
   /**
    * Pastes `code` at the prompt, and runs nothing.

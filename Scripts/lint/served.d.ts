@@ -17,6 +17,7 @@ type MarkdownToken = {
   text: string;
   tokens?: MarkdownToken[];
   href?: string;
+  lang?: string;
   ordered?: boolean;
   items?: MarkdownToken[];
   header?: MarkdownToken[];

@@ -356,7 +356,7 @@ struct LabSessionTests {
             try Data(text.utf8).write(to: folder.appendingPathComponent(name))
         }
         let lab = try bench.library.lab("9")
-        let submissions = Grader.submissions(in: folder.path, lab: nil, of: [lab]) ?? []
+        let submissions = Submissions(try HandedFile.all(at: folder.path), lab: nil, of: [lab]).all
         #expect(submissions.map(\.lab) == Array(repeating: lab.name, count: files.count))
         let report = Grader(
             LabWorkbench(library: bench.library, texts: Texts(.english)), labs: [lab],

@@ -25,6 +25,10 @@ package struct Grader {
     private let isolation: Isolation
     private let limits: ForkPool.Limits
     private var texts: Texts { workbench.texts }
+    /// The learners who should have handed in, besides those of a roster of seeds.
+    package var expected: [String] = []
+    /// Whether a console text earns nothing.
+    package var takesOnlyProofs = false
 
     /// Which seed a submission was made with.
     package enum Seeds: Sendable {
@@ -68,15 +72,23 @@ package struct Grader {
         for lab in labs {
             let positions = submissions.indices.filter { submissions[$0].lab == lab.name }
             let jobs = positions.map {
-                Job(submissions[$0], path: folder + "/" + submissions[$0].path, position: $0)
+                Job(submissions[$0], in: folder, position: $0)
             }
             if !jobs.isEmpty { judge(jobs, of: lab, note) }
         }
+        let models = Dictionary(labs.map { ($0.name, ModelSolution($0)) }) { first, _ in first }
         var rows: [GradeReport.Row] = []
         for (position, submission) in submissions.enumerated() {
             let verdict =
                 verdicts[position] ?? Verdict(.broken, reason: whyNoLab(submission, in: folder))
-            rows.append(GradeReport.Row(submission, verdict))
+            var row = GradeReport.Row(submission, verdict)
+            if let doubt = submission.doubt { row.remark(doubt) }
+            if verdict.points > 0, let model = models[submission.lab ?? ""],
+                model.isAll(of: (try? submission.text(in: folder)) ?? "")
+            {
+                row.remark(texts.isModelSolution)
+            }
+            rows.append(row)
         }
         var report = GradeReport(rows: rows + missing(submissions))
         report.rows.sort {
@@ -90,11 +102,11 @@ package struct Grader {
 
     /// Why it cannot be told which lab a file is of.
     private func whyNoLab(_ submission: Submission, in folder: String) -> String {
-        do { _ = try SubmissionReader.text(folder + "/" + submission.path) } catch {
+        do { _ = try submission.text(in: folder) } catch {
             return texts.refused(error)
         }
         let number = SubmissionName(path: submission.path).labNumber
-        if let name = submission.lab, DrillName(name) != nil {
+        if let name = submission.lab {
             do { _ = try workbench.library?.lab(name) } catch { return error.description }
         }
         return number.map(texts.noSuchLab) ?? texts.whichLab
@@ -112,9 +124,9 @@ package struct Grader {
 
     /// The learners of a roster of whom there is nothing.
     private func missing(_ submissions: [Submission]) -> [GradeReport.Row] {
-        guard case .roster(let roster) = seeds else { return [] }
-        let known = Set(submissions.map(\.learner))
-        return roster.seeds.keys.sorted().filter { !known.contains($0) }.map { learner in
+        var learners = Set(expected)
+        if case .roster(let roster) = seeds { learners.formUnion(roster.seeds.keys) }
+        return learners.subtracting(submissions.map(\.learner)).sorted().map { learner in
             GradeReport.Row(
                 Submission(learner: learner, path: ""),
                 Verdict(.missing, reason: texts.nothingHandedIn))
@@ -125,12 +137,12 @@ package struct Grader {
 
     private struct Job {
         var submission: Submission
-        var path: String
+        var folder: String
         var position: Int
         var fault: UnstampedText.Fault?
 
-        init(_ submission: Submission, path: String, position: Int) {
-            (self.submission, self.path, self.position) = (submission, path, position)
+        init(_ submission: Submission, in folder: String, position: Int) {
+            (self.submission, self.folder, self.position) = (submission, folder, position)
         }
     }
 
@@ -202,11 +214,14 @@ package struct Grader {
         _ job: Job, _ judge: SubmissionJudge, _ lab: Lab, _ fresh: LabWorkbench.FreshSession?
     ) -> StrictAnswer {
         let text: String
-        do { text = try SubmissionReader.text(job.path) } catch {
+        do { text = try job.submission.text(in: job.folder) } catch {
             return .decided(judge.broken(texts.refused(error)))
         }
+        if takesOnlyProofs, !RecordingText.isRecording(text) {
+            return .decided(judge.lostAll(.failed, texts.isNoProof(lab)))
+        }
         var own = lab
-        own.seed = seed(of: job.submission.learner, lab)
+        own.seed = seed(of: job.submission, lab, claimed: RecordingText.seed(of: text))
         if let verdict = judge.with(seed: own.seed).exact(text, workbench, in: fresh) {
             return .decided(verdict)
         }
@@ -221,38 +236,15 @@ package struct Grader {
         return .decided(judge.partial(text, after: fault, on: console))
     }
 
-    private func seed(of learner: String, _ lab: Lab) -> UInt64 {
+    /// Of the seeds that the spellings of a learner's name give, `claimed` counts.
+    private func seed(of submission: Submission, _ lab: Lab, claimed: UInt64?) -> UInt64 {
+        if lab.hasFixedSeed { return lab.seed }
         switch seeds {
-        case .lab: lab.seed
-        case .learner(let seed): seed.seed(of: learner)
-        case .roster(let roster): (roster.seeds[learner] ?? nil) ?? lab.seed
-        }
-    }
-}
-
-extension Grader {
-    /// What has been handed in: the files below `folder` with their learners and labs.
-    ///
-    /// `lab` is what all are of, if the teacher says so. `faulty` are the numbers of labs that cannot
-    /// be used: a file with one of them is of no other lab. Nil if there is no such folder.
-    package static func submissions(
-        in folder: String, lab: Lab?, of labs: [Lab], faulty: Set<Int> = []
-    ) -> [Submission]? {
-        let guess = LabGuess(labs)
-        return SubmissionReader.paths(below: folder)?.map { path in
-            let name = SubmissionName(path: path)
-            let byName = name.labNumber.flatMap { number in labs.first { $0.number == number } }
-            var submission = Submission(learner: name.learner, path: path, lab: lab?.name)
-            guard lab == nil else { return submission }
-            let named = (try? SubmissionReader.text(folder + "/" + path)).flatMap { text in
-                byName == nil || RecordingText.isRecording(text) ? guess.lab(of: text) : nil
-            }
-            // A drill has no number, so one in its file's name is not a lab's.
-            let isDrill = named.flatMap(DrillName.init) != nil
-            submission.lab =
-                isDrill
-                ? named : byName?.name ?? (faulty.contains(name.labNumber ?? -1) ? nil : named)
-            return submission
+        case .lab: return lab.seed
+        case .roster(let roster): return (roster.seeds[submission.learner] ?? nil) ?? lab.seed
+        case .learner(let word):
+            let own = (submission.spellings + [submission.learner]).map(word.seed)
+            return own.first { $0 == claimed } ?? own[0]
         }
     }
 }

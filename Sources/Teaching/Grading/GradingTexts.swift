@@ -1,5 +1,6 @@
+import Encoding
 import Phrases
-import Labs
+package import Labs
 
 extension Texts {
     var gradeColumns: [String] {
@@ -13,12 +14,14 @@ extension Texts {
     func copy(_ learner: String, _ share: Int) -> String {
         pick("the same as \(learner) (\(share)%)", "与 \(learner) 相同（\(share)%）")
     }
-    func refused(_ refusal: SubmissionReader.Refusal) -> String {
+    package func refused(_ refusal: SubmissionReader.Refusal) -> String {
         switch refusal {
         case .unreadable: pick("the file cannot be read", "无法读取该文件")
         case .notPlain: pick("this is not a regular file", "不是普通文件")
         case .empty: pick("the file is empty", "文件为空")
         case .binary: pick("this is not a text file", "不是文本文件")
+        case .tooDeep: pick("this folder lies too deep; move its files up", "该文件夹层级太深；请把其中的文件移到上层")
+        case .archive(let failure): failure.description
         case .large(let bytes):
             pick(
                 "the file has \(bytes) bytes; at most \(SubmissionReader.mostBytes) are judged",
@@ -46,4 +49,33 @@ extension Texts {
             "评判程序在此文件上出错，可能是内存不足（信号 \(signal)）")
     }
     var nothingHandedIn: String { pick("nothing handed in", "未提交") }
+    var isModelSolution: String {
+        pick("exactly the commands of the model solution", "命令与参考解答完全相同")
+    }
+    var notOnList: String { pick("not on the list", "不在名单上") }
+    func fitsSeveral(_ learners: [String]) -> String {
+        pick(
+            "the name fits \(learners.joined(separator: " and ")), so it counts for neither",
+            "该名字同时符合 \(learners.joined(separator: "、"))，因此不计入任何人")
+    }
+    func signedByOther(_ name: String) -> String {
+        pick("the proof has the name of \(name)", "证明里写的是 \(name) 的名字")
+    }
+    func isNoProof(_ lab: Lab) -> String {
+        pick(
+            "this is no proof; ask for the file of `kubarium submit \(lab.label)`",
+            "这不是证明文件；请让学员提交 `kubarium submit \(lab.label)` 生成的文件")
+    }
+    func replacedCell(of learner: String, _ column: String, _ old: String, with points: Int)
+        -> String
+    {
+        pick(
+            "\(learner): \(column) was \(old), and is \(points) in the copy",
+            "\(learner)：\(column) 原为 \(old)，副本中为 \(points)")
+    }
+    func filled(_ count: Int, of all: Int, most: Int) -> String {
+        pick(
+            "\(count) of \(all) learners have points in the copy, out of \(most)",
+            "副本中 \(all) 名学员里有 \(count) 名填入了得分，满分 \(most)")
+    }
 }

@@ -24,7 +24,7 @@ package struct SubmissionJudge {
     /// A file that cannot be judged.
     package func broken(_ reason: String) -> Verdict { lostAll(.broken, reason) }
 
-    private func lostAll(
+    func lostAll(
         _ outcome: Verdict.Outcome, _ reason: String, line: Int? = nil
     ) -> Verdict {
         let steps = zip(lab.steps, lab.pointsOfSteps).map { step, points in

@@ -44,7 +44,8 @@ package struct UnstampedText {
         throws(Unreadable)
     {
         (self.lab, self.texts, self.copied, self.reread) = (lab, texts, copied, reread)
-        guard lab.steps.allSatisfy({ $0.setUp == nil && $0.trial.isEmpty }) else {
+        guard lab.prelude == nil, lab.steps.allSatisfy({ $0.setUp == nil && !$0.isJudgedOnRequest })
+        else {
             throw Unreadable(line: 1, message: texts.needsProof)
         }
         (screen, transcript) = try CopiedScreen.read(copied, of: lab, texts, reread: reread)

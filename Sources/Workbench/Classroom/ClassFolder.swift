@@ -1,3 +1,5 @@
+import Grading
+import Encoding
 import Foundation
 import UserFiles
 
@@ -8,6 +10,8 @@ import UserFiles
 /// learners/NAME/    the learner's `KUBARIUM_STATE`, which only the learner's process writes
 /// attempts/NAME/    see `HandIns`
 /// hand-ins/NAME/
+/// stumbles/         see `StepGrid`
+/// moments/          a course; see `Moment`
 /// ```
 final class ClassFolder: Sendable {
     private static let recordName = "class.json"
@@ -38,13 +42,42 @@ final class ClassFolder: Sendable {
     /// The saved record or a new one, with a seat for every learner who has a folder.
     ///
     /// **Throws** if `class.json` cannot be used; the file then stays as it is.
-    func load() throws(Refusal) -> ClassRecord {
-        var record = try saved() ?? ClassRecord()
+    func load(wantingOneSeed: Bool = false) throws(Refusal) -> ClassRecord {
+        let saved = try saved()
+        var record = saved ?? ClassRecord()
         for part in ["learners", "hand-ins", "attempts"].map(folder.folder) {
             record.adopt(
                 part.names.filter { (try? Door.name($0)) == $0 && !part.folder($0).names.isEmpty })
         }
+        if saved == nil {
+            // The work of a class that has begun was done with its seeds.
+            let isNew = record.seats.isEmpty && !wantingOneSeed
+            record.seedWord = savedSeedWord ?? (isNew ? Door.newKey() : nil)
+        }
+        guard record.seedWord == nil || !wantingOneSeed else {
+            throw Refusal(
+                "the learners of \(folder.path) have seeds of their own; --one-seed needs a new folder"
+            )
+        }
         return record
+    }
+
+    /// Gives `hand-ins` what `kubarium grade` needs: the word of the seeds, and a folder for each learner.
+    func prepareHandIns(for record: ClassRecord) {
+        let handIns = folder.folder("hand-ins")
+        for seat in record.seats where seat.owner != .removed {
+            try? FileManager.default.createDirectory(
+                atPath: handIns.folder(seat.name).path, withIntermediateDirectories: true)
+        }
+        if let word = record.seedWord, word != savedSeedWord {
+            try? handIns.write(Array((word + "\n").utf8), to: HandedFile.seedWord)
+        }
+    }
+
+    private var savedSeedWord: String? {
+        (try? folder.folder("hand-ins").read(HandedFile.seedWord)).map {
+            String(decoding: $0, as: UTF8.self).trimmed
+        }
     }
 
     func save(_ record: ClassRecord) throws(Refusal) {

@@ -37,7 +37,7 @@ extension ClassRecord {
     }
 
     /// Makes `lab` due at every seat, and at those that are taken later.
-    mutating func openForAll(_ lab: Int) {
+    mutating func openForAll(_ lab: LabKey) {
         self.lab = lab
         for index in seats.indices { seats[index].dueLab = lab }
     }
@@ -46,7 +46,7 @@ extension ClassRecord {
     mutating func note(_ place: SeatRecord.Place?, of name: String) {
         change(name) {
             $0.place = place
-            if $0.dueLab.map(LabKey.number) == place?.lab { $0.dueLab = nil }
+            if $0.dueLab == place?.lab { $0.dueLab = nil }
         }
     }
 

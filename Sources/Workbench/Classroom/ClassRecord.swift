@@ -14,8 +14,10 @@ struct ClassRecord: Codable, Equatable, Sendable {
     var certificates: [String: ClassCertificate] = [:]
     /// The teacher's last message and last lab, for those who come later.
     var announcement = ""
-    var lab: Int?
+    var lab: LabKey?
     var exam: ClassExam?
+    /// With a learner's name it gives that learner's seed. Nil in a class whose learners all have the labs' own.
+    var seedWord: String?
     /// **Order**: as they were first taken.
     var seats: [SeatRecord] = []
 }
@@ -44,7 +46,7 @@ struct SeatRecord: Codable, Equatable, Sendable {
     var owner = Owner.firstClaimant
     var place: Place?
     /// A lab that the teacher or the learner has chosen, and that the session has not opened yet.
-    var dueLab: Int?
+    var dueLab: LabKey?
 
     var token: String? { if case .browser(let token) = owner { token } else { nil } }
 }

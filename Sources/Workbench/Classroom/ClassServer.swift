@@ -18,13 +18,14 @@ package struct ClassServer: Sendable {
     package static func run(_ settings: ClassSettings, show: (String) -> Void) throws {
         let (loop, files) = (MultiThreadedEventLoopGroup.singleton.next(), try PageFiles(settings))
         let folder = try settings.folder.map(ClassFolder.init)
-        let earlier = try folder?.load() ?? ClassRecord()
+        let earlier = try folder?.load(wantingOneSeed: settings.wantsOneSeed) ?? ClassRecord()
         var record = earlier
         if settings.renewsKeys { (record.key, record.code) = (Door.newKey(), Door.newCode()) }
         let certificate = try settings.address.map { try record.certificate(for: $0, now: Date()) }
         let tls: NIOSSLContext?
         do { tls = try certificate.map(context) } catch { throw folder?.damage ?? error }
         try folder?.save(record)
+        if !record.seats.isEmpty { folder?.prepareHandIns(for: record) }
         let room = try loop.submit { [record] in
             NIOLoopBound(Room(settings, record, in: folder, on: loop), eventLoop: loop)
         }.wait()

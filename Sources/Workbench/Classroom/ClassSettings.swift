@@ -23,6 +23,8 @@ package struct ClassSettings: Sendable {
     let limits: Limits
     /// Whether the join code and the teacher's key of earlier starts are replaced.
     package var renewsKeys = false
+    /// Whether a new class gives all learners the labs' own seeds.
+    package var wantsOneSeed = false
     /// For `kubarium web`: the state folder of the only learner.
     package var ownState: String?
     /// The program that runs sessions and grades.
@@ -32,6 +34,11 @@ package struct ClassSettings: Sendable {
     /// seat: that of `ownState`, or else the picture of the process that started it.
     package init(library: LabLibrary, address: String?, port: Int, folder: String?, limits: Limits)
     {
+        var library = library
+        if let folder {
+            library.coursePaths.insert(
+                URL(fileURLWithPath: folder + "/" + Moment.courseFolder).path, at: 0)
+        }
         (self.library, self.address, self.port, self.folder, self.limits) = (
             library, address, port, folder, limits
         )
@@ -42,9 +49,12 @@ package struct ClassSettings: Sendable {
         [program] + words + ["--lang", library.language.rawValue]
     }
 
-    /// The variables with which another process finds the same labs and faults.
+    /// The variables with which another process finds the same labs, courses and faults.
     var libraryVariables: [String: String] {
-        ["KUBARIUM_HOME": library.root, "KUBARIUM_FAULTS": library.ownFaults ?? ""]
+        [
+            "KUBARIUM_HOME": library.root, "KUBARIUM_FAULTS": library.ownFaults ?? "",
+            LabLibrary.coursesVariable: library.coursePaths.joined(separator: "\n"),
+        ]
     }
 
     /// The path of `name` in the class's folder.

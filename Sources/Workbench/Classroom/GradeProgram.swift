@@ -6,30 +6,44 @@ import UserFiles
 /// Runs `kubarium grade`. Each call blocks, and uses one processor so that the class has the others.
 struct GradeProgram: Sendable {
     let settings: ClassSettings
+    var seedWord: String?
 
     /// The table of all hand-ins.
     func table() -> String {
         let folder = settings.path("hand-ins")
-        guard FileManager.default.fileExists(atPath: folder) else {
-            return "Nothing has been handed in yet."
-        }
+        guard hasHandIns else { return "Nothing has been handed in yet." }
         do { return String(decoding: try run([folder], showsErrors: true), as: UTF8.self) } catch {
             return "kubarium grade did not start: \(error.localizedDescription)"
         }
     }
 
+    /// The gradebook as CSV for a spreadsheet; empty if there is none.
+    func gradebook() -> String {
+        let output =
+            hasHandIns
+            ? try? run([settings.path("hand-ins"), "--gradebook", "--format", "excel"]) : nil
+        return String(decoding: output ?? [], as: UTF8.self)
+    }
+
+    private var hasHandIns: Bool {
+        let folder = PrivateFolder(settings.path("hand-ins"))
+        return folder.names.contains { !folder.folder($0).names.isEmpty }
+    }
+
     /// What `proof` gets for `lab`; nil if `grade` gives no verdict, as for an unknown lab.
     ///
     /// **Order**: one call at a time, because all use the same folder.
-    func score(_ proof: [UInt8], lab: LabKey) -> Score? {
-        let (folder, name) = (PrivateFolder(settings.path("judging")), "hand-in.txt")
+    func score(_ proof: [UInt8], lab: LabKey, of learner: String) -> Score? {
+        let (folder, name) = (PrivateFolder(settings.path("judging")), "0-\(learner).txt")
         defer {
             var keeper = FileKeeper(cause: "kubarium class")
             try? keeper.remove(folder.place(name), superseding: proof)
             try? keeper.removeEmptyFolder(PrivateFolder(settings.path("")).place("judging"))
         }
         guard (try? folder.write(proof, to: name)) != nil,
-            let output = try? run([folder.path, "--lab", lab.description, "--format", "json"]),
+            let output = try? run(
+                [folder.path, "--lab", lab.description, "--format", "json"]
+                    + (seedWord.map { ["--seed-per-learner=" + $0] } ?? [])),
             let verdict = (try? JSONParser.parse(output))?.list("submissions").first,
             let points = verdict["points"].int, let most = verdict["of"].int
         else { return nil }
@@ -39,13 +53,22 @@ struct GradeProgram: Sendable {
     }
 
     private func run(_ arguments: [String], showsErrors: Bool = false) throws -> [UInt8] {
+        try settings.output(
+            of: settings.command("grade", "--jobs", "1") + arguments, showsErrors: showsErrors)
+    }
+}
+
+extension ClassSettings {
+    /// Runs `words` with the class's labs, and waits for its end. `state` is its `KUBARIUM_STATE`.
+    func output(of words: [String], state: String? = nil, showsErrors: Bool = false) throws
+        -> [UInt8]
+    {
         let (process, pipe) = (Foundation.Process(), Pipe())
-        let words = settings.command("grade", "--jobs", "1") + arguments
         process.executableURL = URL(fileURLWithPath: words[0])
         process.arguments = Array(words.dropFirst())
-        process.environment = ProcessInfo.processInfo.environment.merging(settings.libraryVariables)
-        { $1 }
-        process.standardOutput = pipe
+        var environment = ProcessInfo.processInfo.environment.merging(libraryVariables) { $1 }
+        if let state { environment["KUBARIUM_STATE"] = state }
+        (process.environment, process.standardOutput) = (environment, pipe)
         if showsErrors { process.standardError = pipe }
         try process.run()
         return Array(pipe.fileHandleForReading.readDataToEndOfFile())

@@ -1,3 +1,4 @@
+import Session
 import API
 import UserFiles
 
@@ -52,7 +53,7 @@ struct HandInDesk {
             steps: message["steps"].int ?? 0)
         let standing: HandIns.Standing
         do {
-            try handIns.add(Array(proof.utf8), score: score)
+            try handIns.add(Array(RecordingText.naming(learner, in: proof).utf8), score: score)
             standing = try settle(handIns)
         } catch {
             return "Lab \(lab) could not be saved on the teacher's machine: \(error). "

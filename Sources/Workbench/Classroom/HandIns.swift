@@ -1,3 +1,5 @@
+import Labs
+import Encoding
 import Foundation
 import Simulation
 import UserFiles
@@ -41,7 +43,7 @@ struct HandIns: Hashable, Sendable {
         let names = ["attempts", "hand-ins"].flatMap {
             classFolder.folder($0).folder(learner).names
         }
-        return Set(names.compactMap { LabKey(String($0.prefix { $0 != "." })) }).sorted().map {
+        return Set(names.compactMap { LabKey($0.droppingSuffix(".txt")) }).sorted().map {
             HandIns(classFolder: classFolder, learner: learner, lab: $0)
         }
     }

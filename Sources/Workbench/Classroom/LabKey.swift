@@ -1,21 +1,23 @@
+import Labs
 import API
 import Drills
 import Simulation
 
-/// What names a lab in a class: its number, or the name of a drill or of an exam's task.
-enum LabKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
+/// What names a lab in a class: its number, or the name of a course's lab, a drill or an exam's task.
+enum LabKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible,
+    ExpressibleByIntegerLiteral
+{
     case number(Int)
-    case drill(String)
+    case name(String)
 
-    /// Nil unless `word` is a number or a drill's name, so it is safe in a path.
+    /// Nil unless `word` is a number or such a name, so it is safe in a path.
     init?(_ word: String) {
-        guard
-            let key = Int(word).map(Self.number) ?? DrillName(word).map({ .drill($0.description) })
-        else {
-            return nil
-        }
+        let name = DrillName(word)?.description ?? (Course.isLabName(word) ? word : nil)
+        guard let key = Int(word).map(Self.number) ?? name.map(Self.name) else { return nil }
         self = key
     }
+
+    init(integerLiteral number: Int) { self = .number(number) }
 
     /// From a session's message.
     init?(_ value: Value?) { self.init(value.int.map { String($0) } ?? value.string ?? "") }
@@ -24,14 +26,14 @@ enum LabKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
         let container = try decoder.singleValueContainer()
         self =
             try (try? container.decode(Int.self)).map(Self.number)
-            ?? .drill(container.decode(String.self))
+            ?? .name(container.decode(String.self))
     }
 
     func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         switch self {
         case .number(let number): try container.encode(number)
-        case .drill(let name): try container.encode(name)
+        case .name(let name): try container.encode(name)
         }
     }
 
@@ -48,7 +50,7 @@ enum LabKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
     var description: String {
         switch self {
         case .number(let number): String(number)
-        case .drill(let name): name
+        case .name(let name): name
         }
     }
 }

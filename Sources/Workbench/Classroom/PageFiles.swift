@@ -16,7 +16,7 @@ final class PageFiles: ChannelInboundHandler, RemovableChannelHandler, Sendable 
     private let files: [String: String]
 
     init(_ settings: ClassSettings) throws {
-        let folder = settings.library.root + "/page/"
+        let folder = settings.library.home + "/page/"
         let isAlone = settings.ownState != nil
         let own = PageSettings(
             language: settings.library.language, needsCode: settings.address != nil,
@@ -33,7 +33,7 @@ final class PageFiles: ChannelInboundHandler, RemovableChannelHandler, Sendable 
             first, _ in first
         }
         for (name, text) in try PageLibraries(
-            home: settings.library.root, program: settings.program
+            home: settings.library.home, program: settings.program
         ).read(wanted) { files["/" + name] = text }
         if hasLearners {
             let terminal = try TerminalLibrary(in: settings.terminalPlaces)

@@ -5,6 +5,7 @@ import NIOCore
 /// Connects the `HandInDesk` with sessions, pages and `kubarium grade`.
 extension Room {
     func handIn(_ message: Value, of name: String) {
+        folder?.prepareHandIns(for: record)
         let notice = desk.receive(message, from: name)
         showPoints(of: name)
         if let notice { seats[name]?.tell(notice) }
@@ -15,10 +16,11 @@ extension Room {
         guard !isJudging, let next = desk.nextCase() else { return }
         isJudging = true
         let (program, name, lab) = (
-            GradeProgram(settings: settings), next.handIns.learner, next.handIns.lab
+            GradeProgram(settings: settings, seedWord: record.seedWord), next.handIns.learner,
+            next.handIns.lab
         )
         DispatchQueue.global().asyncWithFuture(eventLoop: loop) {
-            program.score(next.proof, lab: lab)
+            program.score(next.proof, lab: lab, of: name)
         }.assumeIsolated().whenSuccess { [self] score in
             isJudging = false
             if let score, (try? desk.close(next, score: score)) != nil {

@@ -24,8 +24,10 @@ extension Room {
             }
         case "lab":
             guard let lab = lab(in: message, from: teacher) else { return }
-            record.openForAll(lab)
-            for seat in seats.values { open(lab, at: seat) }
+            openForAll(lab)
+        case "grid": (teacher.gridLab, teacher.grid) = (LabKey(message["value"]), .null)
+        case "replay": replay(message["value"], for: teacher)
+        case "moment": giveMoment(message["value"], by: teacher)
         case "exam": setExam(message["value"], by: teacher)
         case "end-exam": endExam()
         case "free": if let name { signOut(name, leaving: .firstClaimant) }
@@ -37,9 +39,15 @@ extension Room {
             guard let name else { return }
             signOut(name, leaving: .removed)
             seats[name]?.end("The teacher has ended this session.")
-        case "grade" where !isGrading: grade()
+        case "grade": grade(as: "grades") { $0.table() }
+        case "gradebook": grade(as: "gradebook") { $0.gradebook() }
         default: break
         }
+    }
+
+    func openForAll(_ lab: LabKey) {
+        record.openForAll(lab)
+        for seat in seats.values { open(lab, at: seat) }
     }
 
     /// Sends the table if it has changed.
@@ -63,13 +71,21 @@ extension Room {
         }
     }
 
-    private func grade() {
-        isGrading = true
-        let program = GradeProgram(settings: settings)
-        DispatchQueue.global().asyncWithFuture(eventLoop: loop) { program.table() }
+    /// Runs `kubarium grade`, and sends the teachers its text as a message of `type`.
+    private func grade(as type: String, _ run: @escaping @Sendable (GradeProgram) -> String) {
+        guard !exchange(&isGrading, with: true) else {
+            for teacher in teachers {
+                teacher.send(
+                    "notice", "The hand-ins are being graded. Try again when that is done.")
+            }
+            return
+        }
+        folder?.prepareHandIns(for: record)
+        let program = GradeProgram(settings: settings, seedWord: record.seedWord)
+        DispatchQueue.global().asyncWithFuture(eventLoop: loop) { run(program) }
             .assumeIsolated().whenSuccess { [self] text in
                 isGrading = false
-                for teacher in teachers { teacher.send("grades", .string(text)) }
+                for teacher in teachers { teacher.send(type, .string(text)) }
             }
     }
 

@@ -24,9 +24,10 @@ final class Room {
     var teachers: [Visitor] = []
     /// The table that the teachers have got last.
     var table: Value = []
-    var (isGrading, isJudging) = (false, false)
-    private let folder: ClassFolder?
-    private let course: Course
+    var (isGrading, isJudging, isReplaying) = (false, false, false)
+    let folder: ClassFolder?
+    var menu: LabMenu
+    var grid: StepGrid
     private var door = Door()
     /// Why the last save failed.
     private var unsaved: Refusal?
@@ -37,7 +38,7 @@ final class Room {
         on loop: any EventLoop
     ) {
         (self.settings, self.record, self.folder, self.loop) = (settings, record, folder, loop)
-        course = Course(settings.library)
+        (menu, grid) = (LabMenu(settings.library), StepGrid(classFolder: settings.path("")))
         desk = HandInDesk(classFolder: settings.path(""), learners: record.seats.map(\.name))
     }
 
@@ -46,6 +47,7 @@ final class Room {
         ownSeat?.tick()
         judgeNext()
         showTable()
+        showGrids()
     }
 
     func receive(_ message: Value, from visitor: Visitor) {
@@ -77,11 +79,11 @@ final class Room {
 
     private func admit(_ visitor: Visitor, _ message: Value) throws(Refusal) {
         let code = settings.address == nil ? nil : record.code
-        let labs = course.value
+        let labs = menu.value
         guard ownSeat == nil, message["key"] == nil else {
             try door.check(message.text("key"), is: .key(record.key), from: visitor.address)
             visitor.send(
-                "welcome", ["labs": labs, "topics": course.topics, "code": .string(code ?? "")])
+                "welcome", ["labs": labs, "topics": menu.topics, "code": .string(code ?? "")])
             if let ownSeat {
                 ownSeat.add(visitor)
                 return startsSessions ? start(ownSeat) : ()
@@ -107,9 +109,10 @@ final class Room {
         }
         try checkRoom(for: entry.name)
         record = changed
+        folder?.prepareHandIns(for: record)
         let seat = seat(entry.name)
         visitor.send(
-            "welcome", ["labs": labs, "topics": course.topics, "token": .string(entry.token ?? "")])
+            "welcome", ["labs": labs, "topics": menu.topics, "token": .string(entry.token ?? "")])
         seat.add(visitor)
         visitor.send("announcement", .string(record.announcement))
         visitor.send("points", desk.points(of: entry.name))
@@ -135,30 +138,35 @@ final class Room {
     func seat(_ name: String) -> Seat {
         if let seat = seats[name] { return seat }
         let seat = Seat(name, settings, on: loop)
-        seat.onPlace = { [weak self] in self?.record.note($0, of: name) }
+        seat.onPlace = { [weak self] in
+            self?.record.note($0, of: name)
+            self?.grid.forgetProgress(of: name)
+        }
+        seat.onStumble = { [weak self] in self?.grid.note(stumble: $0, of: name) }
         seat.onProof = { [weak self] in self?.handIn($0, of: name) }
         seats[name] = seat
         return seat
     }
 
     /// The lab that `message` names. If there is no such lab, `visitor` is told so.
-    func lab(in message: Value, from visitor: Visitor) -> Int? {
-        if let lab = message["value"].int, course.has(lab) { return lab }
+    func lab(in message: Value, from visitor: Visitor) -> LabKey? {
+        if let lab = LabKey(message["value"]), menu[lab] != nil { return lab }
         visitor.send("notice", "This class has no such lab. Reload the page, and choose again.")
         return nil
     }
 
     /// Opens the lab that has just become due, or leaves it due if the learner is away.
-    func open(_ lab: Int, at seat: Seat) {
+    func open(_ lab: LabKey, at seat: Seat) {
         guard seat.isRunning else { return seat.hasLearner ? start(seat) : () }
-        seat.write(["type": "lab", "value": Value(count: lab)])
+        seat.write(["type": "lab", "value": lab.value])
         // A session that is in this lab already may have no new place to report.
         if let place = record[seat.name]?.place { record.note(place, of: seat.name) }
     }
 
     private func start(_ seat: Seat) {
         if seat.isRunning { return }
-        seat.start(lab: record[seat.name]?.dueLab.flatMap { course.has($0) ? $0 : nil })
+        seat.start(
+            lab: record[seat.name]?.dueLab.flatMap { menu[$0]?.key }, seedWord: record.seedWord)
         offerExam(at: seat)
     }
 

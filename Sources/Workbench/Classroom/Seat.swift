@@ -5,9 +5,10 @@ import REPL
 /// One learner: a process, what it has shown, and the browsers that look at it.
 final class Seat {
     let name: String
-    /// Called with each place that the session reports, and with each of its `proof` messages.
+    /// Called with each place that the session reports, and with each of its `proof` and `stumble` messages.
     var onPlace: (SeatRecord.Place?) -> Void = { _ in }
     var onProof: (Value) -> Void = { _ in }
+    var onStumble: (Value) -> Void = { _ in }
     private(set) var visitors: [Visitor] = []
     private let settings: ClassSettings
     private let loop: any EventLoop
@@ -35,10 +36,10 @@ final class Seat {
     // MARK: - The process
 
     /// Starts a session, unless one runs.
-    func start(lab: Int?) {
+    func start(lab: LabKey?, seedWord: String?) {
         guard running == nil else { return }
         do {
-            let process = try SeatProcess(name: name, lab: lab, settings)
+            let process = try SeatProcess(name: name, lab: lab, seedWord: seedWord, settings)
             process.terminal.resize(size)
             (allowance, keyboard) = (Allowance(settings.limits), Keyboard(process.terminal))
             connect(process.child.link)
@@ -108,6 +109,7 @@ final class Seat {
 
     private func pass(_ message: Value) {
         if message["type"] == "proof" { return onProof(message) }
+        if message["type"] == "stumble" { return onStumble(message) }
         if message["type"] == "task" { note(task: message["value"]) }
         let line = JSONWriter.text(message)
         if message["isReply"] != true { memory.add(message, line: line) }

@@ -9,20 +9,22 @@ struct SeatProcess {
     let terminal: PseudoTerminal
 
     /// The session goes on where the learner was. With `lab` it then opens that lab.
-    init(name: String, lab: Int?, _ settings: ClassSettings) throws(Refusal) {
+    init(name: String, lab: LabKey?, seedWord: String?, _ settings: ClassSettings) throws(Refusal) {
         let environment = [
             "TERM": "xterm-256color", "LANG": "C.UTF-8", "INPUTRC": "/dev/null", "HOME": "/root",
             "KUBARIUM_STATE": settings.ownState ?? settings.path("learners/" + name),
         ].merging(settings.libraryVariables) { $1 }
         let words =
-            lab.map { settings.command("run", String($0), "--seat") }
+            lab.map { settings.command("run", $0.description, "--seat") }
             ?? settings.command("prompt", "--seat")
         let refusal = Refusal(
             "The teacher's machine cannot start another session. Tell your teacher.")
         guard let terminal = PseudoTerminal() else { throw refusal }
         guard
             let child = ChildProcess(
-                words + (settings.ownState == nil ? [] : ["--alone"]), environment: environment,
+                words + (settings.ownState == nil ? [] : ["--alone"])
+                    + (seedWord.map { ["--learner=" + name, "--class=" + $0] } ?? []),
+                environment: environment,
                 terminal: terminal.device)
         else {
             close(terminal.descriptor)

@@ -49,7 +49,7 @@ extension ClassSettings {
     var terminalPlaces: [TerminalLibrary.Place] {
         let programs = URL(fileURLWithPath: program).deletingLastPathComponent().path
         return [
-            .installed(in: library.root), .installed(in: programs + "/../share/kubarium"), .debian,
+            .installed(in: library.home), .installed(in: programs + "/../share/kubarium"), .debian,
         ]
     }
 }

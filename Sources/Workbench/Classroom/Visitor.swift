@@ -9,6 +9,9 @@ final class Visitor: ChannelInboundHandler {
     /// The seat that it shows.
     var seat: Seat?
     var isTeacher = false
+    /// The lab whose grid a teacher looks at, and the grid as it was sent last.
+    var gridLab: LabKey?
+    var grid = Value.null
     var paste = Paste()
     private var isRefused = false
     private let channel: any Channel

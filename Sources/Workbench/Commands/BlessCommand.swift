@@ -20,7 +20,7 @@ struct BlessCommand: ParsableCommand {
     @OptionGroup var language: LanguageOptions
 
     func run() throws {
-        let (library, lab) = try language.lab(lab)
+        let (library, lab) = try language.lab(language.authored(lab))
         do {
             guard let data = FileManager.default.contents(atPath: lab.transcriptFile) else {
                 throw Failure("\(lab.transcriptFile) cannot be read")
@@ -41,7 +41,10 @@ struct BlessCommand: ParsableCommand {
         let isColored =
             isatty(STDOUT_FILENO) == 1 && variables["NO_COLOR"]?.isEmpty != false
             && variables["TERM"] != "dumb"
-        let name = "transcripts/\(lab.name).txt"
+        let name =
+            "transcripts/"
+            + (lab.course == nil
+                ? lab.name + ".txt" : URL(fileURLWithPath: lab.transcriptFile).lastPathComponent)
         let diff = UnifiedDiff(from: old, to: new)
         if !diff.isEmpty {
             let text = "--- a/\(name)\n+++ b/\(name)\n" + diff.text

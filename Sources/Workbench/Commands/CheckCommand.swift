@@ -65,7 +65,8 @@ struct CheckCommand: ParsableCommand {
         for (file, path) in reports.map(\.path).enumerated() {
             let text = try UserFile.text(path)
             if let parsed = LearnerRoute.parse(text) {
-                let (library, lab) = try chosenLanguage.lab(lab ?? Self.labName(of: path))
+                let (library, lab) = try chosenLanguage.lab(
+                    chosenLanguage.authored(lab ?? Self.labName(of: path), around: path))
                 routes += parsed.enumerated().map {
                     Route(file: file, place: $0, route: $1, lab: lab, library: library)
                 }

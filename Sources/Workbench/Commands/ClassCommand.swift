@@ -22,6 +22,11 @@ package struct ClassCommand: ParsableCommand {
     package var seconds: UInt16 = 60
     @Flag(help: "Replace the join code and the teacher's key. Learners keep their seats.")
     package var newKeys = false
+    @Flag(
+        help:
+            "In a new class, give all learners the same clusters. By default each gets a seed of their own."
+    )
+    package var oneSeed = false
     /// `--page` starts its server with this.
     @Flag(help: .private)
     package var pictureOnly = false

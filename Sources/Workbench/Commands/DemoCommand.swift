@@ -99,7 +99,7 @@ struct DemoCommand: ParsableCommand {
         let texts = language.texts
         let output = OutputFile(path: path, kind: .page, texts: texts)
         try output.checkPlace()
-        let home = (try? language.library())?.root ?? library.root
+        let home = (try? language.library())?.home ?? library.home
         let (code, text): (Int32, String) = try MainActor.assumeIsolated {
             let file = try PageFile(home: home)
             let screen = ScrollingScreen(

@@ -1,3 +1,5 @@
+import Encoding
+import UserFiles
 import Drills
 import Tutor
 import Grading
@@ -11,11 +13,12 @@ struct GradeCommand: ParsableCommand {
         commandName: "grade",
         abstract: "Judge a folder of learners' console texts, with partial credit.",
         discussion: """
-            Files are called LEARNER.txt, NN-LEARNER.txt or LEARNER/NN.txt, with the lab's number NN.
+            Files are called LEARNER.txt, NN-LEARNER.txt or LEARNER/NN.txt, with the lab's number NN. \
+            A download of Moodle or Canvas is read as it is. A proof says its own lab.
             Exit codes: 0 all passed, 1 some did not, 2 there is nothing to grade.
             """)
 
-    @Argument(help: "The folder.")
+    @Argument(help: "The folder, or a zip archive.")
     var folder: String
     @Option(help: "The lab that all files belong to.")
     var lab: String?
@@ -26,6 +29,19 @@ struct GradeCommand: ParsableCommand {
     var seedPerLearner: String?
     @Option(help: "The class list, one name,seed per line. Missing learners are reported.")
     var roster: String?
+    @Flag(help: "Write a row for each learner and a column for each lab.")
+    var gradebook = false
+    @Option(
+        help: ArgumentHelp(
+            "Fill the points into a copy of your own table, TABLE-graded.csv.", valueName: "table"))
+    var fill: String?
+    @Option(
+        help: ArgumentHelp(
+            "With --fill: the column for the total; by default Grade, or new columns.",
+            valueName: "heading"))
+    var column: String?
+    @Flag(help: "Give no points for a console text.")
+    var proofsOnly = false
     @Option(help: "How many files are judged in parallel; by default one per processor.")
     var jobs: Int?
     @Option(help: "The processor seconds that one file may take.")
@@ -36,6 +52,13 @@ struct GradeCommand: ParsableCommand {
         if seedPerLearner != nil, roster != nil {
             throw ValidationError("--seed-per-learner and --roster exclude one another")
         }
+        if fill != nil, roster != nil {
+            throw ValidationError("--fill names the class list itself: leave out --roster")
+        }
+        if column != nil, fill == nil { throw ValidationError("--column needs --fill") }
+        if format == .junit, gradebook || fill != nil {
+            throw ValidationError("a gradebook has the formats table, csv, excel and json")
+        }
         if let jobs, !(1...64).contains(jobs) {
             throw ValidationError("--jobs is a number from 1 to 64")
         }
@@ -45,44 +68,120 @@ struct GradeCommand: ParsableCommand {
     }
 
     func run() throws {
+        let texts = language.texts
         let named = try lab.map(language.lab)
-        let (library, forced) = (try named?.library ?? language.library(), named?.lab)
-        var (labs, faults) = (forced.map { [$0] } ?? [], [LabLibrary.Fault]())
-        if forced == nil { (labs, faults) = library.readableLabs() }
-        for fault in faults { StandardError.write("kubarium: \(fault.error)\n") }
-        let faulty = Set(faults.compactMap(\.number))
-        guard
-            let submissions = Grader.submissions(
-                in: folder, lab: forced, of: labs, faulty: faulty)
-        else { throw Failure("\(folder) is not a folder that can be read") }
-        let drills = Set(submissions.compactMap(\.lab)).sorted().compactMap(DrillName.init)
-        if forced == nil, !drills.isEmpty, let catalog = try? library.faultCatalog() {
-            labs += drills.compactMap { try? library.lab(of: $0, in: catalog) }
+        var library = try named?.library ?? language.library()
+        // The exercises that a class has made of its moments lie beside its hand-ins.
+        let moments = folder + "/../" + Moment.courseFolder
+        if FileManager.default.fileExists(atPath: moments + "/" + Course.headFile) {
+            library.coursePaths.insert(moments, at: 0)
         }
-        let seeds = try seeds()
-        if submissions.isEmpty, roster == nil { throw Failure("\(folder) holds no submissions") }
-        let width = jobs ?? ProcessInfo.processInfo.activeProcessorCount
-        let grader = Grader(
-            LabWorkbench(library: library, texts: language.texts), labs: labs, seeds: seeds,
-            isolation: .processes(width), secondsPerFile: seconds)
+        let (files, table) = (try files(), try fill.map(table))
+        let list = try table?.roster ?? roster.map(readRoster)
+        var (labs, submissions) = labs(of: files, in: library, forced: named?.lab)
+        submissions.assign(by: list, texts)
+        if submissions.all.isEmpty, list == nil { throw Failure("\(folder) holds no submissions") }
+        labs += drills(of: submissions.all, in: library)
+        var grader = Grader(
+            LabWorkbench(library: library, texts: texts), labs: labs, seeds: seeds(files, list),
+            isolation: .processes(jobs ?? ProcessInfo.processInfo.activeProcessorCount),
+            secondsPerFile: seconds)
+        grader.takesOnlyProofs = proofsOnly
+        grader.expected = list.map { Array($0.seeds.keys) } ?? (gradebook ? emptyFolders : [])
         let bar = ProgressBar("grade")
-        bar.show(0, of: submissions.count)
-        let report = grader.grade(submissions, in: folder) { bar.show($0, of: submissions.count) }
-        bar.clear()
-        print(format.text(report, language.texts, width: ScreenSize.tableWidth), terminator: "")
-        if format == .table {
-            print(ExamTable(report, labs: labs).text(language.texts), terminator: "")
+        bar.show(0, of: submissions.all.count)
+        let report = grader.grade(submissions.all, in: folder) {
+            bar.show($0, of: submissions.all.count)
         }
+        bar.clear()
+        try show(report, labs: labs, filling: table)
         if !report.hasPassed { throw ExitCode(1) }
     }
 
-    private func seeds() throws(Failure) -> Grader.Seeds {
-        if let seedPerLearner { return .learner(LearnerSeed(secret: seedPerLearner)) }
-        guard let roster else { return .lab }
-        let text = try UserFile.text(roster)
-        do { return .roster(try Roster(parsing: text)) } catch {
-            throw Failure(error.description)
+    private func files() throws(Failure) -> [HandedFile] {
+        do { return try HandedFile.all(at: folder) } catch {
+            throw Failure(
+                error == .unreadable
+                    ? "\(folder) is not a folder or a zip archive that can be read"
+                    : "\(folder): \(language.texts.refused(error))")
         }
+    }
+
+    /// The learners who have a folder without a file.
+    private var emptyFolders: [String] {
+        let manager = FileManager.default
+        return ((try? manager.contentsOfDirectory(atPath: folder)) ?? []).filter {
+            !$0.hasPrefix(".")
+                && (try? manager.contentsOfDirectory(atPath: folder + "/" + $0))?.isEmpty == true
+        }
+    }
+
+    private func labs(of files: [HandedFile], in library: LabLibrary, forced: Lab?) -> (
+        [Lab], Submissions
+    ) {
+        let (labs, faults) = forced.map { ([$0], []) } ?? library.allLabs()
+        for fault in faults { StandardError.write("kubarium: \(fault.error)\n") }
+        return (
+            labs,
+            Submissions(files, lab: forced, of: labs, faulty: Set(faults.compactMap(\.number)))
+        )
+    }
+
+    private func drills(of submissions: [Submission], in library: LabLibrary) -> [Lab] {
+        let names = Set(submissions.compactMap(\.lab)).sorted().compactMap(DrillName.init)
+        guard lab == nil, !names.isEmpty, let catalog = try? library.faultCatalog() else {
+            return []
+        }
+        return names.compactMap { try? library.lab(of: $0, in: catalog) }
+    }
+
+    private func seeds(_ files: [HandedFile], _ list: Roster?) -> Grader.Seeds {
+        let word =
+            seedPerLearner
+            ?? files.first { $0.path == HandedFile.seedWord }.flatMap { try? $0.text().trimmed }
+        return word.map { .learner(LearnerSeed(secret: $0)) } ?? list.map(Grader.Seeds.roster)
+            ?? .lab
+    }
+
+    private func readRoster(_ path: String) throws(Failure) -> Roster {
+        let text = try UserFile.text(path)
+        do { return try Roster(parsing: text) } catch { throw Failure(error.description) }
+    }
+
+    private func table(_ path: String) throws(Failure) -> TeachersTable {
+        guard let file = try? FilePlace(path: path).read(limit: SubmissionReader.mostBytes) else {
+            throw Failure("\(path) cannot be read")
+        }
+        do { return try TeachersTable(file.contents, column: column) } catch {
+            throw Failure("\(path): \(error)")
+        }
+    }
+
+    private func show(_ report: GradeReport, labs: [Lab], filling table: TeachersTable?)
+        throws(Failure)
+    {
+        let texts = language.texts
+        guard gradebook || table != nil else {
+            print(format.text(report, texts, width: ScreenSize.tableWidth), terminator: "")
+            if format == .table { print(ExamTable(report, labs: labs).text(texts), terminator: "") }
+            return
+        }
+        let book = Gradebook(report, labs: labs, texts)
+        print(book.text(format) ?? "", terminator: "")
+        guard let table, let fill else { return }
+        let (ending, filled) = (
+            URL(fileURLWithPath: fill).pathExtension, table.filled(from: book, texts)
+        )
+        let copy =
+            ending.isEmpty
+            ? fill + "-graded.csv" : fill.dropLast(ending.count + 1) + "-graded." + ending
+        do {
+            try FileKeeper.write(filled.bytes, toPath: copy, cause: "kubarium grade --fill")
+        } catch {
+            throw Failure("\(copy) cannot be written: \(error)")
+        }
+        fflush(nil)
+        for note in filled.notes + [texts.saved(copy)] { StandardError.write(note + "\n") }
     }
 }
 

@@ -28,8 +28,8 @@ struct LabsCommand: ParsableCommand {
 
 extension LabLibrary {
     /// The labs that can be used. The others are named on standard error, and `onFault` is told.
-    func usableLabs(onFault: () -> Void = {}) -> [Lab] {
-        let all = readableLabs()
+    func usableLabs(withCourses: Bool = true, onFault: () -> Void = {}) -> [Lab] {
+        let all = withCourses ? allLabs() : readableLabs()
         for fault in all.faults {
             StandardError.write("kubarium: \(fault.error)\n")
             onFault()
@@ -71,7 +71,8 @@ struct VerifyCommand: ParsableCommand {
         let named = try lab.map(language.lab)
         let library = try named?.library ?? language.library()
         var hasFailed = false
-        var labs = named.map { [$0.lab] } ?? library.usableLabs { hasFailed = true }
+        var labs =
+            named.map { [$0.lab] } ?? library.usableLabs(withCourses: false) { hasFailed = true }
         for index in labs.indices { labs[index].seed = seed ?? labs[index].seed }
         let bar = ProgressBar("verify")
         bar.show(0, of: labs.count)
@@ -96,6 +97,9 @@ struct VerifyCommand: ParsableCommand {
         let text = try file.map { path throws(Failure) in try UserFile.text(path) }
         do {
             guard let text else {
+                guard lab.prelude == nil else {
+                    throw ClusterError("a moment has no solution of its own; name a proof")
+                }
                 return FileJudge.Outcome(finding: try proof(of: lab, workbench), points: lab.points)
             }
             return try FileJudge(lab, workbench, seconds: seconds).judge(text)

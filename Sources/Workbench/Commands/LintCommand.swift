@@ -13,7 +13,10 @@ struct LintCommand: ParsableCommand {
             "Check that labs are solvable, not already solved, and the same in each language.",
         discussion: "Exit code 1 if there is anything to fix.")
 
-    @Argument(help: "The labs' numbers, or files that `record` wrote; without any, all labs.")
+    @Argument(
+        help:
+            "Labs, files that `record` wrote, scenarios or courses; without any, the course here, or all our labs."
+    )
     var labs: [String] = []
     @Flag(help: "Play drills instead. The arguments are then faults or topics; without any, all.")
     var faults = false
@@ -64,22 +67,33 @@ struct LintCommand: ParsableCommand {
     }
 
     private func lintLabs() throws {
+        let course = Course.root(around: ".").map { [$0] }
         var count = 0
-        let bar = ProgressBar("lint")
-        for lab in labs.isEmpty ? try language.library().names : labs {
-            let (library, name) = try language.library(for: lab)
-            var lint = LabLint(library: library, texts: language.texts)
-            lint.onProgress = bar.show
-            let findings: [LintFinding]
-            do {
-                defer { bar.clear() }
-                findings = try lint.findings(for: name)
-            } catch { throw Failure(error.description, code: 1) }
-            for finding in findings { print(finding) }
-            print(language.texts.lintVerdict(lab, findings: findings.count))
-            fflush(nil)
-            count += findings.count
+        for word in labs.isEmpty ? try course ?? language.library().names : labs {
+            let (library, names, problems) = try language.labs(language.authored(word))
+            for problem in problems { print(problem) }
+            count += problems.count
+            for name in names {
+                count += try lint(name, called: names.count == 1 ? word : name, of: library)
+            }
         }
         if count > 0 { throw ExitCode(1) }
+    }
+
+    /// Returns how much there is to mend.
+    private func lint(_ name: String, called word: String, of library: LabLibrary) throws -> Int {
+        let bar = ProgressBar("lint")
+        var lint = LabLint(library: library, texts: language.texts)
+        lint.onProgress = bar.show
+        let findings: [LintFinding]
+        do {
+            defer { bar.clear() }
+            findings = try lint.findings(for: name)
+        } catch { throw Failure(error.description, code: 1) }
+        for finding in findings { print(finding) }
+        let count = findings.count { $0.rule != .remark }
+        print(language.texts.lintVerdict(word, findings: count))
+        fflush(nil)
+        return count
     }
 }

@@ -9,7 +9,10 @@ struct PromptCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "prompt", abstract: "Open the prompt on a fresh cluster (the default).")
 
-    @Option(help: "Start with the machines, add-ons and objects of a profile: document, or a file.")
+    @Option(
+        help:
+            "Start with the machines, add-ons and objects of a profile: document, killercoda, killercoda-1node, or a file."
+    )
     var profile: String?
 
     @OptionGroup var session: SessionOptions
@@ -28,7 +31,7 @@ struct PromptCommand: ParsableCommand {
 
     /// The profile that `word` names: one that comes with the labs, or else a file.
     private func readProfile(_ word: String) throws(Failure) -> Profile {
-        let folder = (try? language.library()).map { $0.root + "/labs/profiles" } ?? ""
+        let folder = (try? language.library()).map { $0.home + "/labs/profiles" } ?? ""
         let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
             .map { $0.replacing(".yaml", with: "") }
         guard names.contains(word) || FileManager.default.fileExists(atPath: word) else {
@@ -56,7 +59,7 @@ struct RunCommand: ParsableCommand {
 
     @Argument(
         help:
-            "The lab's number, as `kubarium labs` shows it, a drill's name, or a file that `record` wrote."
+            "The lab's number, as `kubarium labs` shows it, COURSE/NUMBER, a scenario's folder, a drill's name, or a file that `record` wrote."
     )
     var lab: String
     @Flag(name: .customLong("continue"), help: "Go on with the unfinished session of this lab.")
@@ -81,7 +84,7 @@ struct RunCommand: ParsableCommand {
 
     func run() throws {
         let (library, found) = try language.lab(lab)
-        if found.profile != nil || found.steps.contains(where: { $0.setUp != nil }) {
+        if found.isStaged {
             try session.requireOwnCluster(for: "this lab")
         }
         if found.isExam || found.drill != nil && !kept.state.noState,

@@ -60,9 +60,14 @@ struct SessionRunner {
             print("## " + language.texts.wentOn(labSession.commands.count))
         }
         fflush(nil)
-        if options.learner != nil { labSession.noteLearnersSeed() }
+        if let learner = options.learner {
+            labSession.noteLearnersSeed()
+            try? kept.state.store?.remember(learner: learner)
+        }
         if let attempt { labSession.resume(attempt) }
-        if !isTerminal, attempt != nil, lab?.drill != nil { labSession.showTask() }
+        if !isTerminal, attempt != nil, lab?.drill != nil || lab?.course != nil {
+            labSession.showTask()
+        }
         if let proof, !proof.isStream {
             if proof.text != nil {
                 StandardError.write("kubarium: \(language.texts.goesToTrash(proof.path))\n")
@@ -100,13 +105,18 @@ struct SessionRunner {
     }
 
     private func promptLoop(_ labSession: LabSession, _ page: PageFeed?) -> PromptLoop {
-        let labs = ((try? language.library())?.readableLabs().labs ?? []).map { String($0.number) }
+        let labs = ((try? language.library())?.allLabs().labs ?? []).map(\.label)
         return PromptLoop(
             labSession, labs: labs, appearance: appearance,
             history: kept.state.folder.map(HistoryFile.init(folder:)), page: page)
     }
 
     private func recording(for lab: Lab?) -> SessionRecording {
+        let pace = options.pace ?? (isTerminal ? .real : .instant)
+        if var prelude = lab?.prelude {
+            prelude.pace = pace
+            return prelude
+        }
         let profile = lab?.profile ?? profile
         // The seed of an exam is in the names of its tasks.
         var recording = SessionRecording(
@@ -115,7 +125,7 @@ struct SessionRunner {
             nodeCount: profile?.topology.nodeCount ?? options.nodeCount,
             etcdMembers: profile?.topology.etcdMembers ?? options.etcdMembers ?? lab?.etcdMembers
                 ?? 1,
-            pace: options.pace ?? (isTerminal ? .real : .instant))
+            pace: pace)
         recording.profile = profile
         return recording
     }

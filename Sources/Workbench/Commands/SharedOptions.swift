@@ -32,11 +32,44 @@ package struct LanguageOptions: ParsableArguments {
         do { return (library, try library.lab(name)) } catch { throw Failure(error.description) }
     }
 
-    /// The library for a lab's number or name, or for a file that `record` wrote; and the lab's
+    /// The library for a lab's number or name, a file that `record` wrote, or a lab's folder; and the lab's
     /// name there.
     func library(for word: String) throws(Failure) -> (library: LabLibrary, name: String) {
-        guard let file = LabLibrary.looseTranscript(for: word) else { return (try library(), word) }
-        return (LabLibrary(looseFile: file, language: language), LabLibrary.name(ofFile: file))
+        let (library, names, _) = try labs(word)
+        guard names.count == 1 else {
+            throw Failure(
+                "\(word) holds \(names.count) labs; name the folder of one, or see them with: kubarium course list \(word)"
+            )
+        }
+        return (library, names[0])
+    }
+
+    /// The same for a word that may name a whole course, with what is wrong with the list of its labs.
+    func labs(_ word: String) throws(Failure) -> (
+        library: LabLibrary, names: [String], problems: [LabError]
+    ) {
+        if let file = LabLibrary.looseTranscript(for: word) {
+            return (
+                LabLibrary(looseFile: file, language: language), [LabLibrary.name(ofFile: file)], []
+            )
+        }
+        let library = try library()
+        // A number, or the name of one of our labs, is never a folder.
+        guard Int(word) == nil, !library.names.contains(word) else { return (library, [word], []) }
+        var isFolder: ObjCBool = false
+        let folder =
+            FileManager.default.fileExists(atPath: word, isDirectory: &isFolder)
+                && isFolder.boolValue
+            ? word : library.courses.all.first { $0.name == word }?.folder.path
+        guard let folder else { return (library, [word], []) }
+        do { return try library.including(folder: folder) } catch {
+            throw Failure(error.description)
+        }
+    }
+
+    /// `word` for an author: in a course's folder, a number or a name is first that of the course's own lab.
+    func authored(_ word: String, around path: String = ".") -> String {
+        (try? library())?.folder(ofLab: word, around: path) ?? word
     }
 
     /// The labs of this installation.

@@ -25,10 +25,23 @@ struct SubmitCommand: ParsableCommand {
     var file: String?
     @Option(help: "Choose among the attempts that were made with this seed.")
     var seed: UInt64?
+    @Option(help: "Your name, which goes into the proof. It is kept for later proofs.")
+    var name: String?
     @OptionGroup var state: StateOptions
     @OptionGroup var language: LanguageOptions
 
+    func validate() throws {
+        if let name, name.allSatisfy(\.isWhitespace) || name.count > 100 {
+            throw ValidationError("--name takes your name, in up to 100 characters")
+        }
+    }
+
     func run() throws {
+        do throws(ProgressStore.Failure) {
+            if let name { try state.store?.remember(learner: name) }
+        } catch {
+            throw Failure(error.description, code: 1)
+        }
         switch lab {
         case PromptCommands.exam: try submitExam()
         case PromptCommands.drill:
@@ -82,22 +95,30 @@ struct SubmitCommand: ParsableCommand {
             throw Failure("no attempt at lab \(lab) has seed \(chosen); leave out --seed", code: 1)
         }
         var notes: [String] = []
+        let learner = state.store?.learner
         // The file may come from another computer, or from a folder of state that is gone.
-        if best.points < found.points, let present = output.text, present != best.text,
+        if best.points < found.points, let present = output.text,
+            RecordingText.withOwnLineEnds(present) != best.text,
             case let other = HandIn(judging: present, of: found, seed: chosen, with: judge),
             other.points > best.points
         {
             (best, loss) = (other, nil)
             notes.append(texts.fileIsBetter(output.path))
         } else {
-            try output.write(best.text, cause: "kubarium submit \(lab)")
+            try output.write(
+                learner.map { RecordingText.naming($0, in: best.text) } ?? best.text,
+                cause: "kubarium submit \(lab)")
         }
         notes.append(texts.teacherSees(best))
         if let loss { notes.append(texts.lost(loss)) }
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
         if chosen != found.seed { notes.append(texts.gradedWithSeed(chosen)) }
         if seeds.count > 1 { notes.append(texts.otherSeeds(seeds.filter { $0 != chosen })) }
-        if file == nil { notes.append(texts.nameTheProof(found)) }
+        if let learner {
+            notes.append(texts.proofIsOf(learner))
+        } else if file == nil {
+            notes.append(texts.nameTheProof(library.argument(for: found)))
+        }
         print(texts.handIn(output.path))
         // What goes to a device is read by a program, which expects nothing more than it ever got.
         for note in notes { output.isStream ? StandardError.write(note + "\n") : print(note) }

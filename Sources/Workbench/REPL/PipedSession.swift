@@ -58,8 +58,10 @@ package final class PipedSession {
             }
             show(shown)
         })
-        if let lab, case let introduction = labSession.open(lab), lab.drill != nil {
-            // Only this text tells what is to be done in a drill.
+        if let lab, case let introduction = labSession.open(lab),
+            lab.drill != nil || lab.course != nil
+        {
+            // Only this text tells what is to be done in a drill, or in a course's lab.
             show(.own(introduction))
         }
         // Keep a reference: looking up a terminal after it has ended would open a new one.

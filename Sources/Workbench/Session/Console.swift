@@ -15,6 +15,12 @@ package protocol ClusterView {
 
     /// Runs a lab's script where the learner does not see it; returns why it has failed, if it has.
     func runHidden(_ script: String) -> String?
+
+    /// Runs the scripts of a scenario's page.
+    func open(_ page: PageScripts) -> PageScripts.Outcome
+
+    /// Runs a scenario's checker; nil if this console runs no scripts.
+    func run(checker: HostScript) -> HostScript.Outcome?
 }
 
 /// Where commands can be typed: a session, or in tests something that plays one.
@@ -59,6 +65,10 @@ extension Console {
 
 extension ClusterView {
     package func runHidden(_ script: String) -> String? { "this console runs no scripts" }
+
+    package func open(_ page: PageScripts) -> PageScripts.Outcome { PageScripts.Outcome() }
+
+    package func run(checker: HostScript) -> HostScript.Outcome? { nil }
 
     package func cachedValues(of reference: FieldReference) -> [String]? {
         value(of: reference).map { [$0] }

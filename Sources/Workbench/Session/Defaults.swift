@@ -23,6 +23,12 @@ package enum Defaults {
     package static let conditionLimit: Duration = .seconds(60)
     /// How long a lab's set-up or trial may run, in the cluster's time.
     static let hiddenScriptLimit: Duration = .seconds(3600)
+    /// How long the prompt waits for a script of a scenario, in the cluster's time.
+    static let scenarioScriptLimit: Duration = .seconds(300)
+    /// How long a foreground script may go on after that, or after its background script has failed.
+    static let foregroundGrace: Duration = .seconds(5)
+    /// How often the prompt looks whether such a script has ended.
+    static let scriptPoll: Duration = .milliseconds(100)
     /// How much of a command's output is kept for judging. **Unit**: bytes.
     package static let terminalOutputBytes = 1 << 20
     /// The largest file that is taken from or put into a workspace folder. **Unit**: bytes.

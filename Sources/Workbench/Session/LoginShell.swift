@@ -13,9 +13,10 @@ struct LoginShell: Program {
         let session = ShellSession(process: process, dialect: .bash)
         let leave = session.sit(at: terminal)
         terminal.containerWords = ContainerWords(login: process, control: control)
+        terminal.loginShell = session
         defer {
             leave()
-            terminal.containerWords = nil
+            (terminal.containerWords, terminal.loginShell) = (nil, nil)
         }
         await session.source("/etc/profile")
         await session.source(process.machine.user.home + "/.bashrc")

@@ -30,13 +30,13 @@ extension RecordingText {
     }
 
     /// The recording in `text` as `rendered` writes it: mail and editors change the ends of lines,
-    /// and those of the file.
+    /// and those of the file. The learner's name is left out.
     ///
     /// Before release 3 a typed line could end in a blank. There, blanks are dropped only if the first
     /// line shows that they were added.
     package static func withOwnLineEnds(_ text: String) -> String {
         var lines = SavedText.lines(text)
-        while lines.last?.allSatisfy(\.isWhitespace) == true { lines.removeLast() }
+        _ = takeLearner(from: &lines)
         let first = lines.first ?? ""
         let trims = release(ofLine: first.utf8) ?? 0 > 2 || first.trimmedEnd != first
         return lines.map { (trims ? $0.trimmedEnd : $0) + "\n" }.joined()

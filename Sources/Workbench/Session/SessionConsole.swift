@@ -135,6 +135,10 @@ package final class SessionConsole: Console {
         HiddenScript(text: script).run(in: session)
     }
 
+    package func open(_ page: PageScripts) -> PageScripts.Outcome { session.open(page) }
+
+    package func run(checker: HostScript) -> HostScript.Outcome? { session.run(checker: checker) }
+
     package func value(of reference: FieldReference) -> String? {
         let checker = ConditionChecker(cluster: session.cluster, machine: session.master)
         let peek: Peek = isPeeking ? .unrecorded : .recorded

@@ -52,6 +52,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         var hasEnded = false
         var editorText: [String]?
         var shell: ShellSession?
+        var loginShell: ShellSession?
         var containerWords: ContainerWords?
         var onShown: (@Sendable (Shown) -> Void)?
     }
@@ -111,16 +112,17 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
             do { try await readers.wait() } catch { throw .cancelled }
         }
         let input = state.value.input.removeFirst()
+        let standing = state.value.prompt ?? shown
         switch input {
         case .line(let text):
-            state.value.onShown?(.echo(shown + text + "\n"))
+            state.value.onShown?(.echo(standing + text + "\n"))
             state.value.isAtLineStart = true
             return text
         case .endOfFile:
-            state.value.onShown?(.echo(shown))
+            state.value.onShown?(.echo(standing))
             return nil
         case .interrupt:
-            state.value.onShown?(.echo(shown))
+            state.value.onShown?(.echo(standing))
             throw .interrupted
         }
     }
@@ -154,6 +156,20 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
             state.value.shell = newValue
             state.value.masterFiles = state.value.masterFiles ?? newValue?.process.files
         }
+    }
+
+    /// Nil once it has ended.
+    var loginShell: ShellSession? {
+        get { state.value.loginShell }
+        set { state.value.loginShell = newValue }
+    }
+
+    /// Gives the login shell what `script` has defined; a prompt that stands there shows the new folder.
+    func inherit(from script: ScriptRun) {
+        guard let loginShell else { return }
+        let before = loginShell.prompt
+        script.bequeath(to: loginShell)
+        if shell === loginShell, prompt == before { state.value.prompt = loginShell.prompt }
     }
 
     /// Set while the login shell lives.

@@ -14,7 +14,7 @@ extension ClassCommand {
             library: try language.library(), address: listen, port: Int(port),
             folder: pictureOnly ? nil : folder,
             limits: .init(learners: Int(learners), megabytes: Int(memory), seconds: Int(seconds)))
-        settings.renewsKeys = newKeys
+        (settings.renewsKeys, settings.wantsOneSeed) = (newKeys, oneSeed)
         try serve(settings)
     }
 }

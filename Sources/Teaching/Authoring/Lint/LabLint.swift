@@ -55,6 +55,7 @@ package struct LabLint {
         do { lab = try self.lab(word, in: .english) } catch {
             return [syntaxFinding(error)]
         }
+        if lab.course?.kind == .scenario { return try ScenarioLint(lab, texts).findings() }
         var findings = textFindings(lab)
         let rehearsals = try rehearse(lab)
         for rehearsal in rehearsals {
@@ -81,6 +82,7 @@ package struct LabLint {
             }
         } catch { findings.append(syntaxFinding(error)) }
         return findings + FileLint(lab, texts).findings
+            + lab.pictures.problems.map { LintFinding(.files, lab.file, 0, $0) }
     }
 
     private func lab(_ word: String, in language: Language) throws(LabError) -> Lab {
@@ -105,7 +107,7 @@ package struct LabLint {
             lab.seed &+= performance.seedOffset
             let session = try LabWorkbench(library: nil, texts: texts).session(for: lab).session
             let (failure, console) = (
-                LabWorkbench.layOut(lab, in: session), SessionConsole(session)
+                LabWorkbench.layOut(lab, in: session).failure, SessionConsole(session)
             )
             console.session.advance(until: { false }, limit: performance.start)
             var rehearser = Rehearser(

@@ -24,6 +24,10 @@ package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
         case names
         /// A question's answer is not proven, or not so at some seed.
         case questions
+        /// A scenario's set-up fails.
+        case setUp
+        /// It is worth knowing, and need not be mended.
+        case remark
     }
     package var rule: Rule
     /// Below the folder of the labs.

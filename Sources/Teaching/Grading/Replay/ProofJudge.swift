@@ -93,17 +93,17 @@ package struct ProofJudge {
         var judgement = judgement(
             of: labSession, refusing: refused, at: text.utf8.count { $0 == 10 })
         judgement.note = isAsThen ? nil : texts.earlierRelease(recording.release)
-        judgement.marks = Self.marks(of: recording)
+        judgement.marks = marks(of: recording)
         return judgement
     }
 
     /// What a proof and the screen of one session share: nobody else types a line at the same instant.
     /// A pipe does, so its lines are no marks.
-    private static func marks(of recording: SessionRecording) -> [CopyMark] {
+    private func marks(of recording: SessionRecording) -> [CopyMark] {
         guard recording.pace == .real else { return [] }
-        return recording.entries.compactMap { entry in
+        return recording.entries.dropFirst(lab.prelude?.entries.count ?? 0).compactMap { entry in
             guard case .line(let line) = entry.input else { return nil }
-            return CopyMark(.timing, "\(entry.instant.nanosecondsSinceEpoch) \(line)")
+            return CopyMark(.instant, "\(entry.instant.nanosecondsSinceEpoch) \(line)")
         }
     }
 
@@ -134,7 +134,7 @@ package struct ProofJudge {
                 of: replay.labSession, refusing: [(lost, finding.oneLine(texts))], at: finding.line)
             judgement.finding = finding
         }
-        judgement.marks = [CopyMark(.proof, screen.stamps.joined())] + Self.marks(of: recording)
+        judgement.marks = [CopyMark(.proof, screen.stamps.joined())] + marks(of: recording)
         return judgement
     }
 

@@ -8,7 +8,7 @@ package import Labs
 /// command counts a quarter of the others. Where each learner has a seed, one uid of another's
 /// cluster counts as two. Two submissions of one lab are copies if what they share
 /// is worth at least `leastShared` marks and at least `leastShare` of all that the one with fewer
-/// has. Texts that are the same are always called copies.
+/// has. Files that are the same, and lines typed at the same instants, are never common.
 package struct CopyFinder {
     /// **Unit**: whole marks.
     package static let leastShared = 2
@@ -32,7 +32,7 @@ package struct CopyFinder {
         for set in marks { for mark in set { counts[mark, default: 0] += 1 } }
         let most = max(3, marks.count / 10)
         self.marks = marks.map { set in
-            set.filter { $0.kind == .text || counts[$0, default: 0] <= most }
+            set.filter { !$0.kind.mayBeCommon || counts[$0, default: 0] <= most }
         }
     }
 

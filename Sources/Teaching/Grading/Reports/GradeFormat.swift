@@ -70,7 +70,7 @@ package enum GradeFormat: String, Sendable, CaseIterable {
     private static let noteWidth = 100
 
     /// Without what could move a teacher's cursor.
-    private static func printable(_ text: String) -> String {
+    static func printable(_ text: String) -> String {
         String(text.map { $0.unicodeScalars.allSatisfy { $0.properties.isPrintable } ? $0 : "?" })
     }
 
@@ -95,7 +95,11 @@ package enum GradeFormat: String, Sendable, CaseIterable {
                 row.copies.map { "\($0.learner)=\($0.share)%" }.joined(separator: ";"),
             ] + verdict.understandingFields.map { $1.int.map(String.init) ?? "" }
         }
-        return ([csvHeader] + rows).map { $0.map(csvCell).joined(separator: ",") + "\r\n" }.joined()
+        return csv([csvHeader] + rows)
+    }
+
+    static func csv(_ rows: [[String]]) -> String {
+        rows.map { $0.map(csvCell).joined(separator: ",") + "\r\n" }.joined()
     }
 
     /// What a spreadsheet may take for the beginning of a formula; some take full-width signs, too.
@@ -103,21 +107,12 @@ package enum GradeFormat: String, Sendable, CaseIterable {
     private static let formulaSigns = "=+-@\t\r\n＝＋－＠".unicodeScalars
 
     /// A cell that a spreadsheet would compute gets an apostrophe in front.
-    ///
-    /// By scalars: a carriage return and a line feed are one character, and a quote with an accent
-    /// behind it is another character than a quote.
     private static func csvCell(_ text: String) -> String {
         var scalars = text.unicodeScalars
         if let first = scalars.first, formulaSigns.contains(first) {
             scalars.insert("'", at: scalars.startIndex)
         }
-        guard scalars.contains(where: { ",\"\r\n".unicodeScalars.contains($0) }) else {
-            return String(scalars)
-        }
-        var quoted = "\"".unicodeScalars
-        for scalar in scalars { quoted += scalar == "\"" ? [scalar, scalar] : [scalar] }
-        quoted.append("\"")
-        return String(quoted)
+        return SeparatedRows.quoted(String(scalars), separator: ",")
     }
 
     // MARK: - JSON

@@ -13,9 +13,16 @@ package struct GradeReport: Sendable {
         package var verdict: Verdict
         /// Whose submission this one is a copy of, or they of this; with the share in percent.
         package var copies: [Copy] = []
+        /// What speaks against taking it for its learner's own work. The verdict's reason has it, too.
+        var remarks: [String] = []
 
         package init(_ submission: Submission, _ verdict: Verdict) {
             (self.submission, self.verdict) = (submission, verdict)
+        }
+
+        mutating func remark(_ text: String) {
+            remarks.append(text)
+            verdict.reason = verdict.reason.map { $0 + "; " + text } ?? text
         }
 
         /// The names of the steps that were lost.

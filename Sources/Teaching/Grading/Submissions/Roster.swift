@@ -12,7 +12,30 @@ import Session
 /// ```
 /// A list that can be read in two ways is refused rather than guessed at.
 package struct Roster: Sendable {
-    package private(set) var seeds: [String: UInt64?] = [:]
+    /// **Order**: as in the list.
+    let members: [Member]
+    /// **Shape**: a `key` to the places of the members that have it.
+    let places: [String: [Int]]
+    let layout: Layout
+
+    /// How the list is written.
+    struct Layout: Sendable {
+        let separator: Unicode.Scalar
+        /// Nil if it has none.
+        var heading: SeparatedRows.Row?
+        /// All below the heading.
+        var rows: [SeparatedRows.Row] = []
+    }
+
+    /// What a list is read as.
+    package enum Use: Sendable {
+        case roster
+        /// The teacher's own table: any column may have numbers, and any row may be no learner's.
+        case gradebook
+    }
+
+    /// By each learner's label.
+    package let seeds: [String: UInt64?]
 
     /// What is wrong with a roster; a sentence with the line, the value and what to do.
     package struct Failure: Error, CustomStringConvertible {
@@ -22,14 +45,11 @@ package struct Roster: Sendable {
     }
 
     private static let separators: [Unicode.Scalar] = [",", ";", "\t", "，"]
-    private static let nameHeadings: Set = [
-        "name", "learner", "student", "user", "username", "user name", "login", "姓名", "名字", "学员",
-        "学生", "用户名",
-    ]
-    private static let seedHeadings: Set = ["seed", "seeds", "种子", "随机种子"]
+    /// Canvas's row below the heading.
+    static let pointsRow = "Points Possible"
 
     /// **Throws** if a line has no readable seed, or if the separator cannot be told.
-    package init(parsing text: String) throws(Failure) {
+    package init(parsing text: String, as use: Use = .roster) throws(Failure) {
         if text.hasPrefix("PK\u{3}\u{4}") {
             throw Failure(1, "this is a spreadsheet's own format; save the table as CSV")
         }
@@ -46,60 +66,100 @@ package struct Roster: Sendable {
             let table = SeparatedRows(lines, separator: separator)
             if let line = table.openQuote { throw Failure(line, "the quote is not closed") }
             guard table.rows.contains(where: { $0.cells.count > 1 }) else { continue }
-            do throws(Failure) { readings.append(try Reading(table.rows)) } catch {
+            do throws(Failure) { readings.append(try Reading(table.rows, separator, use)) } catch {
                 problems.append(error)
             }
         }
         if readings.isEmpty {
             if let problem = problems.first { throw problem }
-            readings = [try Reading(SeparatedRows(lines, separator: ",").rows)]
+            readings = [try Reading(SeparatedRows(lines, separator: ",").rows, ",", use)]
         }
         let withSeeds = readings.filter { $0.seeds.values.contains { $0 != nil } }
         if !withSeeds.isEmpty { readings = withSeeds }
-        seeds = readings[0].seeds
+        let withHeading = readings.filter { $0.layout.heading?.cells.count ?? 0 > 1 }
+        if !withHeading.isEmpty { readings = withHeading }
+        (seeds, members, layout) = (readings[0].seeds, readings[0].members, readings[0].layout)
+        places = members.enumerated().reduce(into: [:]) { places, entry in
+            for key in Set(entry.element.keys) { places[key, default: []].append(entry.offset) }
+        }
         for other in readings.dropFirst() where other.seeds != seeds {
             throw Self.ambiguity(readings[0], other)
         }
     }
 
     private static func ambiguity(_ one: Reading, _ other: Reading) -> Failure {
-        let differing = zip(one.names, other.names).first { $0.name != $1.name }
-        let (line, name) = differing.map { ($0.0.line, $0.0.name) } ?? (1, "")
+        let differing = zip(one.members, other.members).first { $0.label != $1.label }
+        let (line, name) = differing.map { ($0.0.row.line, $0.0.label) } ?? (1, "")
         return Failure(
             line,
-            "\"\(name.prefix(40))\" or \"\(differing?.1.name.prefix(40) ?? "")\" can be the name; "
+            "\"\(name.prefix(40))\" or \"\(differing?.1.label.prefix(40) ?? "")\" can be the name; "
                 + "use one separator in all lines, and put names that hold it in quotes")
     }
 
     /// The list as one separator cuts it.
     private struct Reading {
-        var seeds: [String: UInt64?] = [:]
-        var names: [(line: Int, name: String)] = []
+        var members: [Member] = []
+        var layout: Layout
 
-        init(_ rows: [SeparatedRows.Row]) throws(Failure) {
-            var rows = rows[...]
-            var (nameColumn, seedColumn): (Int, Int?) = (0, 1)
-            if let index = Roster.headingIndex(rows) {
-                let heading = rows[index]
-                rows = rows[(index + 1)...]
-                (nameColumn, seedColumn) = try Roster.columns(heading, of: rows)
+        var seeds: [String: UInt64?] {
+            Dictionary(members.map { ($0.label, $0.seed) }) { first, _ in first }
+        }
+
+        init(_ rows: [SeparatedRows.Row], _ separator: Unicode.Scalar, _ use: Use) throws(Failure) {
+            var (rows, columns) = (rows[...], Columns())
+            layout = Layout(separator: separator)
+            if let (index, named) = Roster.heading(rows) {
+                (layout.heading, columns, rows) = (rows[index], named, rows[(index + 1)...])
+                if use == .roster, let heading = layout.heading {
+                    try Roster.refuseUnnamedSeeds(heading, columns, of: rows)
+                }
+            } else if use == .gradebook {
+                throw Failure(
+                    rows.first?.line ?? 1,
+                    "no heading says which column has the names; call it name")
             } else {
                 try Roster.refuseTitle(rows)
             }
+            layout.rows = Array(rows)
             for row in rows {
-                let name = row.cells.count > nameColumn ? row.cells[nameColumn] : ""
-                let cell = seedColumn.map { row.cells.count > $0 ? row.cells[$0] : "" } ?? ""
-                guard !name.isEmpty else {
+                let cell = columns.seed.map { row[$0] } ?? ""
+                let member = columns.member(row, seed: Roster.seed(cell))
+                if member.label == Roster.pointsRow || member.label.isEmpty && use == .gradebook {
+                    continue
+                }
+                guard !member.label.isEmpty else {
                     throw Failure(row.line, "\"\(cell.prefix(40))\" has no name before it")
                 }
-                let seed = Roster.seed(cell)
-                guard seed != nil || cell.isEmpty else { throw Roster.noNumber(cell, row.line) }
-                if let known = seeds[name], known != seed {
-                    throw Failure(row.line, "\(name) is there twice, with different seeds")
+                guard member.seed != nil || cell.isEmpty else {
+                    throw Roster.noNumber(cell, row.line)
                 }
-                seeds[name] = .some(seed)
-                names.append((row.line, name))
+                members.append(member)
             }
+            try tellApart(columns, use)
+        }
+
+        /// A roster may repeat a line; in a table, each row is a learner of its own.
+        private mutating func tellApart(_ columns: Columns, _ use: Use) throws(Failure) {
+            let counts = Dictionary(members.map { ($0.label, 1) }, uniquingKeysWith: +)
+            var known: [String: UInt64?] = [:]
+            var kept: [Member] = []
+            for var member in members {
+                if counts[member.label] != 1,
+                    let mark = columns.identifier(member.row)
+                        ?? (use == .gradebook ? "line \(member.row.line)" : nil)
+                {
+                    member.label += " (\(mark))"
+                }
+                guard let seed = known.updateValue(member.seed, forKey: member.label) else {
+                    kept.append(member)
+                    continue
+                }
+                guard seed == member.seed else {
+                    throw Failure(
+                        member.row.line, "\(member.label) is there twice, with different seeds")
+                }
+            }
+            members = kept
         }
     }
 
@@ -119,30 +179,31 @@ package struct Roster: Sendable {
     }
 
     /// The row that names the columns. Before it are titles only: no row with a number.
-    private static func headingIndex(_ rows: ArraySlice<SeparatedRows.Row>) -> Int? {
-        func hasNumber(_ row: SeparatedRows.Row) -> Bool {
-            row.cells.contains { seed($0) != nil }
-        }
-        return rows.prefix { !hasNumber($0) }.indices.first { index in
+    private static func heading(_ rows: ArraySlice<SeparatedRows.Row>) -> (
+        index: Int, columns: Columns
+    )? {
+        for index in rows.indices {
+            let cells = rows[index].cells
             // A learner may be called "student".
-            let isWide = rows[index].cells.count { !$0.isEmpty } > 1
-            return (isWide || index == rows.startIndex)
-                && rows[index].cells.contains { nameHeadings.contains($0.lowercased()) }
+            let mayBeHeading = cells.count { !$0.isEmpty } > 1 || index == rows.startIndex
+            let isWordy = cells.count { !$0.isEmpty && seed($0) == nil } > 1
+            let hasNumber = cells.contains { seed($0) != nil }
+            if mayBeHeading, !hasNumber || isWordy, let columns = Columns(cells) {
+                return (index, columns)
+            }
+            if hasNumber { return nil }
         }
+        return nil
     }
 
-    /// Where the names and the seeds are, as the heading says.
-    private static func columns(
-        _ heading: SeparatedRows.Row, of rows: ArraySlice<SeparatedRows.Row>
-    ) throws(Failure) -> (name: Int, seed: Int?) {
-        let words = heading.cells.map { $0.lowercased() }
-        let name = words.firstIndex(where: nameHeadings.contains) ?? 0
-        if let seed = words.firstIndex(where: seedHeadings.contains) { return (name, seed) }
-        // A number behind the name would be a seed without a heading: is it one here?
-        let next = name + 1
-        guard words.indices.contains(next),
-            rows.contains(where: { $0.cells.count > next && seed($0.cells[next]) != nil })
-        else { return (name, nil) }
+    /// A number behind the name would be a seed without a heading: is it one here?
+    private static func refuseUnnamedSeeds(
+        _ heading: SeparatedRows.Row, _ columns: Columns, of rows: ArraySlice<SeparatedRows.Row>
+    ) throws(Failure) {
+        let next = columns.name[0] + 1
+        guard columns.seed == nil, next < heading.cells.count, !columns.identifies(next),
+            rows.contains(where: { seed($0[next]) != nil })
+        else { return }
         throw Failure(
             heading.line,
             "\"\(heading.cells[next].prefix(40))\" has numbers below it; call the column seed if "

@@ -10,11 +10,34 @@ import Session
 /// ```
 /// Source: RFC 4180; spreadsheets take a semicolon where the comma is the decimal sign.
 struct SeparatedRows {
-    struct Row {
+    struct Row: Sendable {
         /// Where it begins, counted from 1.
         var line: Int
         /// Without blanks around them.
         var cells: [String]
+        /// Its last line; a cell in quotes may have several.
+        var lastLine: Int
+
+        /// Empty behind the last cell.
+        subscript(column: Int) -> String { column < cells.count ? cells[column] : "" }
+    }
+
+    /// `cell` in quotes, if it needs them.
+    ///
+    /// By scalars: a carriage return and a line feed are one character, and a quote with an accent
+    /// behind it is another character than a quote.
+    static func quoted(_ cell: String, separator: Unicode.Scalar) -> String {
+        guard
+            cell.unicodeScalars.contains(where: {
+                $0 == separator || "\"\r\n".unicodeScalars.contains($0)
+            })
+        else { return cell }
+        var quoted = "\"".unicodeScalars
+        for scalar in cell.unicodeScalars {
+            quoted += scalar == "\"" ? [scalar, scalar] : [scalar]
+        }
+        quoted.append("\"")
+        return String(quoted)
     }
     private(set) var rows: [Row] = []
     /// The line of a quote that is never closed.
@@ -40,7 +63,7 @@ struct SeparatedRows {
             }
             let cells = reader.finish()
             if cells.contains(where: { !$0.isEmpty }) {
-                rows.append(Row(line: first, cells: cells))
+                rows.append(Row(line: first, cells: cells, lastLine: index))
             }
         }
     }

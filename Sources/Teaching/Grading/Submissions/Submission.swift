@@ -10,36 +10,79 @@ package struct Submission: Sendable, Hashable {
     /// The lab's folder name; nil if it cannot be told.
     package var lab: String?
 
+    /// Other spellings of the learner, such as a number or an address of the class list.
+    var spellings: [String] = []
+    /// The learner's number in Moodle or Canvas.
+    var platformID: String?
+    /// The name in the proof.
+    var signature: String?
+    /// The file, if it was not named by hand.
+    var file: HandedFile?
+    /// What the teacher must know about whose file it is.
+    var doubt: String?
+
     package init(learner: String, path: String, lab: String? = nil) {
         (self.learner, self.path, self.lab) = (learner, path, lab)
+    }
+
+    /// `folder` is what `path` is below.
+    func text(in folder: String) throws(SubmissionReader.Refusal) -> String {
+        if let file { return try file.text() }
+        return try SubmissionReader.text(folder + "/" + path)
     }
 }
 
 /// Whose file it is and for which lab, as its path says.
 ///
 /// ```
-/// alice.txt           alice; the lab is told by --lab or by what stands in it
-/// 03-alice.txt        alice, lab 3
-/// alice/03.txt        alice, lab 3
-/// alice/03-again.txt  alice, lab 3
+/// alice.txt                                          alice; the lab is told by --lab or by what stands in it
+/// 03-alice.txt, 03-alice (1).txt                     alice, lab 3
+/// alice/03.txt, alice/week1/03-again.txt             alice, lab 3
+/// Alice Lee_4711_assignsubmission_file/03-x.proof    Moodle, with or without the folder
+/// leealice_LATE_3143_207797_03-x.proof               Canvas
 /// ```
 package struct SubmissionName: Sendable, Hashable {
     package var learner: String
     package var labNumber: Int?
+    var platformID: String?
+    /// The file's own name without its extension.
+    var stem: String
+    /// Whether the learner was taken from that, for want of anything else.
+    var isFromStem = false
 
-    /// `path` is below the folder of submissions, at most one folder deep.
+    /// `path` is below the folder of submissions.
     package init(path: String) {
-        let parts = path.split(separator: "/").map(String.init)
+        var parts = path.split(separator: "/").map(String.init)
+        var owner: String?
+        if let (place, found) = zip(0..., parts).lazy.compactMap({ place, part in
+            Self.platform(part).map { (place, $0) }
+        }).first {
+            (owner, platformID, parts[place]) = (found.name, found.id, found.rest)
+        } else if parts.count > 1 {
+            owner = parts[0]
+        }
         let file = parts.last ?? path
         let dot = file.lastIndex(of: ".")
-        var base = dot.map { $0 == file.startIndex ? file : String(file[..<$0]) } ?? file
+        stem = dot.map { $0 == file.startIndex ? file : String(file[..<$0]) } ?? file
+        // A browser counts the downloads of one name.
+        if let count = stem.firstRange(of: /\s?\(\d{1,2}\)$/) { stem.removeSubrange(count) }
+        var base = stem
         let digits = base.prefix { $0.isASCII && $0.isNumber }
         let rest = base.dropFirst(digits.count)
-        if let number = Int(digits), rest.first == "-" || (rest.isEmpty && parts.count > 1) {
+        if let number = Int(digits), rest.first == "-" || (rest.isEmpty && owner != nil) {
             labNumber = number
             base = String(rest.dropFirst())
         }
-        learner = parts.count > 1 ? parts[0] : (base.isEmpty ? file : base)
+        (learner, isFromStem) = (owner ?? (base.isEmpty ? file : base), owner == nil)
+    }
+
+    /// What Moodle or Canvas has put in front of a name.
+    private static func platform(_ part: String) -> (name: String, id: String, rest: String)? {
+        guard part.contains("_") else { return nil }
+        let match =
+            part.wholeMatch(of: /(.+)_(\d+)_assignsubmission_[a-z]+_?(.*)/)
+            ?? part.wholeMatch(of: /([^_A-Z]*)(?:_LATE|_late)?_(\d+)_\d{3,}_(.+)/)
+        return match.map { (String($0.1.isEmpty ? $0.2 : $0.1), String($0.2), String($0.3)) }
     }
 }
 
@@ -59,12 +102,7 @@ package struct LabGuess {
 
     /// Nil if no lab's commands stand in the text, or those of two equally. A proof says its lab.
     package func lab(of text: String) -> String? {
-        if RecordingText.isRecording(text) {
-            let entries = (try? RecordingText.parse(text))?.entries ?? []
-            return entries.compactMap { entry in
-                if case .lab(let name) = entry.input { name } else { nil }
-            }.last
-        }
+        if RecordingText.isRecording(text) { return RecordingText.lab(of: text) }
         var best: (lab: String, count: Int)?
         var isTie = false
         let lines = Set(SavedText.lines(text).compactMap(Self.command))

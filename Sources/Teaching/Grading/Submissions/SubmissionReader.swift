@@ -1,5 +1,5 @@
 import Labs
-import Encoding
+package import Encoding
 import Foundation
 
 /// Reads what learners have handed in, and nothing else: plain files of a bounded size.
@@ -9,43 +9,31 @@ package struct SubmissionReader {
 
     /// Why a file cannot be judged.
     package enum Refusal: Error, Hashable, Sendable {
-        case unreadable, notPlain, empty, binary
+        case unreadable, notPlain, empty, binary, tooDeep
+        case archive(ZipArchive.Failure)
         case large(bytes: Int)
-    }
-
-    /// The files below a folder, at most one folder deep, without hidden ones. **Order**: by name.
-    ///
-    /// Nil if `folder` is not a folder.
-    package static func paths(below folder: String) -> [String]? {
-        let manager = FileManager.default
-        guard let names = try? manager.contentsOfDirectory(atPath: folder) else { return nil }
-        var paths: [String] = []
-        for name in names.sorted() where !name.hasPrefix(".") {
-            let type = (try? manager.attributesOfItem(atPath: folder + "/" + name))?[.type]
-            guard type as? FileAttributeType == .typeDirectory else {
-                paths.append(name)
-                continue
-            }
-            let inner = (try? manager.contentsOfDirectory(atPath: folder + "/" + name)) ?? []
-            for file in inner.sorted() where !file.hasPrefix(".") {
-                paths.append(name + "/" + file)
-            }
-        }
-        return paths
     }
 
     /// The text of a file, however it was saved.
     ///
     /// A link, a pipe or a device is never opened for longer than it takes to see what it is.
     package static func text(_ path: String) throws(Refusal) -> String {
+        try text(of: bytes(at: Array(path.utf8CString), limit: mostBytes))
+    }
+
+    /// `path` is a C string, since a name need not be UTF-8.
+    static func bytes(at path: [CChar], limit: Int) throws(Refusal) -> [UInt8] {
         let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK)
         guard descriptor >= 0 else { throw errno == ELOOP ? Refusal.notPlain : Refusal.unreadable }
         defer { close(descriptor) }
         var status = stat()
         guard fstat(descriptor, &status) == 0 else { throw .unreadable }
         guard status.st_mode & S_IFMT == S_IFREG else { throw .notPlain }
-        guard status.st_size <= mostBytes else { throw .large(bytes: Int(status.st_size)) }
-        let bytes = read(descriptor, atMost: mostBytes)
+        guard status.st_size <= limit else { throw .large(bytes: Int(status.st_size)) }
+        return read(descriptor, atMost: limit)
+    }
+
+    static func text(of bytes: [UInt8]) throws(Refusal) -> String {
         if bytes.isEmpty { throw .empty }
         let text = SavedText.text(bytes)
         if isBinary(text) { throw .binary }

@@ -14,8 +14,8 @@ package struct OpenGoals {
     package let hasUnmetState: Bool
 
     /// The one goal of a step whose states are not looked at now.
-    init(waitingWith sentence: String) {
-        (count, reached, sentences, hasUnmetState) = (1, 0, [sentence], false)
+    init(waitingWith reasons: [String]) {
+        (count, reached, sentences, hasUnmetState) = (1, 0, reasons, false)
     }
 
     /// `facts` are those that have not been seen yet.

@@ -15,7 +15,7 @@ package import Transcript
 ///    not come from what the learner typed.
 /// 2. A command counts for one step. One that came while a step waited only for a state counts for
 ///    the next step: a learner need not wait for a pod before looking into it.
-/// 3. A step with a trial is judged only when the learner asks. Until then its states are not looked at.
+/// 3. A step with a trial or a checker is judged only when the learner asks. Until then its states are not looked at.
 package struct Scorecard {
     package let lab: Lab
     /// The step that is to be done now; the number of steps once all are.
@@ -30,9 +30,11 @@ package struct Scorecard {
     /// The commands that came while the open step waited only for its states.
     private var early: [Turn] = []
     /// Why the open step's last trial has failed.
-    private var failedTrial: String?
+    private var failedTrial: [String]?
     /// Why the open step's set-up has failed. Such a step cannot be finished.
     package private(set) var failedSetUp: String?
+    /// The set-ups since somebody has taken them.
+    private var openings: [Opening] = []
 
     private struct Turn {
         let input: [String]
@@ -139,8 +141,10 @@ package struct Scorecard {
     /// How far the open step's goals are; nil once the lab is done.
     package func openGoals(_ texts: Texts, in view: any ClusterView) -> OpenGoals? {
         step.map { step in
-            if let failedSetUp { return OpenGoals(waitingWith: texts.failedSetUp(failedSetUp)) }
-            if !step.trial.isEmpty { return OpenGoals(waitingWith: failedTrial ?? texts.typeCheck) }
+            if let failedSetUp { return OpenGoals(waitingWith: [texts.failedSetUp(failedSetUp)]) }
+            if step.isJudgedOnRequest {
+                return OpenGoals(waitingWith: failedTrial ?? [texts.typeCheck])
+            }
             let all = commands == nil ? lab.facts(of: step).count : 0
             return OpenGoals(step, facts: openFacts, allFacts: all, in: view, texts)
         }
@@ -154,8 +158,8 @@ package struct Scorecard {
     package mutating func settle(_ texts: Texts, in view: any ClusterView, isAsked: Bool = false)
         -> OpenGoals?
     {
-        if isAsked, failedSetUp == nil, let step, !step.trial.isEmpty {
-            failedTrial = Trial(step, texts).failure(in: view)
+        if isAsked, failedSetUp == nil, let step, step.isJudgedOnRequest {
+            failedTrial = Trial(step, texts).reasons(in: view)
             if failedTrial == nil { finishStep(in: view) }
         }
         while nextCommand == nil, let goals = openGoals(texts, in: view) {
@@ -181,7 +185,13 @@ package struct Scorecard {
 
     /// Runs the open step's set-up. `finishStep` does so for all steps but the first.
     package mutating func setUp(in view: any ClusterView) {
-        failedSetUp = lab.setUp(stepAt: stepIndex, in: view)
+        openings.append(lab.setUp(stepAt: stepIndex, in: view))
+        failedSetUp = openings.last?.failure
+    }
+
+    /// What to tell the learner about the set-ups since the last call.
+    package mutating func takeOpeningLines(_ texts: Texts) -> [String] {
+        exchange(&openings, with: []).flatMap { $0.lines(texts) }
     }
 
     private mutating func openStep() {

@@ -1,6 +1,6 @@
 package import Session
 
-/// Judges a step with `trial:` lines by its outcome. That changes the cluster and takes its time, so it
+/// Judges a step with `trial:` lines or a checker by its outcome. That changes the cluster and takes its time, so it
 /// happens only when the learner asks.
 ///
 /// ```
@@ -16,7 +16,30 @@ package struct Trial {
 
     package init(_ step: Lab.Step, _ texts: Texts) { (self.step, self.texts) = (step, texts) }
 
-    /// Why the step is not done; nil if it is.
+    /// **Unit**: lines of a checker's output that are shown.
+    private static let mostReasons = 20
+
+    /// Why the step is not done, in lines; nil if it is. A checker runs once, unless the judge `isPatient`.
+    package func reasons(in view: any ClusterView, isPatient: Bool = false) -> [String]? {
+        guard let checker = step.checker else { return failure(in: view).map { [$0] } }
+        guard case .script(let script) = checker else { return nil }
+        var reasons = reasons(of: script, in: view)
+        for pause in Self.pauses.prefix(isPatient ? 3 : 0) where reasons != nil {
+            _ = view.runHidden("sleep \(pause)")
+            reasons = self.reasons(of: script, in: view)
+        }
+        return reasons
+    }
+
+    private func reasons(of script: HostScript, in view: any ClusterView) -> [String]? {
+        guard let outcome = view.run(checker: script) else { return [texts.needsProof] }
+        if outcome.status == 0 { return nil }
+        let printed = Array(outcome.output.filter { !$0.isEmpty }.suffix(Self.mostReasons))
+        return printed.isEmpty || outcome.status == nil
+            ? printed + outcome.failures.suffix(1).map(texts.sentence) : printed
+    }
+
+    /// The same for a step with `trial:`.
     package func failure(in view: any ClusterView) -> String? {
         var unmet = unmetState(in: view)
         for pause in Self.pauses where unmet != nil {
@@ -35,12 +58,5 @@ package struct Trial {
             return step.missing[state.description] ?? texts.notSo(reason)
         }
         return nil
-    }
-}
-
-extension Lab {
-    /// Runs the set-up of the step at `index`, if it has one; returns why it has failed, if it has.
-    package func setUp(stepAt index: Int, in view: any ClusterView) -> String? {
-        step(at: index)?.setUp.flatMap(view.runHidden)
     }
 }

@@ -24,6 +24,10 @@ package struct Lab: Sendable {
     package var profile: Profile?
     /// Set if it was made from faults. Such a lab has a name, and its number means nothing.
     package var drill: Drill?
+    /// Set if it is a lab of a course. Its number then counts in that course.
+    package var course: CoursePlace?
+    /// The session that every attempt begins by replaying, if the lab is a `Moment`.
+    package var prelude: SessionRecording?
     /// The prose and the steps in the order of the file.
     package var blocks: [Block]
     /// **Order**: as they are asked.
@@ -38,6 +42,26 @@ package struct Lab: Sendable {
     /// Where the lab was read from, for what is said about it.
     package var file = ""
     package var transcriptFile = ""
+    package var pictures = Pictures()
+    /// What a scenario runs when its last step is done.
+    package var lastPage = PageScripts()
+
+    /// Where a lab stands in a `Course`.
+    package struct CoursePlace: Sendable {
+        package let name: String
+        package let title: String
+        package let kind: Course.Entry.Kind
+        /// `storage/1`, or the folder of a scenario that is in no course.
+        let label: String
+    }
+
+    /// What judges a step of a scenario when the learner types `check`.
+    package enum Checker: Sendable, Hashable {
+        /// Nothing: the step is only to be read.
+        case reading
+        /// It passes if this exits with 0.
+        case script(HostScript)
+    }
 
     package enum Block: Sendable, Hashable {
         case prose(String)
@@ -56,6 +80,11 @@ package struct Lab: Sendable {
         package var setUp: String?
         /// The lines of a hidden script after which the states must still hold (`Trial`).
         package var trial: [String] = []
+        /// What a scenario runs when the step opens.
+        package var pages: [PageScripts] = []
+        package var checker: Checker?
+        /// A scenario's own words about the solution, as Markdown.
+        package var solutionText = ""
         /// What a learner can see of a cause; each clue is any one of its texts.
         package var clues: [[String]] = []
         package var waits: [Wait] = []
@@ -79,6 +108,9 @@ package struct Lab: Sendable {
             var seen: Set<StateCondition> = []
             return (waits.map(\.condition) + checks).filter { seen.insert($0).inserted }
         }
+
+        /// Whether only `check` judges it.
+        package var isJudgedOnRequest: Bool { !trial.isEmpty || checker != nil }
 
         package init(name: String, line: Int) { (self.name, self.line) = (name, line) }
     }
@@ -117,13 +149,22 @@ package struct Lab: Sendable {
     }
 
     /// What names it behind `lab`, `run` and `submit`.
-    package var label: String { drill == nil ? String(number) : name }
+    package var label: String { course?.label ?? (drill == nil ? String(number) : name) }
+
+    /// Whether its seed is a part of it, so that no learner gets another.
+    package var hasFixedSeed: Bool { drill != nil || prelude != nil }
+
+    /// Whether it makes its own cluster, or changes it unseen.
+    package var isStaged: Bool {
+        profile != nil || prelude != nil || steps.contains { $0.setUp != nil }
+    }
 
     /// Whether it is a task of an exam.
     package var isExam: Bool { drill?.name.task != nil }
 
     /// The session in which it starts.
     package var start: SessionRecording {
+        if let prelude { return prelude }
         var recording = SessionRecording(
             seed: seed, nodeCount: profile?.topology.nodeCount ?? Topology.document.nodeCount,
             etcdMembers: etcdMembers)

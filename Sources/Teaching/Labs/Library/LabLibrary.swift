@@ -8,6 +8,14 @@ import Transcript
 package struct LabLibrary: Sendable {
     /// The folder that holds `labs` and `transcripts`.
     package let root: String
+    /// The folder with the page, the profiles and the drills. It is not `root` if that holds only somebody's own labs.
+    package private(set) var home: String
+    /// The folders of the courses. **Order**: of two with one name, the first counts.
+    package var coursePaths: [String] = []
+    /// The folder of a scenario that is in no course.
+    var looseScenario: String?
+    /// The folder that the command line has named, as it was written.
+    var namedFolder: String?
     package var language: Language
     /// A lab that lies elsewhere, as `record` has written it: the path of its transcript.
     private var looseFile: String?
@@ -15,50 +23,54 @@ package struct LabLibrary: Sendable {
     package var ownFaults: String?
 
     package init(root: String, language: Language) {
-        (self.root, self.language) = (root, language)
+        (self.root, home, self.language) = (root, root, language)
     }
 
     /// Only the lab whose transcript is the file at `looseFile`.
     package init(looseFile: String, language: Language) {
         let folder = URL(fileURLWithPath: looseFile).deletingLastPathComponent().path
-        (root, self.language, self.looseFile) = (folder, language, looseFile)
+        (root, home, self.language, self.looseFile) = (folder, folder, language, looseFile)
     }
 
     /// Finds the labs: at `$KUBARIUM_HOME`, below the working directory or one of its parents, or
-    /// beside the executable's package.
+    /// beside the executable's package. With them come the course around the working directory, and the added ones.
     ///
     /// **Throws** a sentence that says where it looked.
     package static func find(
         language: Language, environment: [String: String], executable: String,
         workingDirectory: String
     ) throws(LabError) -> LabLibrary {
-        var places: [String] = []
-        if let home = environment["KUBARIUM_HOME"], !home.isEmpty {
-            places = [home]
-        } else {
-            places = parents(of: workingDirectory)
-            let real = URL(fileURLWithPath: executable).resolvingSymlinksInPath().path
-            places += parents(of: real)
-            // An installation, and the resources that SwiftPM copies beside a dependency's programs.
-            let folder = URL(fileURLWithPath: real).deletingLastPathComponent()
-            places.append(folder.deletingLastPathComponent().path + "/share/kubarium")
-            places.append(folder.path + "/kubarium_Commands.resources")
+        func has(_ name: String, _ place: String) -> Bool {
+            FileManager.default.fileExists(atPath: place + "/" + name)
         }
-        for place in places
-        where FileManager.default.fileExists(atPath: place + "/labs")
-            && FileManager.default.fileExists(atPath: place + "/transcripts")
-        {
-            var library = LabLibrary(root: place, language: language)
-            if let folder = environment["KUBARIUM_FAULTS"], !folder.isEmpty {
-                library.ownFaults = folder.hasPrefix("/") ? folder : workingDirectory + "/" + folder
-            }
-            return library
+        let real = URL(fileURLWithPath: executable).resolvingSymlinksInPath().path
+        // An installation, and the resources that SwiftPM copies beside a dependency's programs.
+        let folder = URL(fileURLWithPath: real).deletingLastPathComponent()
+        let installed =
+            parents(of: real) + [
+                folder.deletingLastPathComponent().path + "/share/kubarium",
+                folder.path + "/kubarium_Commands.resources",
+            ]
+        let chosen = environment["KUBARIUM_HOME"].flatMap { $0.isEmpty ? nil : [$0] }
+        let places =
+            chosen ?? parents(of: workingDirectory).filter { !has(Course.headFile, $0) } + installed
+        guard let root = places.first(where: { has("labs", $0) && has("transcripts", $0) }) else {
+            throw LabError(
+                "no labs found: set KUBARIUM_HOME to the folder that holds labs/ and transcripts/")
         }
-        throw LabError(
-            "no labs found: set KUBARIUM_HOME to the folder that holds labs/ and transcripts/")
+        var library = LabLibrary(root: root, language: language)
+        library.home = ([root] + installed).first { has("page", $0) && has("labs", $0) } ?? root
+        if let folder = environment["KUBARIUM_FAULTS"], !folder.isEmpty {
+            library.ownFaults = folder.hasPrefix("/") ? folder : workingDirectory + "/" + folder
+        }
+        library.coursePaths =
+            environment[coursesVariable]?.parts(between: "\n", omittingEmpty: true)
+            ?? [Course.root(around: workingDirectory)].compactMap(\.self)
+            + (CourseShelf(environment: environment)?.paths ?? [])
+        return library
     }
 
-    private static func parents(of path: String) -> [String] {
+    static func parents(of path: String) -> [String] {
         var places: [String] = []
         var rest = path[...]
         while !rest.isEmpty, places.count < 8 {
@@ -112,13 +124,20 @@ package struct LabLibrary: Sendable {
         return (labs, faults)
     }
 
-    /// The lab with this number, or whose folder has this name: `3`, `03`, `03-downward-env`; or a drill by its name.
+    /// The lab with this number, or whose folder has this name: `3`, `03`, `03-downward-env`; or a drill or a course's lab by its name.
     ///
     /// Of several with one number, a lab and its copy perhaps, the first that can be read.
     package func lab(_ word: String) throws(LabError) -> Lab {
-        if let looseFile, word == Self.name(ofFile: looseFile) { return try lab(atFile: looseFile) }
+        if let looseFile, word == Self.name(ofFile: looseFile) {
+            var lab = try lab(
+                recordedAs: word, transcript: URL(fileURLWithPath: looseFile).lastPathComponent,
+                in: LabFolder(trusted: root))
+            lab.transcriptFile = looseFile
+            return lab
+        }
         if let name = DrillName(word) { return try lab(of: name, in: faultCatalog()) }
         if names.contains(word) { return try lab(named: word) }
+        if let lab = try courseLab(word) { return lab }
         let candidates = names.filter { Self.number($0) != nil && Self.number($0) == Int(word) }
         guard let first = candidates.first else {
             let known = Set(names.compactMap(Self.number)).sorted().map(String.init)
@@ -149,56 +168,65 @@ package struct LabLibrary: Sendable {
     }
 
     /// A lab of two files side by side: `hello.txt` and `hello.lab.md`.
-    private func lab(atFile path: String) throws(LabError) -> Lab {
-        let name = Self.name(ofFile: path)
-        let folder = URL(fileURLWithPath: path).deletingLastPathComponent().path
-        let file = folder + "/\(name).lab.md"
+    func lab(recordedAs name: String, transcript file: String, in folder: LabFolder)
+        throws(LabError) -> Lab
+    {
+        let (text, head) = (name + ".lab.md", String(name.reversed().drop { $0 != "/" }.reversed()))
         var lab = try LabParser.parse(
-            try text(file), file: file, name: name, transcript: try transcript(path), isLoose: true,
-            profiles: { profile($0, beside: folder) })
-        lab.transcriptFile = path
+            try folder.text(text), file: folder.path(of: text),
+            name: String(name.dropFirst(head.count)),
+            transcript: try transcript(file, in: folder), isLoose: true,
+            profiles: { profile($0, beside: head, in: folder) })
+        lab.transcriptFile = folder.path(of: file)
         return lab
     }
 
-    private func transcript(_ path: String) throws(LabError) -> Transcript {
-        let source = try text(path)
+    private func transcript(_ name: String, in folder: LabFolder) throws(LabError) -> Transcript {
+        let source = SavedText.text(try folder.bytes(name))
         do { return try Transcript(parsing: source) } catch {
-            throw LabError("\(path):\(error.line): \(error.message)")
+            throw LabError("\(folder.path(of: name)):\(error.line): \(error.message)")
         }
     }
 
     private func lab(named name: String) throws(LabError) -> Lab {
-        let folder = root + "/labs/" + name
-        var file = folder + "/lab.md"
-        if language == .chinese, FileManager.default.fileExists(atPath: folder + "/lab.zh.md") {
-            file = folder + "/lab.zh.md"
-        }
-        let markdown = try text(file)
-        let transcriptFile = root + "/transcripts/" + name + ".txt"
-        let transcript = try transcript(transcriptFile)
+        try lab(named: name, in: LabFolder(trusted: root))
+    }
+
+    /// The lab in `labs/NAME` of `folder`. One that has only exercises needs no transcript.
+    func lab(named name: String, in folder: LabFolder) throws(LabError) -> Lab {
+        let (head, transcriptFile) = ("labs/\(name)/", "transcripts/\(name).txt")
+        let file =
+            head + (language == .chinese && folder.has(head + "lab.zh.md") ? "lab.zh.md" : "lab.md")
+        let markdown = try folder.text(file)
+        var pictures = Pictures()
+        pictures.read(namedIn: markdown, beside: head, in: folder)
         var files: [String: [UInt8]] = [:]
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
-        for other in names.sorted() where !other.hasSuffix(".md") && !other.hasPrefix(".") {
-            files[other] = FileManager.default.contents(atPath: folder + "/" + other).map(
-                Array.init)
+        for other in folder.files(below: head)
+        where !["lab.md", "lab.zh.md"].contains(other) && !("/" + other).hasPart("/.")
+            && !pictures.files.contains(head + other)
+        {
+            files[other] = try folder.bytes(head + other)
         }
+        let hasTranscript = folder.has(transcriptFile) || folder.path == root
         var lab = try LabParser.parse(
-            markdown, file: file, name: name, transcript: transcript, files: files,
-            profiles: { profile($0, beside: folder) })
-        lab.transcriptFile = transcriptFile
+            markdown, file: folder.path(of: file), name: name,
+            transcript: hasTranscript ? try transcript(transcriptFile, in: folder) : Transcript(),
+            files: files,
+            profiles: { profile($0, beside: head, in: folder) })
+        (lab.transcriptFile, lab.pictures) = (folder.path(of: transcriptFile), pictures)
         return lab
     }
 
-    /// The text of a profile: a file in `folder`, or one that comes with the labs.
-    private func profile(_ name: String, beside folder: String) -> String? {
-        if name.contains("/") { return nil }
-        return (try? text("\(folder)/\(name)")) ?? (try? text("\(root)/labs/profiles/\(name).yaml"))
+    /// The text of a profile: a file whose name begins with `head`, or one that comes with the labs.
+    private func profile(_ name: String, beside head: String, in folder: LabFolder) -> String? {
+        name.contains("/")
+            ? nil : (try? folder.bytes(head + name)).map(SavedText.text) ?? profile(name)
     }
 
-    private func text(_ path: String) throws(LabError) -> String {
-        guard let data = FileManager.default.contents(atPath: path) else {
-            throw LabError("\(path) cannot be read")
-        }
-        return SavedText.text(Array(data))
+    /// The text of a profile that comes with the labs.
+    func profile(_ name: String) -> String? {
+        [root, home].lazy.compactMap {
+            try? LabFolder(trusted: $0).bytes("labs/profiles/\(name).yaml")
+        }.first.map(SavedText.text)
     }
 }

@@ -5,7 +5,10 @@ extension ConsoleCommand {
     /// A line of a step's `solution:` as a transcript would have it.
     package func asTyped(in step: Lab.Step) -> Transcript.Command {
         Transcript.Command(
-            prompt: Prompt(terminal: terminal, text: "[root@server4-master ~]$ "), input: input,
+            // A scenario's commands are typed into whichever shell is in front, as a click does.
+            prompt: Prompt(
+                terminal: terminal, text: step.checker == nil ? "[root@server4-master ~]$ " : "$ "),
+            input: input,
             output: editorText ?? [], line: step.line)
     }
 }

@@ -27,6 +27,20 @@ package struct Quiz {
     /// What was said last to an answer, by the question's place.
     private var replies: [Int: [String]] = [:]
 
+    /// The wrong answers since somebody has taken them, each with the place of its question's step.
+    private var misses: [(place: Int, text: String)] = []
+
+    package mutating func takeMisses() -> [(place: Int, text: String)] {
+        exchange(&misses, with: [])
+    }
+
+    private mutating func noteMiss(_ value: String, at question: LabQuestion) {
+        let option = zip(LabQuestion.letters, question.options).first {
+            "\($0.0)" == value.lowercased()
+        }?.1
+        misses.append((question.place, question.text + " → " + (option ?? value.lowercased())))
+    }
+
     package init(_ questions: [LabQuestion]) {
         (self.questions, standings) = (questions, questions.map { _ in .unasked })
     }
@@ -119,6 +133,7 @@ package struct Quiz {
         if key.right.isEmpty { return [texts.cannotJudge] }
         let isLate = results[question.name] != nil
         note(isRight: judgement == .right, for: question.name)
+        if judgement != .right { noteMiss(value, at: question) }
         let number = index == current ? nil : index + 1
         var lines: [String]
         if case .wrong(let mistake) = judgement, tries == 0 {
@@ -161,6 +176,7 @@ package struct Quiz {
         let judgement = key.judge(value)
         let isLate = results[question.name] != nil
         note(isRight: judgement == .right, for: question.name)
+        if judgement != .right { noteMiss(value, at: question) }
         let lines = verdict(judgement, on: question, key, texts)
         replies[index] =
             [texts.youPredicted(value) + lines[0]] + lines.dropFirst()

@@ -87,11 +87,12 @@ package struct LabRunner {
             }
         }
         let failure =
-            step.trial.isEmpty
-            ? unmetCheck(of: step) : Trial(step, texts).failure(in: console)
+            step.isJudgedOnRequest
+            ? Trial(step, texts).reasons(in: console, isPatient: true)?.joined(separator: "; ")
+            : unmetCheck(of: step)
         if let failure { return Finding(line: step.line, message: failure, next: nil) }
         let next = lab.steps.prefix { $0.name != step.name }.count + 1
-        return lab.setUp(stepAt: next, in: console).map {
+        return lab.setUp(stepAt: next, in: console).failure.map {
             Finding(line: lab.steps[next].line, message: texts.failedSetUp($0), next: nil)
         }
     }

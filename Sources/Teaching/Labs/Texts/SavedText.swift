@@ -33,3 +33,10 @@ extension SavedText {
         return pairs > single
     }
 }
+
+extension String {
+    /// Without `suffix`, if it ends with that.
+    package func droppingSuffix(_ suffix: String) -> String {
+        hasSuffix(suffix) ? String(dropLast(suffix.count)) : self
+    }
+}

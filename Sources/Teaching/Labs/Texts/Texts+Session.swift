@@ -106,8 +106,8 @@ extension Texts {
     }
     package func nextLab(_ lab: Lab) -> String {
         pick(
-            "next: lab \(lab.number), \(lab.title) (type: next)",
-            "下一个：实验 \(lab.number)，\(lab.title)（输入 next）")
+            "next: lab \(lab.label), \(lab.title) (type: next)",
+            "下一个：实验 \(lab.label)，\(lab.title)（输入 next）")
     }
     package var noNextLab: String { pick("this was the last lab", "这是最后一个实验") }
     package func title(_ lab: Lab) -> String { lab.name + pick(": ", "：") + lab.title }

@@ -50,7 +50,7 @@ extension Texts {
 
     package var needsProof: String {
         pick(
-            "this lab has a set-up or a trial, so only a proof or a screen with stamps can be judged",
+            "this lab has a set-up, a trial or a checker, so only a proof or a screen with stamps can be judged",
             "此实验带有隐藏的准备脚本或考验，因此只能评判证明文件或带 stamp 的屏幕内容")
     }
 }

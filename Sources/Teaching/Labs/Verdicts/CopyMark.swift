@@ -9,6 +9,8 @@ package struct CopyMark: Sendable, Hashable {
     package enum Kind: String, Sendable, Hashable {
         /// A line that differs from the replay's: an age, a point in time, or an invention.
         case timing = "t"
+        /// A line of a proof with the instant at which a person typed it.
+        case instant = "i"
         /// A command of the learner's own that failed: a typing error above all.
         case slip = "s"
         /// A command of the learner's own that worked.
@@ -23,11 +25,14 @@ package struct CopyMark: Sendable, Hashable {
         /// How much one tells. **Unit**: quarters.
         package var weight: Int {
             switch self {
-            case .timing, .slip: 4
+            case .timing, .instant, .slip: 4
             case .extra: 1
             case .uid, .proof, .text: 8
             }
         }
+
+        /// Whether a whole class may come by it without copying.
+        package var mayBeCommon: Bool { ![.instant, .proof, .text].contains(self) }
     }
 
     package var kind: Kind

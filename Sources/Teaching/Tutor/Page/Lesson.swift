@@ -9,6 +9,7 @@ package struct Lesson {
         let goals: OpenGoals?
         let cards: [Quiz.Card]
         let hints: [String]
+        let hasSeenSolution: Bool
         let points: Int
         let understood: Int
     }
@@ -33,12 +34,22 @@ package struct Lesson {
         }
     }
 
+    private enum Kind: String { case lab, drill, exam }
+
+    private var kind: Kind { lab.isExam ? .exam : lab.drill == nil ? .lab : .drill }
+
+    /// The lab's pictures, by the addresses that its prose has for them.
+    package var pictures: Value {
+        .object(Object(lab.pictures.urls.sorted { $0.key < $1.key }.map { ($0, .string($1)) }))
+    }
+
     package var value: Value {
         let sections =
             Self.sections(of: lab, upTo: step, standing)
             + (optional.map { Self.sections(of: $0.lab, upTo: $0.step, $0.standing) } ?? [])
         return [
-            "lab": lab.pageKey, "title": .string(lab.title),
+            "lab": lab.pageKey, "kind": .string(kind.rawValue), "label": .string(lab.label),
+            "title": .string(lab.title),
             "step": Value(count: step),
             "steps": Value(count: lab.steps.count), "sections": .array(sections),
             "offersOptional": .bool(optional == nil && !lab.optionalBlocks.isEmpty),
@@ -65,6 +76,13 @@ package struct Lesson {
             ]
             guard index == open, let step, let standing else { return section }
             section["hints"] = Value(texts: standing.hints)
+            section["judge"] =
+                step.checker == .reading
+                ? "reading"
+                : step.checker != nil ? "checker" : step.trial.isEmpty ? "goals" : "trial"
+            if !step.solutionText.isEmpty {
+                section["solution"] = standing.hasSeenSolution ? .string(step.solutionText) : ""
+            }
             section["goals"] = [
                 "count": Value(
                     count: standing.goals?.count ?? lab.facts(of: step).count + step.states.count),
@@ -88,6 +106,8 @@ package struct Lesson {
 }
 
 extension Lab {
-    /// What names it in a page's messages: its number, or a drill's name.
-    package var pageKey: Value { drill == nil ? Value(count: number) : .string(name) }
+    /// What names it in a page's messages: its number, or the name of a drill or of a course's lab.
+    package var pageKey: Value {
+        drill == nil && course == nil ? Value(count: number) : .string(name)
+    }
 }

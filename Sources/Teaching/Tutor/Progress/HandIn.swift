@@ -41,7 +41,7 @@ extension HandIn {
 }
 
 extension Lab {
-    fileprivate func with(seed: UInt64) -> Lab {
+    func with(seed: UInt64) -> Lab {
         var lab = self
         lab.seed = seed
         return lab
@@ -90,6 +90,6 @@ extension Attempts {
     }
 
     private func seed(of proof: Proof) -> UInt64? {
-        text(of: proof, count: 100)?.firstMatch(of: /\nseed (\d+)/).flatMap { UInt64($0.1) }
+        text(of: proof, count: 100).flatMap(RecordingText.seed)
     }
 }

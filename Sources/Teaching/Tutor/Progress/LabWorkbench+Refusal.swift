@@ -17,6 +17,9 @@ extension LabWorkbench {
             return Finding(line: 4, message: texts.otherEtcd(lab), next: nil)
         }
         let first = RecordingText(recording).head.count + 1
+        guard recording.entries.starts(with: lab.prelude?.entries ?? []) else {
+            return Finding(line: first, message: texts.headDeparts, next: nil)
+        }
         let start = Simulation(seed: lab.seed).now
         let last = recording.entries.last?.instant ?? start
         guard last <= start.advanced(by: Session.Defaults.recordingSpan) else {

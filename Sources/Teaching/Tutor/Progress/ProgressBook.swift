@@ -6,7 +6,7 @@ import API
 /// As a file it is JSON, the same on every machine:
 /// ```
 /// {"kubarium": 1, "labs": {"03-downward-env": {"create": "done", "source": "shown"}},
-///  "understood": {"03-downward-env": ["divisor"]}}
+///  "understood": {"03-downward-env": ["divisor"]}, "seen": {"03-downward-env": ["source"]}}
 /// ```
 package struct ProgressBook: Sendable, Hashable {
     /// How a step was done.
@@ -22,9 +22,21 @@ package struct ProgressBook: Sendable, Hashable {
     /// The questions whose first answer was right, by the lab's name.
     private var understood: [String: Set<String>] = [:]
 
+    /// The steps whose solution was seen before they were done, by the lab's name.
+    private var seen: [String: Set<String>] = [:]
+
     package init() {}
 
-    package var isEmpty: Bool { labs.isEmpty && understood.isEmpty }
+    package var isEmpty: Bool { labs.isEmpty && understood.isEmpty && seen.isEmpty }
+
+    package mutating func noteSeen(_ step: String, of lab: String) {
+        seen[lab, default: []].insert(step)
+    }
+
+    /// Whether the solution of `step` was seen before the step was done; it brings no points in any attempt then.
+    package func hasSeenSolution(of step: Lab.Step, in lab: Lab) -> Bool {
+        seen[lab.name]?.contains(step.name) == true
+    }
 
     package mutating func note(_ mark: Mark, _ step: String, of lab: String) {
         if labs[lab]?[step] != .done { labs[lab, default: [:]][step] = mark }
@@ -42,6 +54,7 @@ package struct ProgressBook: Sendable, Hashable {
     /// Takes in what another book has; of two marks the better one stays.
     package mutating func merge(_ other: ProgressBook) {
         understood.merge(other.understood) { $0.union($1) }
+        seen.merge(other.seen) { $0.union($1) }
         for (lab, steps) in other.labs {
             for (step, mark) in steps { note(mark, step, of: lab) }
         }
@@ -76,10 +89,9 @@ package struct ProgressBook: Sendable, Hashable {
         var book = Object()
         book["kubarium"] = .int(1)
         book["labs"] = .object(all)
-        if !understood.isEmpty {
-            book["understood"] = .object(
-                Object(
-                    understood.sorted { $0.key < $1.key }.map { ($0, Value(texts: $1.sorted())) }))
+        for (key, sets) in [("understood", understood), ("seen", seen)] where !sets.isEmpty {
+            book[key] = .object(
+                Object(sets.sorted { $0.key < $1.key }.map { ($0, Value(texts: $1.sorted())) }))
         }
         return String(decoding: JSONWriter.pretty(.object(book)), as: UTF8.self)
     }
@@ -94,9 +106,13 @@ package struct ProgressBook: Sendable, Hashable {
         guard let value = try? JSONParser.parse(text), value["kubarium"].int == 1,
             case .object(let all) = value["labs"]
         else { throw Damage(description: "this is not a progress file of Kubarium") }
-        for (lab, names) in value["understood"].object ?? Object() {
-            understood[lab] = Set((names.array ?? []).compactMap(\.string))
+        func sets(_ key: String) -> [String: Set<String>] {
+            let pairs = (value[key].object ?? Object()).map {
+                ($0, Set(($1.array ?? []).compactMap(\.string)))
+            }
+            return Dictionary(pairs) { $0.union($1) }
         }
+        (understood, seen) = (sets("understood"), sets("seen"))
         for (lab, steps) in all {
             guard case .object(let marks) = steps else {
                 throw Damage(description: "labs.\(lab) is not an object")

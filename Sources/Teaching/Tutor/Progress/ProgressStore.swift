@@ -14,7 +14,8 @@ package struct ProgressStore: Sendable {
         package var description: String
     }
 
-    private static let progressFile = "progress.json"
+    package static let progressFile = "progress.json"
+    private static let nameFile = "name"
 
     package init(folder: String) { self.folder = PrivateFolder(folder) }
 
@@ -23,7 +24,7 @@ package struct ProgressStore: Sendable {
         folder.protect(
             names: [
                 Self.progressFile, "progress.json.damaged", "history", "sessions", "attempts",
-                "practice.json",
+                "practice.json", "courses", Self.nameFile,
             ])
         folder.folder("sessions").protectAll()
         guard let bytes = try? folder.read(Self.progressFile) else { return (ProgressBook(), nil) }
@@ -59,6 +60,15 @@ package struct ProgressStore: Sendable {
                 return warning
             }
         }.get()
+    }
+
+    /// The name that goes into the learner's proofs; nil until the learner has said it.
+    package var learner: String? {
+        (try? folder.read(Self.nameFile)).map { SavedText.text($0).trimmed }
+    }
+
+    package func remember(learner: String) throws(Failure) {
+        if learner != self.learner { try write(learner + "\n", to: Self.nameFile) }
     }
 
     /// The attempts at `lab`; without a lab, the sessions of a seat's own cluster.

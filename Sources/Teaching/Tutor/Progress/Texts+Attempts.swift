@@ -32,11 +32,27 @@ extension Texts {
             "\(file) 保留实验 \(lab) 的证明；其他实验请使用 kubarium submit")
     }
     /// For a proof under its default name, from which `grade` cannot tell the learner.
-    package func nameTheProof(_ lab: Lab) -> String {
-        let example = (lab.drill == nil ? lab.name.prefix { $0.isNumber } + "-" : "") + "ann.proof"
-        return pick(
-            "the file's name does not say whose it is; add your name, as in \(example)",
-            "文件名里没有你的名字；请加上，例如 \(example)")
+    package func nameTheProof(_ lab: String) -> String {
+        pick(
+            "the proof does not say whose it is; add your name: kubarium submit \(lab) --name \"Ann Lee\"",
+            "证明里没有你的名字；请加上：kubarium submit \(lab) --name 张三")
+    }
+
+    package func proofIsOf(_ name: String) -> String {
+        pick(
+            "the proof has your name, \(name); --name changes it", "证明里写有你的名字：\(name)；可用 --name 修改")
+    }
+
+    func solutionStaysSeen(_ step: String) -> String {
+        pick(
+            "you have seen the solution of step \(step) in another attempt, so it brings no points",
+            "你在另一次尝试中看过步骤 \(step) 的参考解答，因此它不再计分")
+    }
+
+    var filesStayInHome: String {
+        pick(
+            "a course puts no files into your workspace; a file goes there when you change or copy it",
+            "课程不会往你的工作目录里放文件；你修改或复制某个文件后，它才会出现在那里")
     }
 
     package func teacherSees(_ handIn: HandIn) -> String {

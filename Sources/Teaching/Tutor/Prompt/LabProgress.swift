@@ -53,18 +53,23 @@ package final class LabProgress: Sendable {
         }
     }
 
-    /// Returns why the lab's set-up has failed, if it has.
+    /// Returns the lines to show about the lab's set-up.
     @discardableResult
-    package func open(_ lab: Lab, in view: any ClusterView) -> String? {
+    package func open(_ lab: Lab, _ texts: Texts = Texts(.english), in view: any ClusterView)
+        -> String
+    {
         var scorecard = Scorecard(lab)
         scorecard.setUp(in: view)
+        let lines = scorecard.takeOpeningLines(texts)
+        // What the prelude has done is somebody else's work.
+        if lab.prelude != nil { state.value.book = ProgressBook() }
         state.value.clues = ClueLog(lab.step(at: 0))
         (state.value.scorecard, state.value.goals) = (scorecard, nil)
         (state.value.quiz, state.value.optional) = (Quiz(lab.questions), nil)
         changeQuiz { $0.ask(before: 0, in: view) }
         state.value.givenHints = []
         state.value.reached = 0
-        return scorecard.failedSetUp
+        return Self.marked(lines)
     }
 
     /// Which commands have shown the open step's clues.
@@ -89,6 +94,11 @@ package final class LabProgress: Sendable {
         state.value.spent.insert(Spent.solution(step.name).key(in: lab))
     }
 
+    /// Notes for later attempts that the open step's solution has been seen.
+    func noteSolutionSeen() {
+        if let lab, let step, !lab.isOptional { state.value.book.noteSeen(step.name, of: lab.name) }
+    }
+
     /// What `task`, `check`, `hint` and the commands are about: the optional steps, once they are open.
     package var active: LabProgress { state.value.optional ?? self }
 
@@ -97,14 +107,13 @@ package final class LabProgress: Sendable {
         guard let lab else { return "## \(texts.noLab)\n" }
         guard let part = lab.optionalPart else { return "## \(texts.noOptional)\n" }
         guard step == nil else { return "## \(texts.optionalLater)\n" }
-        var failure: String?
+        var setUp = ""
         if state.value.optional == nil {
             let optional = LabProgress(simulation)
-            failure = optional.open(part, in: view)
+            setUp = optional.open(part, texts, in: view)
             state.value.optional = optional
         }
-        return Self.marked(failure.map { [texts.failedSetUp($0)] } ?? [])
-            + active.taskText(texts, in: view)
+        return setUp + active.taskText(texts, in: view)
     }
 
     /// What plain `draw` shows now.
@@ -132,6 +141,9 @@ package final class LabProgress: Sendable {
         return Self.marked(
             lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
     }
+
+    /// The wrong answers since the last call.
+    func takeMisses() -> [(place: Int, text: String)] { state.value.quiz.takeMisses() }
 
     /// Changes the quiz, and enters its results. They are `Spent`, so `undo` changes none.
     private func changeQuiz<Result>(_ change: (inout Quiz) -> Result) -> Result {
@@ -173,7 +185,7 @@ package final class LabProgress: Sendable {
     /// Our own words on a console are marked, so that they are never taken for a program's output.
     static func quoted(_ text: String) -> String {
         if text.isEmpty { return "" }
-        return TextWidth.paragraphs(text).map { "## \($0)\n" }.joined()
+        return PlainMarkdown.lines(text).map { "## \($0)\n" }.joined()
     }
 
     /// Takes a command that is over, with what was written into files meanwhile; gives the lines to
@@ -214,7 +226,9 @@ package final class LabProgress: Sendable {
                 (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint))
             // After a set-up, it need not be the learner who has stopped the API server.
             let reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
-                $0 != .unreachable || scorecard.step?.setUp == nil
+                $0 != .unreachable
+                    || scorecard.step?.setUp == nil && scorecard.step?.checker == nil
+                        && scorecard.lab.prelude == nil
             }
             return Self.sentences(reasons, texts) + typed
                 + settle(texts, in: view)
@@ -227,6 +241,7 @@ package final class LabProgress: Sendable {
         guard var scorecard = state.value.scorecard else { return "" }
         let (lab, first) = (scorecard.lab, scorecard.stepIndex)
         let goals = scorecard.settle(texts, in: view, isAsked: isAsked)
+        let setUp = scorecard.takeOpeningLines(texts)
         (state.value.scorecard, state.value.goals) = (scorecard, goals)
         var text = ""
         for (index, step) in zip(first..., lab.steps[first..<scorecard.stepIndex]) {
@@ -252,9 +267,7 @@ package final class LabProgress: Sendable {
                 state.value.hasJustEnded = true
             }
         }
-        if scorecard.stepIndex > first, let failure = scorecard.failedSetUp {
-            text += Self.marked([texts.failedSetUp(failure)])
-        }
+        text += Self.marked(setUp)
         guard let goals, lab.format > 1 else { return text }
         return text + news(of: goals, texts)
     }
@@ -292,7 +305,7 @@ package final class LabProgress: Sendable {
     var waitsForStates: Bool {
         guard let scorecard = state.value.scorecard, scorecard.lab.format > 1 else { return false }
         return scorecard.onlyStatesAreLeft && scorecard.failedSetUp == nil
-            && scorecard.step?.trial.isEmpty == true
+            && scorecard.step?.isJudgedOnRequest == false
     }
 
     /// Looks at the goals again between two commands. `view` must only peek.
@@ -305,6 +318,9 @@ package final class LabProgress: Sendable {
         Lesson.Standing(
             goals: state.value.goals, cards: state.value.quiz.cards,
             hints: state.value.givenHints.sorted().compactMap { step?.hints[$0].text },
+            hasSeenSolution: lab.flatMap { lab in
+                step.map { state.value.spent.contains(Spent.solution($0.name).key(in: lab)) }
+            } ?? false,
             points: lab.map(book.points(of:)) ?? 0, understood: understanding?.understood ?? 0)
     }
 
@@ -344,7 +360,7 @@ package final class LabProgress: Sendable {
         _ texts: Texts, after news: String = "", files: (String) -> String? = { _ in nil },
         in view: any ClusterView
     ) -> String {
-        let (before, isTrial) = (stepIndex, step?.trial.isEmpty == false)
+        let (before, isTrial) = (stepIndex, step?.isJudgedOnRequest == true)
         let settled = settle(texts, in: view, isAsked: true)
         if isTrial, stepIndex > before { return settled }
         guard let scorecard = state.value.scorecard else { return "## \(texts.noLab)\n" }
@@ -385,7 +401,8 @@ package final class LabProgress: Sendable {
         guard let next else { return "## \(texts.noHint)\n" }
         state.value.givenHints.insert(next)
         state.value.spent.insert(Spent.hint(step: step.name, next).key(in: lab))
-        return "## " + texts.hint(hints[next].text) + "\n"
+        guard step.checker != nil else { return "## " + texts.hint(hints[next].text) + "\n" }
+        return Self.quoted(texts.hint("").trimmed + "\n" + hints[next].text)
     }
 
     /// Asks something of the prompt, to be done when the command has ended.

@@ -36,7 +36,7 @@ extension LabSession {
         let attempts = store?.attempts(at: lab)
         var start = lab.start
         start.pace = session.control.pace
-        if lab.drill == nil { start.seed = learnersSeed ?? lab.seed }
+        start.seed = seed(for: lab)
         if let number = lab.isExam ? attempts?.numbers.last : attempts?.unfinished,
             lab.isExam || ask?(question) ?? false, goOn(with: number, at: lab)
         {
@@ -48,6 +48,9 @@ extension LabSession {
         }
         notePlace()
     }
+
+    /// The seed of this learner's cluster for `lab`.
+    func seed(for lab: Lab) -> UInt64 { lab.hasFixedSeed ? lab.seed : learnersSeed ?? lab.seed }
 
     /// Switches to attempt `number` at `lab`, or at a seat's own cluster. Says why if it cannot.
     @discardableResult
@@ -138,14 +141,16 @@ extension LabSession {
         } else if let drill = lab.drill {
             lines = [texts.offerDrill(after: drill.name), aside.map { _ in texts.exitBringsBack }]
         } else {
-            let hasDrill = (try? workbench.library?.faultCatalog())?.faults.contains {
-                $0.labs.contains(lab.number)
-            }
+            let hasDrill =
+                workbench.library?.names.contains(lab.name) == true
+                && (try? workbench.library?.faultCatalog())?.faults.contains {
+                    $0.labs.contains(lab.number)
+                } == true
             lines = [
                 howToHandIn(lab), lab.optionalPart.map { texts.offerOptional($0.steps.count) },
-                hasDrill == true && workbench.library?.names.contains(lab.name) == true
-                    ? texts.offerDrill(lab) : nil,
-                readableLabs.first { $0.number > lab.number }.map(texts.nextLab),
+                hasDrill ? texts.offerDrill(lab) : nil,
+                workbench.library?.siblings(of: lab).first { $0.number > lab.number }.map(
+                    texts.nextLab),
                 aside.map { _ in texts.exitBringsBack },
             ]
         }
@@ -159,7 +164,7 @@ extension LabSession {
             return name.task.map { exam(.next(after: $0.number)) }
                 ?? drill(.new(DrillWish(level: name.level)))
         }
-        let labs = (try? workbench.library?.labs()) ?? []
+        let labs = workbench.library?.siblings(of: progress.lab) ?? []
         let next =
             progress.lab.map { lab in labs.first { $0.number > lab.number } }
             ?? labs.first { lab in lab.steps.contains { book.mark($0, of: lab) == nil } }

@@ -63,7 +63,7 @@ extension LabSession {
     func handInStep(_ text: String, of lab: Lab) {
         guard let deliver = seat?.deliver, lab.drill == nil || lab.isExam else { return }
         // The replay gives the prompt's points to every proof that it does not refuse unseen.
-        let isRefused = workbench.refusal(of: recording, in: lab) != nil
+        let isRefused = workbench.refusal(of: recording, in: lab.with(seed: seed(for: lab))) != nil
         let handIn = HandIn(
             lab: lab, text: text, seed: state.plan.seed,
             points: isRefused ? 0 : progress.book.points(of: lab),
@@ -82,7 +82,7 @@ extension LabSession {
             return say("## \(advice)\n")
         }
         let best = lab.flatMap { lab in
-            store?.attempts(at: lab).best(of: lab, seed: lab.seed, judge: seat.judge)
+            store?.attempts(at: lab).best(of: lab, seed: seed(for: lab), judge: seat.judge)
         }
         deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))
         if let loss = best?.loss { say("## \(texts.lost(loss))\n") }

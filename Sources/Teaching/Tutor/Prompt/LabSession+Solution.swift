@@ -11,9 +11,14 @@ extension LabSession {
         guard let lab = progress.lab else { return say("## \(texts.noLab)\n") }
         guard let step = progress.step else { return say("## \(texts.nothingOpen)\n") }
         let commands = Solution(lab).commands(of: step)
-        guard !commands.isEmpty else { return say("## \(texts.noSolution)\n") }
-        progress.spend()
+        guard !commands.isEmpty || !step.solutionText.isEmpty else {
+            return say("## \(texts.noSolution)\n")
+        }
+        spendSolution()
         var text = "## " + texts.solution(step.name, points: points(of: step, lab)) + "\n"
+        guard step.solutionText.isEmpty else {
+            return say(text + LabProgress.quoted(step.solutionText))
+        }
         for var command in commands {
             // The outputs have holes, and the learner gets them by typing the commands.
             if !command.isEditor { (command.output, command.exitCode) = ([], nil) }
@@ -33,24 +38,62 @@ extension LabSession {
         guard let step = progress.step else { return say("## \(texts.nothingOpen)\n") }
         let index = progress.stepIndex
         let solution = Solution(lab)
-        guard !solution.commands(of: step).isEmpty else {
+        guard !solution.commands(of: step).isEmpty || step.checker == .reading else {
             return say("## \(texts.noSolution)\n")
         }
-        progress.spend()
+        spendSolution()
         if isReplaying { return }
         say("## " + texts.skipping(step.name, points: points(of: step, lab)) + "\n")
         let rest = solution.rest(of: step, from: progress.commandIndex) { terminal in
             session.existingTerminal(terminal)?.prompt ?? ""
         }
-        let check = step.trial.isEmpty ? [] : [ConsoleCommand(input: ["check"]).asTyped(in: step)]
-        whilePlaying { for command in rest + check { play(command) } }
+        // What a course has Kubarium type is the course's work, and stays out of the workspace.
+        if lab.course != nil { shieldWorkspace() }
+        defer { if lab.course != nil { _ = session.home.takeOperations() } }
+        whilePlaying {
+            for command in rest { play(command) }
+            if step.isJudgedOnRequest { askForCheck(of: step, at: index) }
+        }
         let limit = step.waits.map(\.limit).max() ?? Session.Defaults.conditionLimit
         let end = session.simulation.now.advanced(by: limit)
-        while progress.stepIndex == index, step.trial.isEmpty, session.simulation.now < end {
+        while progress.stepIndex == index, !step.isJudgedOnRequest, session.simulation.now < end {
             session.advance(until: { false }, limit: Session.Defaults.typingPause)
             feed(.told, to: "")
         }
         if progress.stepIndex == index { say("## " + texts.skipFailed(step.name) + "\n") }
+    }
+
+    /// Types `check`. A checker does not wait for pods, so it gets three more tries.
+    private func askForCheck(of step: Lab.Step, at index: Int) {
+        for pause in step.checker == nil ? [0] : [5, 10, 20, 60]
+        where progress.active.stepIndex == index {
+            session.advance(until: { false }, limit: .seconds(pause))
+            play(ConsoleCommand(input: ["check"]).asTyped(in: step))
+        }
+    }
+
+    /// The open step brings no points any more; nor in later attempts, unless the learner has done it before.
+    private func spendSolution() {
+        progress.active.spend()
+        guard !isReplaying, let lab = progress.lab, let step = progress.step,
+            book.mark(step, of: lab) != .done
+        else { return }
+        progress.noteSolutionSeen()
+    }
+
+    /// Takes the points of the open and later steps whose solution was seen in another attempt or window.
+    func spendSeenSolutions() {
+        guard !isReplaying, let lab = progress.lab, let kept = store?.load().book else { return }
+        for step in lab.steps.dropFirst(progress.stepIndex)
+        where kept.hasSeenSolution(of: step, in: lab) {
+            let key = Spent.solution(step.name).key(in: lab)
+            if progress.spent.contains(key) { continue }
+            // No entry of the recording tells of it, so its head must.
+            (state.plan.spent, progress.spent) = (
+                (state.plan.spent + [key]).sorted(), progress.spent + [key]
+            )
+            say("## \(texts.solutionStaysSeen(step.name))\n")
+        }
     }
 
     private func points(of step: Lab.Step, _ lab: Lab) -> Int? {

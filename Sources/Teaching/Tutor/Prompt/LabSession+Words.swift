@@ -22,15 +22,11 @@ extension LabSession {
         case ("images", let part): say(ImageList(session.cluster.images, part: part).text(texts))
         case ("lab", let word?): open(word)
         case ("start", nil), ("tutorial", nil): open("0")
+        case ("next", nil) where progress.step?.checker != nil && progress.lab?.prelude == nil:
+            check(after: news)
         case ("next", nil): if !isReplaying { openNext() }
         case ("lab", nil), ("task", nil): showTask()
-        case ("check", nil):
-            let terminal = session.terminal(session.control.terminal)
-            sayWithStamp(
-                progress.active.report(
-                    texts, after: news, files: { terminal.text(ofFile: $0) }, in: console))
-            noteStart()
-            sayEndOfLab()
+        case ("check", nil): check(after: news)
         case ("hint", nil), ("check", "hint"):
             say(progress.active.nextHint(texts, in: console))
         case (PromptCommands.answer, let typed?): answer(typed)
@@ -48,6 +44,19 @@ extension LabSession {
         case ("save", let file?): if !isReplaying { save(file) }
         default: say("## " + texts.usage(Self.usage[request.word] ?? request.word) + "\n")
         }
+    }
+
+    private func check(after news: String) {
+        let (terminal, step) = (session.terminal(session.control.terminal), progress.stepIndex)
+        sayWithStamp(
+            progress.active.report(
+                texts, after: news, files: { terminal.text(ofFile: $0) },
+                in: SessionConsole(session)))
+        if progress.stepIndex == step, progress.step?.isJudgedOnRequest == true {
+            stumble(.error, over: progress.standing.goals?.sentences ?? [], at: step)
+        }
+        noteStart()
+        sayEndOfLab()
     }
 
     /// After the lab's last stamp, a right answer needs one more.
@@ -85,10 +94,10 @@ extension LabSession {
     }
 
     /// None in a replay, which shows nothing.
-    var readableLabs: [Lab] { isReplaying ? [] : workbench.library?.readableLabs().labs ?? [] }
+    var readableLabs: [Lab] { isReplaying ? [] : workbench.library?.allLabs().labs ?? [] }
 
     private var labList: String {
-        guard !isReplaying, let all = workbench.library?.readableLabs() else { return "" }
+        guard !isReplaying, let all = workbench.library?.allLabs() else { return "" }
         return LabList.text(all.labs, book: book, width: columns())
             + all.faults.map { "## labs: \($0.error)\n" }.joined()
     }

@@ -66,12 +66,13 @@ extension LabSession {
         (state.mirror, kept.said) = (mirror, mirror.said)
     }
 
-    /// Puts the open lab's files into the home, and so into the workspace.
+    /// Puts the open lab's files into the home, and so into the workspace, unless it is a course's.
     ///
     /// A file of the learner's comes before the lab's. One that another lab has left unchanged under
     /// the same name does not.
     func layOutLabFiles(missingToo: Bool) {
         guard let lab = progress.lab else { return }
+        if lab.course != nil, workspace != nil, missingToo { say("## \(texts.filesStayInHome)\n") }
         for (name, contents) in lab.files.sorted(by: { $0.key < $1.key }) {
             let path = Workspace.path(of: name)
             guard let present = session.home.contents(of: name) else {
@@ -81,7 +82,9 @@ extension LabSession {
                 continue
             }
             if present == contents || workspace == nil { continue }
-            if let other = readableLabs.first(where: { $0.files[name] == present }) {
+            if lab.course == nil,
+                let other = readableLabs.first(where: { $0.files[name] == present })
+            {
                 feed(.labFile(path: path, contents: contents), to: "")
                 say("## \(texts.labFileReplaced(name, of: other))\n")
             } else if missingToo {

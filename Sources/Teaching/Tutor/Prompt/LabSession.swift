@@ -48,6 +48,8 @@ package final class LabSession {
     package var returnToSnapshot: ((Rewind) -> Void)?
     /// Hears of each command that the lab has taken, also in a replay.
     package var onTold: ((Told) -> Void)?
+    /// Hears of each error and each wrong answer in a lab, but not in a replay.
+    package var onStumble: ((Stumble) -> Void)?
     /// Hears of all that the terminals show, but not in a replay.
     package var onPrinted: (@Sendable (Printed) -> Void)? { didSet { attach() } }
     /// Whether a page shows the terminals that are not in front, so that the screen leaves them out.
@@ -257,6 +259,7 @@ package final class LabSession {
             session.simulation.settle()
             session.simulation.advance(to: Stamp.tick(notBefore: session.simulation.now))
         }
+        if input == .told { spendSeenSolutions() }
         session.feed(input, to: terminal)
         track(input, at: terminal)
     }
@@ -283,6 +286,7 @@ package final class LabSession {
             }
         case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language: break
         }
+        for miss in progress.takeMisses() { stumble(.answer, over: [miss.text], at: miss.place) }
     }
 
     /// Opens a lab from outside; its introduction is what to show.
@@ -291,6 +295,7 @@ package final class LabSession {
         takeFilesIn()
         known = lab
         feed(.lab(lab.name), to: "")
+        spendSeenSolutions()
         if lab.drill != nil { save() }
         return OwnLines.wrapped(progress.introduction(texts), to: columns())
     }
@@ -298,9 +303,8 @@ package final class LabSession {
     /// Opens a lab: its files are in the master's home then.
     func begin(_ lab: Lab) {
         session.control.isInExam = lab.isExam
-        if let failure = progress.open(lab, in: SessionConsole(session)) {
-            say("## \(texts.failedSetUp(failure))\n")
-        }
+        if lab.course != nil { session.home.trustOnlyTypedWork() }
+        say(progress.open(lab, texts, in: SessionConsole(session)))
         state.stamper = Stamper()
         passOverSetUp()
         if lab.etcdMembers != state.plan.etcdMembers { say("## \(texts.otherEtcd(lab))\n") }
@@ -354,6 +358,9 @@ package final class LabSession {
         sayWithStamp(news)
         if progress.stepIndex != step { passOverSetUp() }
         onTold?(Told(command: command, result: result, written: written, step: step))
+        if command?.isOwn == false, result.exitCode ?? 0 != 0 {
+            stumble(.error, over: result.output, at: step)
+        }
         if command != nil, terminal.reader == .shellElsewhere,
             result.output.contains(where: { $0.contains(" kubectl: ") && $0.hasSuffix("not found") }
             )
@@ -427,8 +434,8 @@ package final class LabSession {
     func nextStamp(_ lab: Lab) -> String? {
         let stamp = state.stamper.next(
             lab, in: session, plan: state.plan, progress: progress, texts)
-        // A seat hands in by itself, a kept cluster cannot be replayed, and a drill is handed in as a proof.
-        return seat == nil && !state.storage.isKept && lab.drill == nil ? stamp : nil
+        // A seat hands in by itself, a kept cluster cannot be replayed, and a drill or a moment is handed in as a proof.
+        return seat == nil && !state.storage.isKept && !lab.hasFixedSeed ? stamp : nil
     }
 
     /// Shows lines of our own, unless they are being said again by a replay.

@@ -72,16 +72,16 @@ package struct LabWorkbench: Sendable {
 
     /// Runs the lab's set-up, and puts its files into the master's home, where none of that name is yet.
     ///
-    /// Returns why the set-up has failed, if it has.
+    /// Returns what the set-up has done.
     @discardableResult
-    package static func layOut(_ lab: Lab, in session: LearnerSession) -> String? {
-        let failure = lab.setUp(stepAt: 0, in: SessionConsole(session))
+    package static func layOut(_ lab: Lab, in session: LearnerSession) -> Opening {
+        let opening = lab.setUp(stepAt: 0, in: SessionConsole(session))
         for (name, contents) in lab.files.sorted(by: { $0.key < $1.key }) {
             let path = "/root/" + name
             if !session.master.files.exists(path) {
                 session.feed(.labFile(path: path, contents: contents), to: "")
             }
         }
-        return failure
+        return opening
     }
 }

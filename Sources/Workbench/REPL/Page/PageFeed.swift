@@ -43,6 +43,14 @@ package final class PageFeed {
     /// From now on the page gets what the terminals show.
     func listen(to labSession: LabSession) {
         labSession.hasPanes = isSeat
+        if isSeat, !isAlone {
+            labSession.onStumble = { [link] in
+                link.send([
+                    "type": "stumble", "lab": $0.lab.pageKey, "step": Value(count: $0.step),
+                    "kind": .string($0.kind.rawValue), "value": .string($0.text),
+                ])
+            }
+        }
         labSession.onPrinted = { [printed] piece in
             printed.withLock { all in
                 guard let last = all.last, !last.isEcho, !piece.isEcho,
@@ -130,10 +138,10 @@ package final class PageFeed {
                 "speed": speed.map(Value.init(real:)) ?? .null,
                 "canRewind": .bool(speed != nil && labSession.canRewind),
             ])
-        send(
-            "lesson",
-            (demonstration.map { Lesson($0.lab, step: $0.step) } ?? Lesson(labSession.progress))?
-                .value ?? .null)
+        let lesson =
+            demonstration.map { Lesson($0.lab, step: $0.step) } ?? Lesson(labSession.progress)
+        send("pictures", lesson?.pictures ?? [:])
+        send("lesson", lesson?.value ?? .null)
         publishScene(labSession)
         guard isSeat else { return }
         // A session that was ended in an editor has left this true.

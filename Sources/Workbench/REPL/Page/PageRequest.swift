@@ -49,7 +49,7 @@ package enum PageRequest {
         case "speed": self = .speed(min(max(value?.real ?? 1, 0), 1))
         case "step": self = .step
         case "submit": self = .submit
-        case "lab": self = .lab(String(value.int ?? 0))
+        case "lab": self = .lab(value.string ?? String(value.int ?? 0))
         case "exam":
             var order = ExamDesk.Order()
             (order.tasks, order.minutes, order.level) = (

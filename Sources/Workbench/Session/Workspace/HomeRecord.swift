@@ -75,6 +75,9 @@ package final class HomeRecord {
         return journal.takingOnlyTypedWork(body)
     }
 
+    /// From now on only what typed commands do is an operation: not what a pod does, nor a script's child.
+    package func trustOnlyTypedWork() { journal.takeOnlyTypedWork() }
+
     // MARK: - Files from outside
 
     /// Puts a file of the workspace into the home. One that does not fit there is left out.

@@ -1,0 +1,79 @@
+import Cluster
+import ContainerRuntime
+import Encoding
+import Labs
+import Session
+import Tutor
+
+/// Plays a scenario once: its set-ups must work, and each checker must fail before its solution and pass after it.
+struct ScenarioLint {
+    private let lab: Lab
+    private let texts: Texts
+
+    init(_ lab: Lab, _ texts: Texts) { (self.lab, self.texts) = (lab, texts) }
+
+    /// **Order**: as they were met. It stops at a step that it cannot finish, since the next ones build on that.
+    func findings() throws(ClusterError) -> [LintFinding] {
+        let session = try LabWorkbench(library: nil, texts: texts).session(for: lab).session
+        defer { session.shutDown() }
+        let console = SessionConsole(session)
+        var findings = lab.pictures.problems.map { finding(.remark, $0) }
+        for index in 0...lab.steps.count {
+            findings += lab.setUp(stepAt: index, in: console).troubles.map {
+                finding($0.kind == .passedOver ? .remark : .setUp, texts.troubleInSetUp($0))
+            }
+            guard let step = lab.step(at: index) else { break }
+            let (found, isDone) = play(step, on: console)
+            findings += found.map {
+                finding($0.rule, texts.pick("step \(index + 1): ", "第 \(index + 1) 步：") + $0.text)
+            }
+            if !isDone { break }
+        }
+        return findings
+            + session.cluster.images.takeMissed().map {
+                finding(.remark, texts.noSuchImage($0.familiar))
+            }
+    }
+
+    private func play(_ step: Lab.Step, on console: SessionConsole) -> (
+        found: [(rule: LintFinding.Rule, text: String)], isDone: Bool
+    ) {
+        var found: [(rule: LintFinding.Rule, text: String)] = []
+        let trial = Trial(step, texts)
+        if step.checker != .reading, trial.reasons(in: console) == nil {
+            found.append(
+                (.start, texts.pick("the checker passes before the solution", "还没有执行解答，检查脚本就通过了")))
+        } else if step.checker != .reading, step.solution.isEmpty {
+            let text = texts.pick(
+                "there is no solution to type; put its commands into a fold called Solution",
+                "没有可以输入的解答；请把命令放进名为 Solution 的折叠块")
+            return ([(.solution, text)], false)
+        }
+        let failed = step.solution.compactMap { failure(typing: $0, on: console) }
+        guard let reasons = trial.reasons(in: console, isPatient: true) else {
+            return (found, true)
+        }
+        let text = texts.pick("the checker fails after the solution: ", "执行解答之后，检查脚本仍然失败：")
+        return (
+            found + [(.solution, text + reasons.suffix(3).joined(separator: "; "))]
+                + failed.prefix(3).map { (.remark, $0) }, false
+        )
+    }
+
+    /// Types a command of the solution; returns a sentence if it fails.
+    private func failure(typing command: ConsoleCommand, on console: SessionConsole) -> String? {
+        let result = console.run(command)
+        guard
+            result.wasInterrupted
+                || result.exitCode ?? 0 != 0 && command.linesBeforeInterrupt == nil
+        else { return nil }
+        return "`\(command.input[0])`: "
+            + (result.wasInterrupted ? texts.hangs : result.output.last ?? "")
+    }
+
+    private func finding(_ rule: LintFinding.Rule, _ text: String) -> LintFinding {
+        LintFinding(
+            rule, lab.file, 0,
+            (rule == .remark ? texts.pick("note: ", "注意：") : "") + text.withoutControlCharacters)
+    }
+}

@@ -1,0 +1,35 @@
+import Encoding
+import Labs
+import Session
+import Transcript
+
+/// Recognizes a file in which the lab's own solution was typed, and nothing else.
+struct ModelSolution {
+    /// The first line of each command.
+    private let lines: [String]
+    private let whole: [String]
+
+    init(_ lab: Lab) {
+        let commands = lab.steps.flatMap(Solution(lab).commands).filter { !$0.isOwn }
+        // A scenario's text shows its commands, and asks to click them.
+        let isGuided = lab.steps.allSatisfy { $0.checker != nil && $0.solutionText.isEmpty }
+        lines = isGuided ? [] : Self.typed(commands.compactMap(\.input.first))
+        whole = isGuided ? [] : Self.typed(commands.flatMap(\.input))
+    }
+
+    func isAll(of text: String) -> Bool {
+        guard !lines.isEmpty else { return false }
+        guard let recording = try? RecordingText.parse(text) else {
+            return Self.typed(
+                SavedText.lines(text).compactMap { Prompt.split(String($0))?.command }) == lines
+        }
+        let entries = recording.entries.compactMap {
+            if case .line(let line) = $0.input { line } else { nil }
+        }
+        return Self.typed(entries) == whole
+    }
+
+    private static func typed(_ lines: [String]) -> [String] {
+        lines.map(\.trimmed).filter { !$0.isEmpty && $0 != "exit" && !PromptCommands.isWord($0) }
+    }
+}

@@ -1,0 +1,139 @@
+import Encoding
+import Foundation
+import Labs
+import Simulation
+
+/// A file of the folder or the zip archive that a teacher grades.
+package struct HandedFile: Sendable, Hashable {
+    private enum Content: Sendable, Hashable {
+        /// A C string.
+        case onDisk([CChar])
+        case unpacked([UInt8])
+        case refused(SubmissionReader.Refusal)
+    }
+
+    /// Below the folder or in the archive, in whichever encoding it was.
+    package let path: String
+    /// `2026-03-15`: when the file was last changed, in the teacher's time zone.
+    let day: String
+    private let content: Content
+
+    /// **Unit**: folders, and bytes that one archive may unpack to.
+    private static let (deepest, mostUnpacked) = (5, 512 << 20)
+
+    /// The hidden file in which a class leaves the word of its learners' seeds.
+    package static let seedWord = ".seed-word"
+
+    package func text() throws(SubmissionReader.Refusal) -> String {
+        switch content {
+        case .onDisk(let path):
+            try SubmissionReader.text(
+                of: SubmissionReader.bytes(at: path, limit: SubmissionReader.mostBytes))
+        case .unpacked(let bytes): try SubmissionReader.text(of: bytes)
+        case .refused(let refusal): throw refusal
+        }
+    }
+
+    /// The files in the folder or zip archive at `path`, and in the archives among them. Of hidden files there is
+    /// only `seedWord`. **Order**: by path.
+    package static func all(at path: String) throws(SubmissionReader.Refusal) -> [HandedFile] {
+        var (isFolder, room): (ObjCBool, Int) = (false, mostUnpacked)
+        guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
+            throw .unreadable
+        }
+        let files: [HandedFile]
+        if isFolder.boolValue {
+            guard let found = list(Array(path.utf8), as: "", depth: 0) else { throw .unreadable }
+            files = found
+        } else {
+            let bytes = try SubmissionReader.bytes(
+                at: Array((LabFolder.real(path) ?? path).utf8CString), limit: room)
+            guard ZipArchive.isZip(bytes) else { throw .unreadable }
+            let name = URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
+            files = try unpack(bytes, as: "", dropping: name + "/", room: &room)
+        }
+        return files.flatMap { $0.opened(room: &room) }.sorted { $0.path < $1.path }
+    }
+
+    /// What is in it, as if it were a folder, if it is a zip archive; else the file itself.
+    private func opened(room: inout Int) -> [HandedFile] {
+        guard path.lowercased().hasSuffix(".zip") else { return [self] }
+        do throws(SubmissionReader.Refusal) {
+            let bytes: [UInt8]
+            switch content {
+            case .onDisk(let path):
+                bytes = try SubmissionReader.bytes(at: path, limit: SubmissionReader.mostBytes)
+            case .unpacked(let unpacked): bytes = unpacked
+            case .refused: return [self]
+            }
+            // One learner's archive must not use up the room of the others.
+            var own = min(room, 4 * SubmissionReader.mostBytes)
+            defer { room -= min(room, 4 * SubmissionReader.mostBytes) - own }
+            let files = try Self.unpack(bytes, as: path.dropLast(4) + "/", dropping: "", room: &own)
+            guard !files.isEmpty else { throw .empty }
+            return files
+        } catch { return [HandedFile(path: path, day: day, content: .refused(error))] }
+    }
+
+    private static func unpack(
+        _ bytes: [UInt8], as head: String, dropping top: String, room: inout Int
+    )
+        throws(SubmissionReader.Refusal) -> [HandedFile]
+    {
+        let zip: ZipArchive
+        do { zip = try ZipArchive(bytes) } catch { throw .archive(error) }
+        var files: [HandedFile] = []
+        for member in zip.members {
+            let path = head + member.path.trimmingPrefix(top)
+            let isHidden = path.split(separator: "/").contains {
+                $0.hasPrefix(".") || $0 == "__MACOSX"
+            }
+            guard path == seedWord || !isHidden else { continue }
+            var content: Content
+            do {
+                let unpacked = try zip.content(
+                    of: member, limit: min(room, SubmissionReader.mostBytes))
+                room -= unpacked.count
+                content = .unpacked(unpacked)
+            } catch { content = .refused(.archive(error)) }
+            let (year, month, day) = member.day
+            files.append(HandedFile(path: path, day: text(year, month, day), content: content))
+        }
+        return files
+    }
+
+    /// Nil if `folder` cannot be read. Links are not followed.
+    private static func list(_ folder: [UInt8], as head: String, depth: Int) -> [HandedFile]? {
+        func terminated(_ bytes: [UInt8]) -> [CChar] {
+            bytes.map { CChar(truncatingIfNeeded: $0) } + [0]
+        }
+        guard let stream = opendir(terminated(folder)) else { return nil }
+        defer { closedir(stream) }
+        var files: [HandedFile] = []
+        while let entry = readdir(stream) {
+            let name = withUnsafeBytes(of: &entry.pointee.d_name) { Array($0.prefix { $0 != 0 }) }
+            let (path, place) = (head + SavedText.text(name), folder + [UInt8(ascii: "/")] + name)
+            guard path == seedWord || name.first != UInt8(ascii: ".") && !path.hasSuffix("__MACOSX")
+            else { continue }
+            var (status, time) = (stat(), tm())
+            lstat(terminated(place), &status)
+            localtime_r(&status.st_mtim.tv_sec, &time)
+            let day = text(Int(time.tm_year) + 1900, Int(time.tm_mon) + 1, Int(time.tm_mday))
+            if status.st_mode & S_IFMT != S_IFDIR {
+                files.append(HandedFile(path: path, day: day, content: .onDisk(terminated(place))))
+            } else if depth == deepest {
+                files.append(HandedFile(path: path, day: day, content: .refused(.tooDeep)))
+            } else {
+                files +=
+                    list(place, as: path + "/", depth: depth + 1) ?? [
+                        HandedFile(path: path, day: day, content: .refused(.unreadable))
+                    ]
+            }
+        }
+        return files
+    }
+
+    private static func text(_ year: Int, _ month: Int, _ day: Int) -> String {
+        "\(year)-\(padded(month, 2))-\(padded(day, 2))"
+    }
+}

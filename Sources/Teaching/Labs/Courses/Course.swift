@@ -1,0 +1,150 @@
+import Session
+import API
+import Encoding
+import Foundation
+
+/// A teacher's own labs: one folder.
+///
+/// ```
+/// course.yaml                  name: storage          optional for a folder of scenarios
+/// labs/01-claims/lab.md        as one of ours, with transcripts/01-claims.txt
+/// labs/02-tea.lab.md           as `record` writes it, with labs/02-tea.txt
+/// anywhere/pods/index.json     a scenario; a structure.json gives the order
+/// labs/03-moment/moment.json   a `Moment` of a class
+/// ```
+/// A lab's name is `storage.01-claims`, and `storage/1` is short for it.
+package struct Course: Sendable {
+    /// One of its labs, which is not read yet.
+    package struct Entry: Sendable {
+        package enum Kind: Sendable { case lab, recorded, scenario, moment }
+
+        package let number: Int
+        /// Its name behind the course's.
+        let slug: String
+        package let kind: Kind
+        /// Its folder in the course's.
+        let path: String
+        /// What a `structure.json` calls it.
+        var title: String?
+    }
+
+    package let name: String
+    package let title: String
+    package let folder: LabFolder
+    /// Whether it is one scenario that is named by its path, and belongs to no course.
+    private(set) var isLoose = false
+
+    /// The file that makes a folder a course, and names it.
+    package static let headFile = "course.yaml"
+
+    /// Reads only the head. Without one, the course is called like its folder.
+    package init(path: String) throws(LabError) {
+        folder = LabFolder(confinedTo: path)
+        var head: Value = [
+            "name": .string(Self.slug(URL(fileURLWithPath: folder.path).lastPathComponent))
+        ]
+        if folder.has(Self.headFile) {
+            let (file, text) = (folder.path(of: Self.headFile), try folder.text(Self.headFile))
+            do { head = try Manifest.documents(text).first ?? [:] } catch {
+                throw LabError("\(file): \(error)")
+            }
+            if let key = head.object?.names.first(where: { !["name", "title"].contains($0) }) {
+                throw LabError("\(file): unknown key \(key); there are: name, title")
+            }
+            guard Self.isName(head.text("name")) else {
+                throw LabError("\(file): \(Self.nameRule)")
+            }
+        } else if let listed = try? ScenarioList.json("structure.json", in: folder) {
+            head["title"] = listed["title"]
+        }
+        name = head.text("name")
+        title = (head["title"].string ?? name).withoutControlCharacters
+    }
+
+    /// The scenario at `path` alone.
+    init(looseScenario path: String) {
+        (name, title, folder, isLoose) = ("scenario", "", LabFolder(confinedTo: path), true)
+    }
+
+    /// The folder at or above `path` that has a course's head.
+    package static func root(around path: String) -> String? {
+        LabLibrary.parents(of: LabFolder.real(path) ?? path).first {
+            FileManager.default.fileExists(atPath: $0 + "/" + headFile)
+        }
+    }
+
+    // MARK: - Names
+
+    package static let nameRule = "a course's name has up to 40 small letters, digits and dashes"
+
+    package static func isName(_ word: String) -> Bool { word.count <= 40 && slug(word) == word }
+
+    /// `text` as small letters, digits and dashes, which is safe in a path and a command.
+    package static func slug(_ text: String, most: Int = 60) -> String {
+        let words = text.lowercased().split { !$0.isLetter && !$0.isNumber }
+        let kept = words.joined(separator: "-").prefix(most).split(separator: "-")
+        return kept.isEmpty ? "x" : kept.joined(separator: "-")
+    }
+
+    /// Whether `word` has the form of the name of a course's lab.
+    package static func isLabName(_ word: String) -> Bool {
+        word.splitOnce(".").map { slug($0) == $0 && slug($1, most: 80) == $1 } ?? false
+    }
+
+    package func name(of entry: Entry) -> String { name + "." + entry.slug }
+
+    // MARK: - Its labs
+
+    /// Its labs in order, and what is wrong with the list.
+    package var contents: (entries: [Entry], problems: [LabError]) {
+        if isLoose { return ([Entry(number: 1, slug: looseSlug, kind: .scenario, path: "")], []) }
+        var (entries, problems): ([Entry], [LabError]) = ([], [])
+        func add(
+            _ path: String, _ kind: Entry.Kind, called: String, number: Int?, title: String? = nil
+        ) {
+            let number = number ?? (entries.map(\.number).max() ?? 0) + 1
+            let entry = Entry(
+                number: number, slug: Self.slug(called, most: 80), kind: kind, path: path,
+                title: title)
+            guard let other = entries.first(where: { $0.number == number || $0.slug == entry.slug })
+            else {
+                return entries.append(entry)
+            }
+            if other.path == path { return }
+            problems.append(
+                LabError(
+                    "\(folder.path(of: path)) has the number or name of \(other.path); rename one of them"
+                ))
+        }
+        for name in folder.folders(in: "labs") {
+            guard let number = Int(name.prefix(while: \.isNumber)), number < 1_000_000 else {
+                continue
+            }
+            let kind: Entry.Kind =
+                folder.has("labs/\(name)/index.json")
+                ? .scenario : folder.has("labs/\(name)/\(Moment.file)") ? .moment : .lab
+            add("labs/" + name, kind, called: name, number: number)
+        }
+        for file in folder.files(below: "labs")
+        where file.hasSuffix(".lab.md") && !file.contains("/") {
+            let name = String(file.dropLast(".lab.md".count))
+            add(
+                "labs/" + name, .recorded, called: name,
+                number: Int(name.prefix(6).prefix(while: \.isNumber)))
+        }
+        let list = ScenarioList(folder)
+        for item in list.items where !entries.contains(where: { $0.path == item.path }) {
+            add(
+                item.path, .scenario, called: item.path.isEmpty ? name : item.path, number: nil,
+                title: item.title)
+        }
+        return (entries.sorted { $0.number < $1.number }, problems + list.problems)
+    }
+
+    /// Two scenarios in folders of the same name must not share their progress.
+    private var looseSlug: String {
+        let title = (try? ScenarioList.json("index.json", in: folder))?.text("title") ?? ""
+        return Self.slug(URL(fileURLWithPath: folder.path).lastPathComponent) + "-"
+            + Digest.sha256.hex(Array(title.utf8)).prefix(4)
+    }
+}

@@ -1,0 +1,121 @@
+package import Encoding
+import Foundation
+import UserFiles
+
+/// The files of a course that is to be added, from a folder or an archive.
+///
+/// **Invariant**: every path is inside the course. A link becomes the file that it leads to, if that is inside, too.
+package struct CourseSource {
+    package private(set) var files: [(path: String, bytes: [UInt8])] = []
+    /// Why other files are left out.
+    package private(set) var omissions: [String] = []
+    private var size = 0
+
+    /// **Unit**: bytes of all files.
+    package static let mostBytes = 256 << 20
+
+    package init(path: String) throws(LabError) {
+        var isFolder: ObjCBool = false
+        guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
+            throw LabError("there is no folder or file \(path)")
+        }
+        if isFolder.boolValue { try read(LabFolder(confinedTo: path)) } else { try unpack(path) }
+    }
+
+    private mutating func read(_ folder: LabFolder) throws(LabError) {
+        let names = folder.files(below: "")
+        guard names.count < LabFolder.mostFiles / 2 else { throw Self.tooLarge }
+        for name in names {
+            let bytes: [UInt8]
+            do { bytes = try folder.bytes(name) } catch {
+                omissions.append(error.description)
+                continue
+            }
+            try add(name, bytes)
+        }
+    }
+
+    private mutating func unpack(_ path: String) throws(LabError) {
+        guard var bytes = (try? FilePlace(path: path).read(limit: Self.mostBytes))?.contents else {
+            throw LabError("\(path) cannot be read, or is larger than \(Self.mostBytes >> 20) MiB")
+        }
+        if ZipArchive.isZip(bytes) {
+            let zip: ZipArchive
+            do { zip = try ZipArchive(bytes) } catch { throw LabError("\(path): \(error)") }
+            for member in zip.members {
+                let content: [UInt8]
+                do { content = try zip.content(of: member, limit: Self.mostBytes - size) } catch {
+                    throw LabError("\(path): \(error)")
+                }
+                try add(member.path, content)
+            }
+        } else {
+            if Gzip.isGzip(bytes) {
+                do { bytes = try Gzip.expand(bytes, limit: Self.mostBytes) } catch {
+                    throw error == .tooLarge
+                        ? Self.tooLarge : LabError("\(path) is damaged or incomplete; get it again")
+                }
+            }
+            let tar = TarArchive.read(bytes)
+            guard !tar.isNoArchive, !tar.isTruncated, !bytes.isEmpty else {
+                throw LabError(
+                    "\(path) is no whole archive; name a folder, a .zip, a .tar or a .tar.gz")
+            }
+            try take(tar.archive)
+        }
+        dropCommonFolder()
+    }
+
+    private mutating func take(_ tar: TarArchive) throws(LabError) {
+        var longName: String?
+        for member in tar.members {
+            let name = longName.take() ?? member.name
+            switch member.kind {
+            case .file: try add(name, member.content)
+            // GNU's and POSIX's ways to give the next member a long name.
+            case .unknown(UInt8(ascii: "L")):
+                longName = SavedText.text(Array(member.content.prefix { $0 != 0 }))
+            case .unknown(UInt8(ascii: "x")):
+                longName =
+                    String(decoding: member.content, as: UTF8.self).splitOnce(" path=")?.1
+                    .splitOnce("\n")?.0
+            case .directory, .unknown(UInt8(ascii: "g")): break
+            case .link, .unknown: omissions.append("\(name) is no regular file")
+            }
+        }
+    }
+
+    private mutating func add(_ name: String, _ bytes: [UInt8]) throws(LabError) {
+        let parts = name.split(separator: "/").filter { $0 != "." }
+        if parts.contains(where: {
+            $0 == ".git" || $0 == "__MACOSX" || $0.hasPrefix("._") || $0 == ".DS_Store"
+        }) {
+            return
+        }
+        let path = parts.joined(separator: "/")
+        guard SafeFolder.isInside(path), !name.hasPrefix("/") else {
+            return omissions.append("\(name) lies outside the course")
+        }
+        size += bytes.count
+        guard size <= Self.mostBytes, files.count < LabFolder.mostFiles / 2 else {
+            throw Self.tooLarge
+        }
+        files.append((path, bytes))
+    }
+
+    /// An archive usually holds one folder with everything in it.
+    private mutating func dropCommonFolder() {
+        guard let top = files.first?.path.splitOnce("/")?.0, top != "labs",
+            files.allSatisfy({ $0.path.hasPrefix(top + "/") })
+        else { return }
+        files = files.map { (String($0.path.dropFirst(top.count + 1)), $0.bytes) }
+    }
+
+    private static let tooLarge = LabError(
+        "a course may have \(LabFolder.mostFiles / 2) files and \(mostBytes >> 20) MiB")
+}
+
+extension ZipArchive.Member {
+    /// Its name in whichever encoding it has, with slashes also if Windows has written backslashes.
+    package var path: String { SavedText.text(name).replacing("\\", with: "/") }
+}

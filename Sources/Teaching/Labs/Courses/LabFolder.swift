@@ -1,0 +1,84 @@
+import Encoding
+import Foundation
+import UserFiles
+
+/// A folder that labs are read from. Names are relative to it, and may have `..`.
+///
+/// **Invariant**: if it `isConfined`, no name and no link leads to a file outside it.
+package struct LabFolder: Sendable {
+    package let path: String
+    private let isConfined: Bool
+
+    /// **Unit**: bytes of one file, and files below one folder.
+    package static let (mostBytes, mostFiles) = (16 << 20, 20_000)
+
+    /// A course's folder.
+    package init(confinedTo path: String) {
+        (self.path, isConfined) = (Self.real(path) ?? path, true)
+    }
+
+    /// The folder of the installation's own labs.
+    init(trusted path: String) { (self.path, isConfined) = (path, false) }
+
+    /// `path` without links and `..`; nil if there is no such file.
+    package static func real(_ path: String) -> String? {
+        guard let resolved = realpath(path, nil) else { return nil }
+        defer { free(resolved) }
+        return String(cString: resolved)
+    }
+
+    /// What messages call the file `name`.
+    package func path(of name: String) -> String { name.isEmpty ? path : path + "/" + name }
+
+    package func has(_ name: String) -> Bool {
+        FileManager.default.fileExists(atPath: path(of: name))
+    }
+
+    /// `name` without links and `..`. **Throws** if it is missing, or outside.
+    func resolve(_ name: String) throws(LabError) -> String {
+        guard let real = Self.real(path(of: name)) else {
+            throw LabError("\(path(of: name)) cannot be read")
+        }
+        guard real == path || real.hasPrefix(path + "/") else {
+            throw LabError(
+                "\(path(of: name)) lies outside \(path); move it inside, or name a folder that holds both"
+            )
+        }
+        return String(real.dropFirst(path.count + 1))
+    }
+
+    package func bytes(_ name: String) throws(LabError) -> [UInt8] {
+        let file = path(of: isConfined ? try resolve(name) : name)
+        var status = stat()
+        let isPlain = stat(file, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
+        guard !isConfined || status.st_size <= Self.mostBytes else {
+            throw LabError("\(path(of: name)) is larger than \(Self.mostBytes >> 20) MiB")
+        }
+        guard isPlain, let data = FileManager.default.contents(atPath: file) else {
+            throw LabError("\(path(of: name)) cannot be read")
+        }
+        return Array(data)
+    }
+
+    /// The file's text with line feeds, however it was saved.
+    func text(_ name: String) throws(LabError) -> String {
+        SavedText.lines(SavedText.text(try bytes(name))).map { $0 + "\n" }.joined()
+    }
+
+    /// The names of the folders in `name`, without links and hidden ones. **Order**: sorted.
+    func folders(in name: String) -> [String] {
+        entries(below: name) { _ in false }.filter { $0.isFolder && !$0.name.hasPrefix(".") }.map(
+            \.name)
+    }
+
+    /// The names of all files below `name`, relative to it, without git's own. **Order**: sorted in each folder.
+    package func files(below name: String) -> [String] {
+        entries(below: name) { !("/" + $0).hasSuffix("/.git") }.filter { !$0.isFolder }.map(\.name)
+    }
+
+    private func entries(below name: String, enters: (String) -> Bool) -> [SafeFolder.Entry] {
+        guard let inner = isConfined ? try? resolve(name) : name else { return [] }
+        return SafeFolder(path: path(of: inner))?.entries(limit: Self.mostFiles, enters: enters)
+            ?? []
+    }
+}

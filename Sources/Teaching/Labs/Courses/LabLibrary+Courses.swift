@@ -1,0 +1,151 @@
+import Session
+import Encoding
+import Foundation
+import Phrases
+
+/// The labs of courses, beside the installation's own.
+extension LabLibrary {
+    /// The variable that names the folders of all courses, one on each line, in place of the installed ones.
+    package static let coursesVariable = "KUBARIUM_COURSES"
+
+    /// The courses that can be read, each name once, and what is wrong with the others.
+    package var courses: (all: [Course], problems: [LabError]) {
+        var (all, problems) = (
+            looseScenario.map { [Course(looseScenario: $0)] } ?? [], [LabError]()
+        )
+        for path in coursePaths where FileManager.default.fileExists(atPath: path) {
+            do {
+                let course = try Course(path: path)
+                if !all.contains(where: { $0.name == course.name }) { all.append(course) }
+            } catch { problems.append(error) }
+        }
+        return (all, problems)
+    }
+
+    /// The installation's labs and then those of each course, and what is wrong with the others.
+    package func allLabs() -> (labs: [Lab], faults: [Fault]) {
+        var (labs, faults) = readableLabs()
+        let courses = courses
+        faults += courses.problems.map { Fault(error: $0) }
+        for course in courses.all {
+            let read = readableLabs(of: course)
+            (labs, faults) = (labs + read.labs, faults + read.faults)
+        }
+        return (labs, faults)
+    }
+
+    package func readableLabs(of course: Course) -> (labs: [Lab], faults: [Fault]) {
+        let (entries, problems) = course.contents
+        var (labs, faults) = ([Lab](), problems.map { Fault(error: $0) })
+        for entry in entries {
+            do { labs.append(try lab(entry, of: course)) } catch {
+                faults.append(Fault(error: error))
+            }
+        }
+        return (labs, faults)
+    }
+
+    /// The labs among which `lab` has its number: those of its course, or the installation's.
+    package func siblings(of lab: Lab?) -> [Lab] {
+        guard let name = lab?.course?.name else { return readableLabs().labs }
+        return courses.all.first { $0.name == name }.map { readableLabs(of: $0).labs } ?? []
+    }
+
+    /// The lab that `word` names as `storage.01-claims`, `storage/01-claims` or `storage/1`; nil for a word of another form.
+    func courseLab(_ word: String) throws(LabError) -> Lab? {
+        guard let cut = word.firstIndex(where: { $0 == "." || $0 == "/" }), cut > word.startIndex
+        else { return nil }
+        let (name, rest) = (String(word[..<cut]), String(word[word.index(after: cut)...]))
+        guard let course = courses.all.first(where: { $0.name == name }) else {
+            throw LabError(
+                name == "scenario"
+                    ? "\(word) is a scenario outside any course; name its folder"
+                    : "there is no lab \(word), and no course \(name); `kubarium course add` adds one"
+            )
+        }
+        let entries = course.contents.entries
+        let slug = Course.slug(rest, most: 80)
+        guard
+            let entry = entries.first(where: { $0.number == Int(rest) })
+                ?? entries.first(where: { $0.slug == slug })
+        else {
+            throw LabError(
+                "the course \(name) has no lab \(rest); `kubarium course list \(name)` lists its labs"
+            )
+        }
+        return try lab(entry, of: course)
+    }
+
+    /// The same library with the course or the scenario at `path`, the names of the labs at or below `path`,
+    /// and what is wrong with the course's list.
+    package func including(folder path: String) throws(LabError) -> (
+        library: LabLibrary, names: [String], problems: [LabError]
+    ) {
+        var (library, real) = (self, LabFolder.real(path) ?? path)
+        let course: Course
+        if let root = Course.root(around: real)
+            ?? coursePaths.compactMap(LabFolder.real).first(where: {
+                (real + "/").hasPrefix($0 + "/")
+            })
+        {
+            course = try Course(path: root)
+        } else if FileManager.default.fileExists(atPath: real + "/index.json") {
+            course = Course(looseScenario: real)
+        } else {
+            course = try Course(path: real)
+        }
+        if course.isLoose {
+            library.looseScenario = real
+        } else {
+            library.coursePaths.insert(course.folder.path, at: 0)
+        }
+        library.namedFolder = path
+        let (entries, problems) = course.contents
+        let below = entries.filter { (course.folder.path(of: $0.path) + "/").hasPrefix(real + "/") }
+        if below.isEmpty {
+            throw problems.first
+                ?? LabError(
+                    "\(path) holds neither a scenario (index.json) nor a course (labs/NN-name)")
+        }
+        return (library, below.map(course.name(of:)), problems)
+    }
+
+    /// The folder, or the recorded file, of the lab `word` of the course around `path`; nil if there is no such course or lab.
+    package func folder(ofLab word: String, around path: String) -> String? {
+        guard let root = Course.root(around: path), let course = try? Course(path: root) else {
+            return nil
+        }
+        return course.contents.entries.first { $0.number == Int(word) || $0.slug == word }
+            .map { course.folder.path(of: $0.path) + ($0.kind == .recorded ? ".txt" : "") }
+    }
+
+    private func lab(_ entry: Course.Entry, of course: Course) throws(LabError) -> Lab {
+        var lab =
+            switch entry.kind {
+            case .lab:
+                try lab(named: String(entry.path.dropFirst("labs/".count)), in: course.folder)
+            case .recorded:
+                try lab(recordedAs: entry.path, transcript: entry.path + ".txt", in: course.folder)
+            case .scenario:
+                try ScenarioReader(entry.path, in: course.folder, Texts(language)).lab {
+                    profile($0)
+                }
+            case .moment: try Moment.lab(entry.path, in: course.folder, self)
+            }
+        (lab.name, lab.number, lab.title) = (
+            course.name(of: entry), entry.number, entry.title ?? lab.title
+        )
+        lab.title = lab.title.withoutControlCharacters
+        lab.course = Lab.CoursePlace(
+            name: course.name, title: course.title, kind: entry.kind,
+            label: course.isLoose
+                ? Self.quoted(namedFolder ?? "") : "\(course.name)/\(entry.number)")
+        return lab
+    }
+
+    /// `path` as a shell needs it.
+    static func quoted(_ path: String) -> String {
+        path.allSatisfy { $0.isLetter || $0.isNumber || "/._-".contains($0) }
+            ? path : "'" + path.replacing("'", with: "'\\''") + "'"
+    }
+}

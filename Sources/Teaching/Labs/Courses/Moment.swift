@@ -1,0 +1,68 @@
+import Transcript
+import Encoding
+import Foundation
+import Session
+
+/// A moment of somebody's session as an exercise: everybody's cluster begins by replaying that session up to there.
+///
+/// Its folder has `moment.json`, and the recording as `moment.session`.
+package struct Moment: Codable, Sendable {
+    /// What there is to do.
+    package enum Task: Codable, Sendable {
+        /// The step that was open then.
+        case step(lab: String, name: String)
+        /// The teacher's words, and a command whose exit code says whether it is done.
+        case own(text: String, check: String)
+    }
+
+    package let title: String
+    package let task: Task
+
+    package static let (file, sessionFile) = ("moment.json", "moment.session")
+
+    /// The course of moments in a class's folder.
+    package static let courseFolder = "moments"
+
+    package init(title: String, task: Task) { (self.title, self.task) = (title, task) }
+
+    /// The lab of the moment in `path` of `folder`.
+    static func lab(_ path: String, in folder: LabFolder, _ library: LabLibrary) throws(LabError)
+        -> Lab
+    {
+        let (bytes, text) = (
+            try folder.bytes(path + "/" + file), try folder.text(path + "/" + sessionFile)
+        )
+        guard let moment = try? JSONDecoder().decode(Moment.self, from: Data(bytes)),
+            let recording = try? RecordingText.parse(text)
+        else { throw LabError("\(folder.path(of: path)) is damaged; delete it") }
+        var lab = Lab(
+            number: 0, name: "", title: moment.title, section: "", seed: recording.seed, points: 10,
+            format: 3,
+            etcdMembers: recording.etcdMembers, profile: recording.profile, blocks: [],
+            transcript: .init(), files: [:])
+        (lab.prelude, lab.file) = (recording, folder.path(of: path + "/" + file))
+        switch moment.task {
+        case .own(let words, let check):
+            var step = Lab.Step(name: "task", line: 1)
+            (step.task, step.checker) = (words, .script(HostScript(file: "check", text: check)))
+            lab.blocks = [.step(step)]
+        case .step(let name, let stepName):
+            // A moment is never of a moment's step, so a damaged file cannot lead in a circle.
+            var library = library
+            library.coursePaths.removeAll { LabFolder.real($0) == folder.path }
+            let source = try library.lab(name)
+            guard let index = source.steps.firstIndex(where: { $0.name == stepName }) else {
+                throw LabError("\(lab.file): the lab \(name) has no step \(stepName) any more")
+            }
+            var step = source.steps[index]
+            (step.setUp, step.pages, step.points, step.scene) = (
+                nil, [], nil, source.scene(at: index)
+            )
+            (lab.format, lab.pictures, lab.transcript) = (
+                source.format, source.pictures, source.transcript
+            )
+            lab.blocks = [.prose(source.prose(before: index)), .step(step)]
+        }
+        return lab
+    }
+}

@@ -1,0 +1,50 @@
+import Encoding
+import Foundation
+
+/// The pictures that a lab's prose names, for the page.
+package struct Pictures: Sendable {
+    /// **Shape**: an address as the prose has it, to a `data:` URL.
+    package private(set) var urls: [String: String] = [:]
+    /// Their files, by the names that `LabFolder` has for them.
+    private(set) var files: Set<String> = []
+    /// Why others cannot be shown.
+    package private(set) var problems: [String] = []
+
+    private static let types = [
+        "png": "png", "jpg": "jpeg", "jpeg": "jpeg", "gif": "gif", "webp": "webp", "svg": "svg+xml",
+    ]
+    /// **Unit**: bytes of one lab's pictures.
+    private static let mostBytes = 3 << 20
+
+    /// Adds those of `markdown`, whose file's folder is `head` with its slash. One at a URL is not fetched.
+    mutating func read(namedIn markdown: String, beside head: String, in folder: LabFolder) {
+        let linked = markdown.parts(between: "![").dropFirst().compactMap { part -> String? in
+            var rest = ("![" + part)[...]
+            return MarkdownLink(taking: &rest).map { String($0.address) }
+        }
+        let tagged = markdown.parts(between: "<img ").dropFirst().map {
+            ScenarioScanner.attribute("src", of: $0.prefix { $0 != ">" })
+        }
+        for address in linked + tagged where urls[address] == nil && !address.contains(":") {
+            let name = head + (address.removingPercentEncoding ?? address)
+            do throws(LabError) {
+                guard let type = Self.types[URL(fileURLWithPath: name).pathExtension.lowercased()]
+                else {
+                    throw LabError(
+                        "\(folder.path(of: name)): a picture is PNG, JPEG, GIF, WebP or SVG")
+                }
+                let bytes = try folder.bytes(name)
+                files.insert(name.replacing("/./", with: "/"))
+                guard
+                    urls.values.reduce(bytes.count, { $0 + $1.utf8.count * 3 / 4 })
+                        <= Self.mostBytes
+                else {
+                    throw LabError(
+                        "\(folder.path(of: name)): the pictures of a lab may have \(Self.mostBytes >> 20) MiB"
+                    )
+                }
+                urls[address] = "data:image/\(type);base64," + Base64.encode(bytes)
+            } catch { problems.append(error.description) }
+        }
+    }
+}

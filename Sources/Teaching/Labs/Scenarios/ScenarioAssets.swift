@@ -1,0 +1,80 @@
+import API
+import Encoding
+import Foundation
+import Session
+
+/// The files that a scenario's `details.assets` puts on its hosts, and the platform's own.
+struct ScenarioAssets {
+    private(set) var all = [
+        PageScripts.Asset(
+            host: 0, path: "/etc/killercoda/host", contents: Array("http://172.30.1.2:PORT\n".utf8))
+    ]
+
+    /// **Unit**: bytes of all assets together.
+    private static let mostBytes = 64 << 20
+
+    /// `head` is what the names of the scenario's files begin with.
+    init(_ assets: Value?, below head: String, in folder: LabFolder) throws(LabError) {
+        guard let hosts = assets?.object else { return }
+        let (index, names) = (
+            folder.path(of: head + "index.json"), folder.files(below: head + "assets")
+        )
+        var size = 0
+        for (host, entries) in hosts {
+            guard let number = Int(host.trimmingPrefix("host")), number > 0 else {
+                throw LabError("\(index): assets go to host01 or host02, and not to \(host)")
+            }
+            for entry in entries.array ?? [] {
+                let pattern = entry.text("file").split(separator: "/").filter { $0 != "." }
+                let matching = names.filter {
+                    Self.matches(pattern[...], $0.split(separator: "/")[...])
+                }
+                if matching.isEmpty, !entry.text("file").contains("*") {
+                    throw LabError(
+                        "\(index): the asset \(entry.text("file")) is not in the folder assets")
+                }
+                for name in matching {
+                    let contents = try folder.bytes(head + "assets/" + name)
+                    size += contents.count
+                    guard size <= Self.mostBytes else {
+                        throw LabError("\(index): the assets may have \(Self.mostBytes >> 20) MiB")
+                    }
+                    all.append(
+                        PageScripts.Asset(
+                            host: number - 1, path: Self.folder(entry.text("target")) + "/" + name,
+                            contents: contents,
+                            isExecutable: Self.isExecutable(entry.text("chmod"))))
+                }
+            }
+        }
+    }
+
+    private static func folder(_ target: String) -> String {
+        let path =
+            target.hasPrefix("/") ? target : Workspace.path(of: String(target.trimmingPrefix("~")))
+        return path.split(separator: "/").map { "/" + $0 }.joined()
+    }
+
+    /// Whether the owner may run a file after `chmod MODE`.
+    private static func isExecutable(_ mode: String) -> Bool {
+        Int(mode, radix: 8).map { $0 & 0o100 != 0 } ?? (mode.contains("x") && !mode.contains("-"))
+    }
+
+    /// `*` stays in one folder, `**` crosses folders, and a folder's own name stands for all that is in it.
+    private static func matches(_ pattern: ArraySlice<Substring>, _ path: ArraySlice<Substring>)
+        -> Bool
+    {
+        var reached: Set = [path.startIndex]
+        for part in pattern {
+            reached =
+                part == "**"
+                ? Set(reached.min().map { Array($0...path.endIndex) } ?? [])
+                : Set(
+                    reached.filter {
+                        $0 < path.endIndex && fnmatch(String(part), String(path[$0]), 0) == 0
+                    }.map { $0 + 1 })
+        }
+        return pattern.last?.contains("*") == false
+            ? !reached.isEmpty : reached.contains(path.endIndex)
+    }
+}

@@ -1,0 +1,57 @@
+import Cluster
+import Encoding
+
+/// The machines that a scenario's `backend.imageid` asks for.
+enum ScenarioBackend: Equatable {
+    case oneNode, twoNodes
+    /// One host, on which the author expects no cluster.
+    case host(String)
+    case unknown(String)
+
+    init(_ image: String) {
+        if image.hasPart("2nodes") || image.hasPrefix("kubernetes-cluster") {
+            self = .twoNodes
+        } else if image.hasPart("1node") {
+            self = .oneNode
+        } else {
+            self = image.hasPrefix("ubuntu") ? .host(image) : .unknown(image)
+        }
+    }
+
+    /// `texts` gives the text of a profile by its name.
+    func profile(_ texts: (String) -> String?) throws(LabError) -> Profile {
+        let name =
+            switch self {
+            case .oneNode, .host: "killercoda-1node"
+            case .twoNodes, .unknown: "killercoda"
+            }
+        guard let text = texts(name) else {
+            throw LabError("labs/profiles/\(name).yaml is missing; install Kubarium again")
+        }
+        do { return try Profile(parsing: text) } catch { throw LabError("\(name): \(error)") }
+    }
+
+    /// What the learner must know if the machines are not those that were asked for.
+    func remark(_ texts: Texts) -> String? {
+        switch self {
+        case .oneNode, .twoNodes: nil
+        case .host(let image): texts.backendWithoutCluster(image)
+        case .unknown(let image): texts.unknownBackend(image)
+        }
+    }
+
+    /// `text` with URLs for `{{TRAFFIC_HOST1_8080}}` and `{{TRAFFIC_SELECTOR}}`. They are addresses of the
+    /// simulated network. Other double braces stay.
+    static func fillingAddresses(in text: String, hosts: [String]) -> String {
+        let parts = text.parts(between: "{{TRAFFIC_")
+        return parts.dropFirst().reduce(parts.first ?? "") { done, part in
+            guard let (name, rest) = part.splitOnce("}}") else { return done + "{{TRAFFIC_" + part }
+            if name == "SELECTOR" { return done + "http://\(hosts[0]):PORT" + rest }
+            guard let (host, port) = name.splitOnce("_"),
+                let number = Int(host.trimmingPrefix("HOST")),
+                (1...hosts.count).contains(number)
+            else { return done + "{{TRAFFIC_" + part }
+            return done + "http://\(hosts[number - 1]):\(port)" + rest
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import API
+import Encoding
+
+/// Finds the scenarios below a folder: those that a `structure.json` lists, or else all, by their names.
+struct ScenarioList {
+    struct Item {
+        let path: String
+        let title: String?
+    }
+
+    private(set) var items: [Item] = []
+    private(set) var problems: [LabError] = []
+    private let folder: LabFolder
+    private var visited: Set<String> = []
+
+    init(_ folder: LabFolder) {
+        self.folder = folder
+        visit("", title: nil)
+    }
+
+    /// The object in the file `name`.
+    static func json(_ name: String, in folder: LabFolder) throws(LabError) -> Value {
+        let text = try folder.text(name)
+        let value: Value
+        do { value = try JSONParser.parse(text) } catch {
+            throw LabError("\(folder.path(of: name)) is no valid JSON: \(error)")
+        }
+        guard value.object != nil else {
+            throw LabError("\(folder.path(of: name)) is no JSON object")
+        }
+        return value
+    }
+
+    private mutating func visit(_ path: String, title: String?) {
+        guard visited.count < LabFolder.mostFiles, visited.insert(path).inserted else { return }
+        let head = path.isEmpty ? "" : path + "/"
+        if folder.has(head + "index.json") { return items.append(Item(path: path, title: title)) }
+        guard folder.has(head + "structure.json") else {
+            // The folder of a lab of our own format may hold any file.
+            guard !folder.has(head + "lab.md") else { return }
+            for name in folder.folders(in: path) { visit(head + name, title: nil) }
+            return
+        }
+        let listed: [Value]
+        do { listed = try Self.json(head + "structure.json", in: folder).list("items") } catch {
+            return problems.append(error)
+        }
+        for item in listed {
+            do {
+                visit(try folder.resolve(head + item.text("path")), title: item["title"].string)
+            } catch {
+                problems.append(LabError("\(folder.path(of: head + "structure.json")): \(error)"))
+            }
+        }
+    }
+}

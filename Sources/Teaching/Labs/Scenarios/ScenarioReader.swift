@@ -1,0 +1,120 @@
+import API
+import Cluster
+import Encoding
+import Session
+import Transcript
+
+/// Makes a lab of a scenario in the format of Killercoda and Katacoda.
+///
+/// ```
+/// intro + step 1 ──▶ the prose, scripts and folds of the first step
+/// step N         ──▶ those of step N; `verify` is its checker
+/// finish         ──▶ the last prose, and `Lab.lastPage`
+/// ```
+struct ScenarioReader {
+    /// One of intro, steps and finish.
+    private struct Page {
+        var title: String?
+        var text = ScenarioText()
+        var scripts = PageScripts()
+        var checker = Lab.Checker.reading
+    }
+
+    private let folder: LabFolder
+    /// What the names of its files begin with.
+    private let head: String
+    private let texts: Texts
+
+    init(_ path: String, in folder: LabFolder, _ texts: Texts) {
+        (self.folder, head, self.texts) = (folder, path.isEmpty ? "" : path + "/", texts)
+    }
+
+    /// `profiles` gives the text of a profile by its name.
+    func lab(profiles: (String) -> String?) throws(LabError) -> Lab {
+        let index = try ScenarioList.json(head + "index.json", in: folder)
+        let (details, backend) = (
+            index["details"] ?? [:], ScenarioBackend(index["backend"]["imageid"].string ?? "")
+        )
+        let profile = try backend.profile(profiles)
+        var lab = Lab(
+            number: 0, name: "", title: index["title"].string ?? String(head.dropLast()),
+            section: "", seed: 1,
+            points: 0, format: 3, profile: profile, blocks: [], transcript: Transcript(), files: [:]
+        )
+        lab.file = folder.path(of: head + "index.json")
+        let hosts = profile.topology.machines.map(\.address.description)
+        var intro = try page(details["intro"], hosts, &lab)
+        intro.scripts.assets = try ScenarioAssets(details["assets"], below: head, in: folder).all
+        let opening = [index["description"].string, backend.remark(texts)].compactMap(\.self)
+        intro.text.prose = (opening + [intro.text.prose]).joined(separator: "\n\n")
+        var pages = try details.list("steps").map { value throws(LabError) in
+            try page(value, hosts, &lab)
+        }
+        if pages.isEmpty { pages = [Page()] }
+        for (place, page) in pages.enumerated() {
+            add(place == 0 ? [intro, page] : [page], to: &lab)
+        }
+        let finish = try page(details["finish"], hosts, &lab, hidesFolds: false)
+        lab.blocks += Self.prose(of: [finish])
+        lab.lastPage = finish.scripts
+        let checked = lab.steps.count { $0.points == nil }
+        lab.points = checked == 0 ? 0 : max(10, checked)
+        return lab
+    }
+
+    /// Adds the step that `pages` lead to.
+    private func add(_ pages: [Page], to lab: inout Lab) {
+        let (own, number) = (pages[pages.count - 1], lab.steps.count + 1)
+        var name = own.title.map { Course.slug($0, most: 30) } ?? String(number)
+        while lab.steps.contains(where: { $0.name == name }) { name += "-\(number)" }
+        var step = Lab.Step(name: name, line: 1)
+        (step.checker, step.pages) = (own.checker, pages.map(\.scripts).filter { !$0.isEmpty })
+        (step.task, step.points) =
+            own.checker == .reading ? (texts.goOnWhenRead, 0) : (texts.checkWhenDone, nil)
+        step.hints = pages.flatMap(\.text.hints).map { Lab.Hint($0) }
+        step.solutionText = pages.flatMap(\.text.solutions).joined(separator: "\n\n")
+        let codes = pages.flatMap { $0.text.commands + $0.text.solutionCommands }
+        for (place, code) in codes.enumerated() {
+            let isInterrupted = codes.dropFirst(place + 1).first?.mark == .interrupt
+            step.solution.append(
+                ConsoleCommand(input: code.typed, linesBeforeInterrupt: isInterrupted ? 1 : nil))
+        }
+        lab.blocks += Self.prose(of: pages) + [.step(step)]
+    }
+
+    private static func prose(of pages: [Page]) -> [Lab.Block] {
+        pages.map {
+            (($0.title.map { "### \($0.withoutControlCharacters)\n\n" } ?? "") + $0.text.prose)
+                .trimmed
+        }
+        .filter { !$0.isEmpty }.map(Lab.Block.prose)
+    }
+
+    private func page(_ value: Value?, _ hosts: [String], _ lab: inout Lab, hidesFolds: Bool = true)
+        throws(LabError) -> Page
+    {
+        guard let value else { return Page() }
+        func name(_ keys: String...) -> String? { keys.map(value.text).first { !$0.isEmpty } }
+        func script(_ name: String?) throws(LabError) -> HostScript? {
+            guard let name else { return nil }
+            return HostScript(file: name, text: try folder.text(head + name))
+        }
+        func text(_ name: String) throws(LabError) -> String {
+            let source = ScenarioBackend.fillingAddresses(
+                in: try folder.text(head + name), hosts: hosts)
+            let beside = head + (name.lastIndex(of: "/").map { name[...$0] } ?? "")
+            lab.pictures.read(namedIn: source, beside: beside, in: folder)
+            return source
+        }
+        var page = Page(title: name("title"))
+        if let file = name("text") {
+            page.text = ScenarioText(try text(file), hidesFolds: hidesFolds)
+        }
+        if let file = name("answer") { page.text.add(answer: try text(file)) }
+        if let credits = name("credits") { page.text.prose += "\n\n" + texts.credits(credits) }
+        page.scripts.background = try script(name("background", "courseData"))
+        page.scripts.foreground = try script(name("foreground", "code"))
+        page.checker = try script(name("verify")).map(Lab.Checker.script) ?? .reading
+        return page
+    }
+}

@@ -1,0 +1,99 @@
+import Session
+import Encoding
+import Phrases
+
+/// A lab's prose as a terminal shows it: a line for each paragraph, tables in columns, code indented.
+package enum PlainMarkdown {
+    /// What lines of code and tables begin with; they are not to be wrapped.
+    package static let indent = "    "
+
+    package static func lines(_ markdown: String) -> [String] {
+        var (lines, prose, rest) = ([String](), [String](), SavedText.lines(markdown)[...])
+        func closeProse() {
+            let done = exchange(&prose, with: [])
+            if !done.isEmpty { lines += TextWidth.paragraphs(done.joined(separator: "\n")) }
+        }
+        while let line = rest.first {
+            let ticks = line.drop { $0 == " " }.prefix { $0 == "`" }
+            if ticks.count > 2, !line.drop(while: { $0 == " " || $0 == "`" }).contains("`") {
+                closeProse()
+                let code = rest.dropFirst().prefix { !String($0).trimmed.hasPrefix(ticks) }
+                lines += code.map { indent + $0.replacing("\t", with: indent) }
+                rest = rest.dropFirst(code.count + 2)
+            } else if case let rows = rest.prefix(while: { $0.hasPrefix("|") }), rows.count > 1 {
+                closeProse()
+                lines += table(rows)
+                rest = rest.dropFirst(rows.count)
+            } else {
+                let (words, hashes) = (inline(rest.removeFirst()), line.prefix { $0 == "#" })
+                let isHeading = !hashes.isEmpty && line.dropFirst(hashes.count).hasPrefix(" ")
+                prose +=
+                    isHeading
+                    ? [String(words.dropFirst(hashes.count + 1)), ""]
+                    : [words.trimmed.isEmpty ? "" : words]
+            }
+        }
+        closeProse()
+        return zip(lines, [""] + lines).filter { !$0.isEmpty || !$1.isEmpty }.map(
+            \.0.withoutControlCharacters)
+    }
+
+    private static func table(_ lines: ArraySlice<Substring>) -> [String] {
+        let rows = lines.filter { !$0.allSatisfy("|-: ".contains) }.map { line in
+            String(line.dropFirst()).trimmed.droppingSuffix("|").parts(between: "|").map {
+                inline($0[...]).trimmed
+            }
+        }
+        let widths = (0..<(rows.map(\.count).max() ?? 0)).map { column in
+            rows.map { column < $0.count ? TextWidth.columns($0[column]) : 0 }.max() ?? 0
+        }
+        return rows.map {
+            String(
+                (indent + zip($0, widths).map { $0.padding(to: $1 + 3) }.joined())[...].trimmedEnd)
+        }
+    }
+
+    /// A line without marks behind code, with a link's address behind its words, and a picture's words in brackets.
+    private static func inline(_ line: Substring) -> String {
+        var (text, rest) = ("", line)
+        while let first = rest.first {
+            if first == "`", let end = rest.dropFirst().firstIndex(of: "`") {
+                text += rest[...end]
+                rest = rest[end...].dropFirst()
+                _ = CodeMark(taking: &rest)
+            } else if let link = MarkdownLink(taking: &rest) {
+                text +=
+                    link.isPicture
+                    ? "[\(link.words.isEmpty ? link.address : link.words)]"
+                    : "\(link.words) (\(link.address))"
+            } else {
+                text.append(rest.removeFirst())
+            }
+        }
+        return text
+    }
+}
+
+/// `[words](address)`, or with `!` in front a picture.
+struct MarkdownLink {
+    let isPicture: Bool
+    let words: Substring
+    let address: Substring
+
+    /// **Unit**: characters; it keeps a line of brackets from taking quadratic time.
+    private static let longest = 1000
+
+    /// Takes the link that `rest` begins with.
+    init?(taking rest: inout Substring) {
+        isPicture = rest.hasPrefix("![")
+        guard isPicture || rest.first == "[" else { return nil }
+        words = rest.dropFirst(isPicture ? 2 : 1).prefix(Self.longest).prefix {
+            $0 != "]" && $0 != "["
+        }
+        let behind = rest[words.endIndex...]
+        guard behind.hasPrefix("]("), let end = behind.prefix(Self.longest).firstIndex(of: ")")
+        else { return nil }
+        address = behind[..<end].dropFirst(2).prefix { $0 != " " }
+        rest = behind[end...].dropFirst()
+    }
+}

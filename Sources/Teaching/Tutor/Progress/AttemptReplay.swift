@@ -1,0 +1,60 @@
+package import API
+package import Cluster
+package import Labs
+package import Session
+import Transcript
+
+/// What a learner has typed and seen in one step of a saved attempt, for the teacher's page.
+package struct AttemptReplay {
+    private struct Turn {
+        let command: [String]
+        let output: [String]
+        /// The place of the step that was open.
+        let step: Int
+        /// How many entries the recording had after it.
+        let entries: Int
+    }
+
+    private var turns: [Turn] = []
+    private var lastStep = 0
+
+    /// **Unit**: lines of one command's output, and commands.
+    private static let (mostLines, mostTurns) = (60, 200)
+
+    package init(_ recording: SessionRecording, of lab: Lab, _ workbench: LabWorkbench)
+        throws(ClusterError)
+    {
+        var plan = recording
+        plan.entries = []
+        let labSession = try LabSession(workbench, recording: plan, known: lab)
+        var seen: [Turn] = []
+        labSession.onTold = { [unowned labSession] told in
+            guard let command = told.command, labSession.progress.lab?.name == lab.name else {
+                return
+            }
+            seen.append(
+                Turn(
+                    command: command.input, output: told.result.output, step: told.step,
+                    entries: labSession.session.inputLog.count))
+        }
+        labSession.replay(recording.entries, until: nil)
+        (turns, lastStep) = (seen, labSession.progress.stepIndex)
+    }
+
+    /// `[{command, output, entries, step}]`; `step` is the one that was open after the command.
+    package func turns(inStep step: Int) -> Value {
+        let following = turns.dropFirst().map(\.step) + [lastStep]
+        return .array(
+            zip(turns, following).filter { $0.0.step == step }.suffix(Self.mostTurns).map {
+                turn, next in
+                let cut = turn.output.count > Self.mostLines ? ["..."] : []
+                return [
+                    "command": .string(turn.command.joined(separator: "\n")),
+                    "output": .string(
+                        (cut + turn.output.suffix(Self.mostLines).map { String($0.prefix(400)) })
+                            .joined(separator: "\n")),
+                    "entries": Value(count: turn.entries), "step": Value(count: next),
+                ]
+            })
+    }
+}

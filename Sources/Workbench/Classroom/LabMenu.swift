@@ -1,0 +1,58 @@
+import Drills
+import Phrases
+import API
+import Encoding
+import Foundation
+import Labs
+
+/// The labs that a page offers, each with its chapter.
+///
+/// `labs/chapters.txt` has a line for each chapter: its first lab, its English title and its Chinese
+/// one, with `|` between them. Without that file all labs stand in one list. Each course is a
+/// chapter, too.
+struct LabMenu {
+    /// What the class needs to know of a lab.
+    struct Entry {
+        let key: LabKey
+        let name: String
+        let title: String
+        let steps: [String]
+    }
+
+    private let entries: [Entry]
+    let value: Value
+    /// The topics of the drills.
+    let topics: Value
+
+    init(_ library: LabLibrary) {
+        let file = FileManager.default.contents(atPath: library.root + "/labs/chapters.txt").map {
+            SavedText.text(Array($0))
+        }
+        let chapters = SavedText.lines(file ?? "").compactMap {
+            line -> (first: Int, title: String)? in
+            let parts = line.split(separator: "|").map { String($0).trimmed }
+            guard parts.count > 1, let first = Int(parts[0]) else { return nil }
+            return (first, library.language == .chinese ? parts[parts.count - 1] : parts[1])
+        }
+        let labs = library.allLabs().labs
+        entries = labs.map {
+            Entry(
+                key: $0.course == nil ? .number($0.number) : .name($0.name), name: $0.name,
+                title: $0.title, steps: $0.steps.map(\.name))
+        }
+        topics = Value(texts: (try? library.faultCatalog())?.topics ?? [])
+        value = .array(
+            zip(labs, entries).map { lab, entry in
+                [
+                    "key": entry.key.value, "label": .string(lab.label),
+                    "number": Value(count: lab.number),
+                    "name": .string(lab.name), "title": .string(lab.title),
+                    "steps": Value(count: entry.steps.count),
+                    "chapter": .string(
+                        lab.course?.title ?? chapters.last { $0.first <= lab.number }?.title ?? ""),
+                ]
+            })
+    }
+
+    subscript(key: LabKey) -> Entry? { entries.first { $0.key == key } }
+}

@@ -1,0 +1,95 @@
+import Encoding
+import Foundation
+import Labs
+import Session
+import Simulation
+import Tutor
+import UserFiles
+
+/// Writes a moment of a learner's session into the class's course of moments.
+struct MomentMaker {
+    /// Where in whose work the moment is.
+    struct Source {
+        let learner: String
+        /// Nil for the learner's own cluster.
+        let lab: LabKey?
+        /// The place of the step that is open there.
+        let step: Int
+        /// Nil for the newest attempt, and for all of its entries.
+        let attempt: Int?
+        let entries: Int?
+    }
+
+    let settings: ClassSettings
+
+    /// Returns the new lab. With a `task`, that is the exercise, and the command `check` judges it.
+    func make(of source: Source, task: String, check: String) throws(Refusal) -> LabKey {
+        let lab: Lab?
+        do {
+            lab = try source.lab.map { key throws(LabError) in
+                try settings.library.lab(key.description)
+            }
+        } catch {
+            throw Refusal(error.description)
+        }
+        guard lab?.isExam != true else {
+            throw Refusal("A task of an exam cannot be given to everybody.")
+        }
+        let course = PrivateFolder(settings.path(Moment.courseFolder))
+        let number =
+            (course.folder("labs").names.compactMap { Int($0.prefix(while: \.isNumber)) }.max() ?? 0)
+            + 1
+        let moment = Moment(
+            title: "Moment \(number)" + (lab.map { ": " + $0.title } ?? ""),
+            task: try self.task(task, check: check, in: lab, step: source.step))
+        let (name, text) = (
+            padded(number, 2) + "-moment",
+            RecordingText(try recording(of: source, at: lab)).rendered
+        )
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.prettyPrinted, .sortedKeys]
+        do {
+            try course.write(
+                Array("name: \(Moment.courseFolder)\ntitle: Moments\n".utf8), to: Course.headFile)
+            // The file that makes the folder a moment comes last.
+            try course.folder("labs").folder(name).write(Array(text.utf8), to: Moment.sessionFile)
+            try course.folder("labs").folder(name).write(
+                Array(encoder.encode(moment)), to: Moment.file)
+        } catch { throw Refusal("The moment cannot be saved in \(course.path): \(error).") }
+        return .name(Moment.courseFolder + "." + name)
+    }
+
+    private func task(_ text: String, check: String, in lab: Lab?, step: Int) throws(Refusal)
+        -> Moment.Task
+    {
+        if !text.isEmpty, !check.isEmpty {
+            return .own(text: text.withoutControlCharacters, check: check)
+        }
+        guard text.isEmpty, check.isEmpty, let lab, lab.prelude == nil, lab.format > 1, step >= 0,
+            let open = lab.step(at: step)
+        else {
+            throw Refusal(
+                "This moment needs a task, and a command that succeeds when the task is done.")
+        }
+        return .step(lab: lab.name, name: open.name)
+    }
+
+    /// The attempt up to the end of a command.
+    private func recording(of source: Source, at lab: Lab?) throws(Refusal) -> SessionRecording {
+        let attempts = ProgressStore(folder: settings.path("learners/" + source.learner)).attempts(
+            at: lab)
+        guard let number = source.attempt ?? attempts.numbers.last,
+            var recording = try? attempts.session(number).recording,
+            let last = recording.entries.prefix(max(0, source.entries ?? .max)).lastIndex(where: {
+                $0.input == .told
+            })
+        else { throw Refusal("\(source.learner) has typed nothing here yet.") }
+        guard recording.behavior == Session.Defaults.release else {
+            throw Refusal(
+                "This attempt began in an earlier release of Kubarium, and cannot become an exercise."
+            )
+        }
+        (recording.entries, recording.spent) = (Array(recording.entries[...last]), [])
+        return recording
+    }
+}

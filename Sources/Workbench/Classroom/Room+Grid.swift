@@ -1,0 +1,71 @@
+import API
+import Dispatch
+import Encoding
+import NIOCore
+
+/// The teacher's grid, the replay of one of its cells, and "give everybody this moment".
+extension Room {
+    /// Sends each teacher the grid of the chosen lab, if it has changed.
+    func showGrids() {
+        for teacher in teachers {
+            guard let lab = teacher.gridLab.flatMap({ menu[$0] }),
+                case let new = grid.value(of: lab, seats: record.seats), new != teacher.grid
+            else { continue }
+            teacher.grid = new
+            teacher.send("grid", new)
+        }
+    }
+
+    /// Answers `{name, lab, step}` with the same and `AttemptReplay`'s turns.
+    func replay(_ request: Value?, for teacher: Visitor) {
+        guard let name = record[request["name"].string ?? ""]?.name,
+            let lab = LabKey(request["lab"]).flatMap({ menu[$0] }),
+            let step = request["step"].int, lab.steps.indices.contains(step)
+        else { return teacher.send("notice", "There is no such cell. Reload the page.") }
+        guard !exchange(&isReplaying, with: true) else {
+            return teacher.send(
+                "notice", "Another attempt is being replayed. Try again in a moment.")
+        }
+        let (settings, words) = (
+            settings, settings.command("replay", lab.name, "--step", String(step))
+        )
+        DispatchQueue.global().asyncWithFuture(eventLoop: loop) {
+            (try? settings.output(of: words, state: settings.path("learners/" + name))) ?? []
+        }.assumeIsolated().whenSuccess { [self] output in
+            isReplaying = false
+            guard var replay = try? JSONParser.parse(output) else {
+                return teacher.send("notice", .string("The attempt of \(name) cannot be replayed."))
+            }
+            (replay["name"], replay["lab"], replay["step"]) = (
+                .string(name), lab.key.value, Value(count: step)
+            )
+            teacher.send("replay", replay)
+        }
+    }
+
+    /// Makes an exercise of the moment that `request` names, and opens it for all.
+    ///
+    /// With `{name, lab, attempt, entries, step}` it is a turn of a replay; with `{name}`, where that learner is now.
+    /// `{task, check}` say what to do, in place of the step that is open there.
+    func giveMoment(_ request: Value?, by teacher: Visitor) {
+        guard let seat = record[request["name"].string ?? ""] else {
+            return teacher.send("notice", "There is no such learner.")
+        }
+        let isPast = request["attempt"] != nil
+        let source = MomentMaker.Source(
+            learner: seat.name, lab: isPast ? LabKey(request["lab"]) : seat.place?.lab,
+            step: (isPast ? request["step"].int : seat.place?.step) ?? 0,
+            attempt: request["attempt"].int, entries: request["entries"].int)
+        do {
+            let lab = try MomentMaker(settings: settings).make(
+                of: source, task: (request["task"].string ?? "").trimmed,
+                check: (request["check"].string ?? "").trimmed)
+            menu = LabMenu(settings.library)
+            for visitor in teachers + seats.values.flatMap(\.visitors) {
+                visitor.send("labs", menu.value)
+            }
+            openForAll(lab)
+            teacher.send("notice", .string("Everybody gets this moment now, as the lab \(lab)."))
+        } catch { teacher.send("notice", .string(error.description)) }
+    }
+}

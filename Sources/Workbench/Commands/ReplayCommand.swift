@@ -1,0 +1,44 @@
+import API
+import ArgumentParser
+import Foundation
+import Grading
+import Labs
+import Tutor
+
+/// `kubarium replay N --step K`: a class's server runs it on a learner's folder, and shows the JSON to the teacher.
+struct ReplayCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(commandName: "replay", shouldDisplay: false)
+
+    @Argument var lab: String
+    /// Counted from 0.
+    @Option var step: Int
+    @OptionGroup var state: StateOptions
+    @OptionGroup var language: LanguageOptions
+
+    func run() throws {
+        var limit = rlimit(
+            rlim_cur: rlim_t(Grader.secondsPerFile), rlim_max: rlim_t(Grader.secondsPerFile))
+        setrlimit(Int32(RLIMIT_CPU.rawValue), &limit)
+        let (library, found) = try language.lab(lab)
+        let attempts = try state.requiredStore().attempts(at: found)
+        // The newest attempt that has finished the step, or else the newest that has come to it.
+        let summaries = attempts.numbers.compactMap { number in
+            attempts.summary(of: number).map { (number, $0) }
+        }
+        guard
+            let (number, _) = summaries.last(where: { $0.1.steps > step })
+                ?? summaries.last(where: { $0.1.steps == step })
+        else {
+            return print(JSONWriter.text(["turns": []]))
+        }
+        do {
+            let replay = try AttemptReplay(
+                attempts.session(number).recording, of: found,
+                LabWorkbench(library: library, texts: language.texts))
+            print(
+                JSONWriter.text([
+                    "attempt": Value(count: number), "turns": replay.turns(inStep: step),
+                ]))
+        } catch { throw Failure("\(error)", code: 1) }
+    }
+}

@@ -1,0 +1,51 @@
+import Encoding
+
+/// What a proof says about itself without a replay.
+///
+/// A proof may end with a line `learner NAME`. It is a label: no digest covers it, and no replay reads it.
+extension RecordingText {
+    private static let learnerMark = "learner "
+
+    /// The name in the proof `text`; nil if it has none, or is no proof.
+    package static func learner(of text: String) -> String? {
+        guard isRecording(text) else { return nil }
+        var lines = SavedText.lines(text)
+        return takeLearner(from: &lines)
+    }
+
+    /// The lab that the proof `text` has opened last. Only that line is parsed.
+    package static func lab(of text: String) -> String? {
+        let mark = " . lab ".utf8
+        let line = SavedText.lines(text).last {
+            $0.utf8.first == UInt8(ascii: "@") && $0.utf8.drop { $0 != 32 }.starts(with: mark)
+        }
+        let entry = line.flatMap { try? parse("\(magic)1\n\($0.trimmedEnd)\nend") }?.entries.first
+        return if case .lab(let name)? = entry?.input { name } else { nil }
+    }
+
+    /// The seed of the proof that begins with `text`.
+    package static func seed(of text: String) -> UInt64? {
+        text.prefix(100).firstMatch(of: /[\r\n]seed (\d+)/.matchingSemantics(.unicodeScalar))
+            .flatMap { UInt64($0.1) }
+    }
+
+    /// The proof `text` with `name` in place of any other; `text` itself if it is no proof.
+    package static func naming(_ name: String, in text: String) -> String {
+        guard isRecording(text) else { return text }
+        return withOwnLineEnds(text) + learnerMark + name.withoutControlCharacters.trimmed + "\n"
+    }
+
+    /// Removes the empty lines at the end, and the name.
+    static func takeLearner(from lines: inout [Substring]) -> String? {
+        var name: String?
+        while let last = lines.last,
+            last.allSatisfy(\.isWhitespace) || name == nil && last.hasPrefix(learnerMark)
+        {
+            if last.hasPrefix(learnerMark) {
+                name = String(last.dropFirst(learnerMark.count)).trimmed
+            }
+            lines.removeLast()
+        }
+        return name?.isEmpty == true ? nil : name
+    }
+}

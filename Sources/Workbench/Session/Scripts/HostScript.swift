@@ -1,0 +1,71 @@
+/// A shell script of a scenario. It runs as root on the master, with the learner's files and kubeconfig.
+package struct HostScript: Hashable, Sendable {
+    /// What messages call it.
+    package let file: String
+    package let text: String
+
+    package init(file: String, text: String) { (self.file, self.text) = (file, text) }
+
+    /// What became of a script.
+    package struct Outcome: Sendable {
+        /// Nil if it has not ended.
+        package let status: Int32?
+        /// The end of what it has printed, as a screen would show it.
+        package let output: [String]
+        /// The first commands that have failed with a message, and last the one at which the script
+        /// has ended with an error, or still stands.
+        package let failures: [Failure]
+    }
+
+    /// A command that has failed.
+    package struct Failure: Hashable, Sendable {
+        package enum Kind: Hashable, Sendable {
+            /// The script went on.
+            case passedOver
+            case ended(status: Int32)
+            /// The script was stopped while the command ran.
+            case unfinished
+        }
+
+        package let file: String
+        package let line: Int
+        package let kind: Kind
+        /// The last line of its errors; may be empty.
+        package let message: String
+    }
+}
+
+/// What happens when a page of a scenario opens.
+package struct PageScripts: Hashable, Sendable {
+    /// A file that is put on a machine before the scripts start.
+    package struct Asset: Hashable, Sendable {
+        /// The machine's place in the cluster; 0 is the master.
+        let host: Int
+        let path: String
+        let contents: [UInt8]
+        let isExecutable: Bool
+
+        package init(host: Int, path: String, contents: [UInt8], isExecutable: Bool = false) {
+            (self.host, self.path) = (host, path)
+            (self.contents, self.isExecutable) = (contents, isExecutable)
+        }
+    }
+
+    package var assets: [Asset] = []
+    /// Runs unseen.
+    package var background: HostScript?
+    /// Its output is shown, and the learner's shell gets what it defines.
+    package var foreground: HostScript?
+
+    package init() {}
+
+    package var isEmpty: Bool { assets.isEmpty && background == nil && foreground == nil }
+
+    /// What the learner is to be told.
+    package struct Outcome: Sendable {
+        package var output: [String] = []
+        package var failures: [HostScript.Failure] = []
+
+        package init() {}
+    }
+}

@@ -1,0 +1,123 @@
+import Encoding
+import Machine
+import Simulation
+import Userland
+
+/// One `HostScript` under way, in a bash of its own.
+final class ScriptRun: Program, Sendable {
+    private struct State {
+        var process: RunningProcess?
+        var shell: ShellSession?
+        var before: ShellSession.Definitions?
+        var output: [UInt8] = []
+        /// What the command under way has written to standard error.
+        var errors: [UInt8] = []
+        /// The same of the last command that has failed.
+        var lastMessage = ""
+        var failures: [HostScript.Failure] = []
+    }
+
+    private let script: HostScript
+    private let startFiles: [String]
+    private let state: Confined<State>
+
+    /// **Unit**: bytes of output, and failures, that are kept.
+    private static let (mostBytes, mostFailures) = (1 << 15, 3)
+
+    /// Starts `script` in the home of `master`, after the shell has read `startFiles`.
+    init(_ script: HostScript, on master: SimulatedMachine, after startFiles: [String] = []) {
+        (self.script, self.startFiles) = (script, startFiles)
+        state = Confined(master.simulation, State())
+        state.value.process = master.processes.start(
+            self, arguments: ["bash", script.file], environment: MasterHost.environment,
+            workingDirectory: Workspace.home,
+            streams: Process.Streams(
+                input: FixedSource(master.simulation),
+                output: Sink(state: state, isForErrors: false),
+                error: Sink(state: state, isForErrors: true)),
+            on: master)
+    }
+
+    func run(_ process: Process) async -> Int32 {
+        let shell = ShellSession(
+            process: process, dialect: .bash, name: script.file, isInteractive: false)
+        for path in startFiles { await shell.source(path) }
+        (state.value.shell, state.value.before) = (shell, shell.definitions)
+        shell.onCommandEnd { [state, file = script.file] line, hasFailed in
+            let errors = Self.lines(exchange(&state.value.errors, with: []))
+            guard hasFailed else { return }
+            // `set -x` writes its lines there, too.
+            let message = errors.last { !$0.hasPrefix("+") && !$0.isEmpty } ?? ""
+            state.value.lastMessage = message
+            if !message.isEmpty, state.value.failures.count < Self.mostFailures {
+                state.value.failures.append(
+                    .init(file: file, line: line, kind: .passedOver, message: message))
+            }
+        }
+        let status = await shell.run(text: script.text)
+        let ending = failure(.ended(status: status))
+        await shell.close()
+        if status != 0 {
+            state.value.failures.removeAll { $0.line == ending.line }
+            state.value.failures.append(ending)
+        }
+        return status
+    }
+
+    /// Nil while it runs.
+    var status: Int32? { state.value.process?.exitCode }
+
+    var outcome: HostScript.Outcome {
+        HostScript.Outcome(
+            status: status, output: Self.lines(state.value.output), failures: state.value.failures)
+    }
+
+    /// Ends it, if it still runs.
+    func stop() -> HostScript.Outcome {
+        guard status == nil else { return outcome }
+        let result = HostScript.Outcome(
+            status: nil, output: outcome.output, failures: outcome.failures + [failure(.unfinished)]
+        )
+        state.value.process?.signal(.kill)
+        return result
+    }
+
+    /// Gives `shell` the variables, aliases, functions and folder that the script has left.
+    func bequeath(to shell: ShellSession) {
+        guard let own = state.value.shell, let before = state.value.before else { return }
+        shell.adopt(own.definitions, since: before)
+    }
+
+    private func failure(_ kind: HostScript.Failure.Kind) -> HostScript.Failure {
+        let pending = Self.lines(state.value.errors).last { !$0.hasPrefix("+") && !$0.isEmpty }
+        return HostScript.Failure(
+            file: script.file, line: state.value.shell?.line ?? 1, kind: kind,
+            message: pending ?? (kind == .unfinished ? "" : state.value.lastMessage))
+    }
+
+    /// What stays on a screen: nothing before a `clear`, and of each line the part after its last carriage return.
+    private static func lines(_ bytes: [UInt8]) -> [String] {
+        let text = String(decoding: bytes, as: UTF8.self).parts(between: "\u{1B}[H").last ?? ""
+        return SessionConsole.lines(Array(text.utf8)).map { line in
+            (line.parts(between: "\r", omittingEmpty: true).last ?? "").replacing(
+                "\t", with: "    "
+            )
+            .withoutControlCharacters
+        }
+    }
+
+    private struct Sink: ByteSink {
+        let state: Confined<State>
+        let isForErrors: Bool
+
+        func write(_ bytes: [UInt8]) async throws(WriteError) {
+            Self.add(bytes, to: &state.value.output)
+            if isForErrors { Self.add(bytes, to: &state.value.errors) }
+        }
+
+        private static func add(_ bytes: [UInt8], to tail: inout [UInt8]) {
+            tail += bytes
+            if tail.count > 2 * mostBytes { tail = Array(tail.suffix(mostBytes)) }
+        }
+    }
+}

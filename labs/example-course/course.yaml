@@ -1,0 +1,2 @@
+name: example
+title: An example course

@@ -1,0 +1,98 @@
+// The teacher's grid: learners by steps, what many get wrong, the replay of a cell, and a moment for everybody.
+import { $, el, notice, update } from "./dom.js";
+
+/** @typedef {import("./messages.js").Link} Link */
+
+const SIGNS = { done: "✓", shown: "(✓)", open: "●", ahead: "" };
+const WORDS = { done: "done", shown: "done with the solution", open: "at work", ahead: "not done" };
+
+/** The lab that is chosen in #lab. */
+export const chosenLab = () => (/^\d+$/.test($("#lab").value) ? Number($("#lab").value) : $("#lab").value);
+
+/**
+ * Asks what there is to do at `moment`, and gives it to everybody.
+ * @type {(link: Link, moment: import("./messages.js").Moment) => void}
+ */
+export function offerMoment(link, moment) {
+  $("#moment").returnValue = "";
+  $("#moment").onclose = () => {
+    if ($("#moment").returnValue !== "give") return;
+    link.send("moment", { ...moment, task: $("#moment-task").value, check: $("#moment-check").value });
+  };
+  $("#moment").showModal();
+}
+
+/** @type {(link: Link, grid: import("./messages.js").Grid) => void} */
+function drawGrid(link, { lab, steps, rows, groups }) {
+  /** @type {(name: string, cell: import("./messages.js").Cell, step: number) => HTMLElement} */
+  function cell(name, { standing, stumbles }, step) {
+    const label = `${name}, step ${step + 1}: ${WORDS[standing]}${stumbles ? `, errors: ${stumbles}` : ""}`;
+    const onclick = () => {
+      update($("#replay"), [el("p", "Replaying…")]);
+      link.send("replay", { name, lab, step });
+    };
+    return el(
+      "td",
+      el(`button.${standing}`, { onclick, title: label, ariaLabel: label }, SIGNS[standing], stumbles > 0 && el("sup", stumbles)),
+    );
+  }
+  const heads = steps.map((name, index) => el("th", { scope: "col", title: name }, index + 1, el("small", name)));
+  const lines = rows
+    .sort((a, b) => a.name.localeCompare(b.name))
+    .map(({ name, cells }) =>
+      el(
+        "tr",
+        { key: `${lab} ${name}` },
+        el("th", { scope: "row" }, name),
+        cells.map((one, step) => cell(name, one, step)),
+      ),
+    );
+  update($("#grid"), [el("tr", el("th", { scope: "col" }, "Learner"), heads), ...lines]);
+  const entries = groups.map(({ step, kind, text, learners }) =>
+    el(
+      "li",
+      el("strong", `${learners.length} × step ${step + 1}, ${kind === "answer" ? "wrong answer" : "error"}: `),
+      el("code", text),
+      el("small", learners.join(", ")),
+    ),
+  );
+  update($("#stumbles"), entries);
+}
+
+/** @type {(link: Link, replay: import("./messages.js").Replay) => void} */
+function drawReplay(link, { name, lab, step, attempt, turns }) {
+  const parts = turns.map(({ command, output, entries, step }) =>
+    el(
+      "div.turn",
+      el("pre.screen", el("b", `$ ${command}`), output && `\n${output}`),
+      el("button", { onclick: () => offerMoment(link, { name, lab, attempt, entries, step }) }, "Give everybody this moment"),
+    ),
+  );
+  const heading = el("h2", { tabIndex: -1 }, `${name}, step ${step + 1}${attempt ? `, attempt ${attempt}` : ""}`);
+  $("#replay").replaceChildren(heading, ...(parts.length ? parts : [el("p", "Nothing was typed in this step.")]));
+  heading.focus();
+}
+
+/** @param {string} text */
+function download(text) {
+  if (!text) return notice("Nothing has been handed in yet.");
+  const href = URL.createObjectURL(new Blob([text], { type: "text/csv" }));
+  el("a", { href, download: "gradebook.csv" }).click();
+  notice("The gradebook is in your downloads.");
+}
+
+/** @param {Link} link */
+export function showGrid(link) {
+  const ask = () => link.send("grid", chosenLab());
+  $("#lab").onchange = ask;
+  $("#gradebook").onclick = () => {
+    notice("Grading…");
+    link.send("gradebook", null);
+  };
+  link.on({
+    welcome: ask,
+    grid: (grid) => drawGrid(link, grid),
+    replay: (replay) => drawReplay(link, replay),
+    gradebook: download,
+  });
+}
