@@ -35,7 +35,7 @@ if [[ ${KUBARIUM_TESTS:-EtcdGRPCTests} == *EtcdGRPCTests* ]]; then
     "$swift" test --skip-build --no-parallel --filter EtcdGRPCTests
 fi
 if [ -z "${ONLY:-}" ]; then
-    for folder in Manual Tools; do
+    for folder in Manual Courses Tools; do
         KUBARIUM=$PWD/.build/debug/kubarium python3 -B -m unittest discover -s Tests/$folder
     done
 fi

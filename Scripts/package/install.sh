@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# install.sh PREFIX: copies the built program, the labs, the page with its terminal, a man page and
+# install.sh PREFIX [PROGRAM]: copies the built program, the labs, the page with its terminal, a man page and
 # completions below PREFIX.
 set -euo pipefail
 umask 022
@@ -14,7 +14,7 @@ cd "$(dirname "$0")/../.."
 
 # kubarium-server can do all that kubarium can, so one file serves as both.
 program=$prefix/bin/kubarium
-install --strip .build/release/kubarium-server "$program"
+install --strip "${2:-.build/release/kubarium-server}" "$program"
 ln -sf kubarium "$prefix/bin/kubarium-server"
 
 mkdir -p "$share/kubarium" "$share/doc/kubarium"

@@ -1,4 +1,5 @@
-"""`make bench-class`: forty learners join over TLS, and each types a command every ten seconds."""
+"""`make bench-class` [LEARNERS=40]: learners join over TLS, and each types a command every ten seconds."""
+import os
 import random
 import re
 import subprocess
@@ -8,7 +9,7 @@ from pathlib import Path
 
 from support import PROMPT, Class, Client
 
-LEARNERS = 40
+LEARNERS = int(os.environ.get("LEARNERS", 40))
 COMMANDS = ["create deployment web --image=nginx --replicas=3", "get pods", "get pods -A",
             "expose deployment web --port 80", "get nodes", "get all"]
 times: dict[str, list[float]] = {}
@@ -41,7 +42,7 @@ def megabytes(pid) -> float:
     return int(re.search(r"Pss: +(\d+)", Path(f"/proc/{pid}/smaps_rollup").read_text())[1]) / 1000
 
 
-with Class("--listen", "127.0.0.1") as room, ThreadPoolExecutor(LEARNERS) as pool:
+with Class("--listen", "127.0.0.1", "--learners", str(LEARNERS)) as room, ThreadPoolExecutor(LEARNERS) as pool:
     clients = [timed("join to prompt, one after another", lambda: room.join(f"L{n}")) for n in range(LEARNERS)]
     list(pool.map(learn, clients))
     print("| what | median | p95 |\n| --- | --- | --- |")

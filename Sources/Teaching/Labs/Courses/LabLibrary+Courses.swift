@@ -99,7 +99,7 @@ extension LabLibrary {
         } else {
             library.coursePaths.insert(course.folder.path, at: 0)
         }
-        library.namedFolder = path
+        if !coursePaths.compactMap(LabFolder.real).contains(course.folder.path) { library.namedFolder = path }
         let (entries, problems) = course.contents
         let below = entries.filter { (course.folder.path(of: $0.path) + "/").hasPrefix(real + "/") }
         if below.isEmpty {
@@ -137,7 +137,7 @@ extension LabLibrary {
         )
         lab.title = lab.title.withoutControlCharacters
         lab.course = Lab.CoursePlace(
-            name: course.name, title: course.title, kind: entry.kind,
+            name: course.name, title: course.title, kind: entry.kind, folder: course.folder.path(of: entry.path),
             label: course.isLoose
                 ? Self.quoted(namedFolder ?? "") : "\(course.name)/\(entry.number)")
         return lab

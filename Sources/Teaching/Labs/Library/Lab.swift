@@ -51,6 +51,7 @@ package struct Lab: Sendable {
         package let name: String
         package let title: String
         package let kind: Course.Entry.Kind
+        let folder: String
         /// `storage/1`, or the folder of a scenario that is in no course.
         let label: String
     }

@@ -14,7 +14,7 @@ package struct LabLibrary: Sendable {
     package var coursePaths: [String] = []
     /// The folder of a scenario that is in no course.
     var looseScenario: String?
-    /// The folder that the command line has named, as it was written.
+    /// The folder that the command line has named, as it was written, if only that makes its course known.
     var namedFolder: String?
     package var language: Language
     /// A lab that lies elsewhere, as `record` has written it: the path of its transcript.
@@ -88,7 +88,10 @@ package struct LabLibrary: Sendable {
     }
 
     /// What names `lab` on the command line.
-    package func argument(for lab: Lab) -> String { looseFile ?? lab.label }
+    package func argument(for lab: Lab) -> String {
+        guard let namedFolder, let place = lab.course, place.name == courses.all.first?.name else { return looseFile ?? lab.label }
+        return Self.quoted(LabFolder.real(namedFolder) == place.folder ? namedFolder : place.folder)
+    }
 
     private static func number(_ name: String) -> Int? { Int(name.prefix { $0.isNumber }) }
 

@@ -1,0 +1,82 @@
+"""A course in the learner's page, and the teacher's grid."""
+
+import os
+import re
+import unittest
+from unittest import mock
+
+from browser import Browser
+from support import PROMPT, ROOT, Class
+
+COURSES = f"{ROOT}/labs/example-course\n{ROOT}/Tests/Material/scenarios"
+
+
+class CourseTests(unittest.TestCase):
+    def setUp(self):
+        self.enterContext(mock.patch.dict(os.environ, KUBARIUM_COURSES=COURSES))
+
+    def test_a_scenario_has_pictures_hidden_solutions_and_code_that_a_click_runs(self):
+        with Class() as room, Browser(room.url) as ann:
+            ann.keys("Ann", "\n")
+            ann.sees("#chapters", "An example course.*Kubernetes practice")
+            ann.click(".lab[value='scenarios.first-pod']")
+            ann.sees("#heading", "Lab scenarios/2 · step 1 of 3")
+            self.assertGreater(ann.execute_script("return document.querySelector('#text img').naturalWidth"), 0)
+            self.assertNotRegex(ann.text("#text"), "{{|<br>")
+            ann.click("#text code.runs", "kubectl get nodes")
+            ann.sees(".xterm-rows", "controlplane +Ready")
+            ann.look("scenario", "lesson")
+            ann.click("#task button", "Go on")
+            ann.sees("#heading", "step 2 of 3")
+
+            ann.click("#to-course")
+            ann.click(".lab[value='example.02-repair']")
+            ann.sees("#heading", "A Service without pods")
+            ann.click("#task button", "Check")
+            ann.sees("#task", "does not answer yet")
+            self.assertNotIn("set selector", ann.text("#text"))
+            ann.execute_script("confirm = () => true")
+            ann.click("#task button", "Solution")
+            ann.click("#text code.runs", "set selector")
+            ann.sees(".xterm-rows", "selector updated")
+            self.assertEqual(ann.errors(), [])
+
+    def test_the_grid_groups_errors_replays_a_cell_and_gives_its_moment_to_everybody(self):
+        with Class() as room, Browser(room.teacher) as teacher:
+            ann, bob = room.join("Ann"), room.join("Bob")
+            teacher.sees("#lab", "example/1")
+            teacher.choose("#lab", "example.01-prices")
+            teacher.click("#labs button")
+            for number, learner in enumerate([ann, bob]):
+                learner.output("A ConfigMap holds a price")
+                learner.output(PROMPT)
+                learner.run(f"kubectl get pod '<b>web-{number}'")
+            ann.run("kubectl apply -f shop/tea.yaml")
+            ann.run("kubectl create cm coffee --from-literal=price=21")
+            ann.run("kubectl delete cm coffee")
+            room.restart()
+            teacher.sees("#stumbles", re.escape('2 × step 1, error: Error from server (NotFound): pods "<b>web-0"'))
+            teacher.sees("#grid", "Ann ✓1 ● Bob ●1")
+            teacher.click("#grid [aria-label^='Ann, step 2']")
+            teacher.sees("#replay", r"price=21 configmap/coffee created.*delete cm coffee")
+            teacher.look("grid")
+            teacher.click("#replay button")
+            teacher.click("#moment button", "Open for all")
+            teacher.sees("#notice", "moments.01-moment")
+
+            cy = room.join("Cy")
+            self.assertIn("price: \"21\"", cy.run("kubectl get cm coffee -o yaml"))
+            self.assertIn("10/10", cy.run("kubectl patch cm coffee -p '{\"data\":{\"price\":\"12\"}}'"))
+            teacher.click("#grade")
+            teacher.sees("#grades", r"Ann example.01-prices failed 4/10.*Cy moments.01-moment passed 10/10")
+
+            teacher.press("Watch: Cy")
+            teacher.click("#give")
+            teacher.execute_script("document.querySelector('#moment-task').value = 'Remove the tea.'")
+            teacher.execute_script("document.querySelector('#moment-check').value = '! kubectl get cm tea'")
+            teacher.click("#moment button", "Open for all")
+            cy.output("moments.02-moment")
+            cy.output(PROMPT)
+            self.assertIn("not done yet", cy.run("check"))
+            cy.run("kubectl delete cm tea")
+            self.assertIn("10/10", cy.run("check"))

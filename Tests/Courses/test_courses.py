@@ -1,0 +1,87 @@
+"""`kubarium course`, and a course's labs beside ours."""
+
+import io
+import shutil
+import subprocess
+import tarfile
+import zipfile
+
+from teacher import FIRST, SECOND, InFolder
+
+
+class CourseTests(InFolder):
+    def test_a_new_course_passes_its_own_checks_in_its_folder(self):
+        self.kubarium("course", "new", "spring")
+        self.assertEqual(self.kubarium("lint", cwd="spring"), "spring.01-prices: good\nspring.02-repair: good\n")
+        self.assertIn("passed (2 routes)", self.kubarium("check", "spring/routes"))
+        self.assertEqual(self.kubarium("bless", "1", cwd="spring"), "")
+        self.assertRegex(self.kubarium("labs", cwd="spring"), r"(?s)00-first-steps.*spring.01-prices")
+        self.assertIn("is there already", self.kubarium("course", "new", "spring", code=1))
+
+    def test_a_folder_its_archives_and_its_repository_give_the_same_course(self):
+        self.kubarium("course", "new", "spring")
+        self.write({"spring/labs/01-prices/" + "long-" * 25 + ".txt": "x", "spring/labs/01-prices/价格.txt": "y"})
+        source = self.folder / "spring"
+        shutil.make_archive(str(self.folder / "spring-main"), "zip", self.folder, "spring")
+        for name, form in [("gnu.tar", tarfile.GNU_FORMAT), ("pax.tar.gz", tarfile.PAX_FORMAT)]:
+            with tarfile.open(self.folder / name, "w:gz" if name.endswith("gz") else "w", format=form) as archive:
+                archive.add(source, ".")
+        expected, sources = self.files("spring"), ["spring", "spring-main.zip", "gnu.tar", "pax.tar.gz"]
+        if shutil.which("git"):
+            for words in ["init -q", "add .", "-c user.name=t -c user.email=t@example.com commit -qm first"]:
+                subprocess.run(["git", *words.split()], cwd=source, check=True)
+            sources.append(f"file://{source}")
+        for place, word in enumerate(sources):
+            self.assertIn("spring/2", self.kubarium("course", "add", word, who=place))
+            self.assertEqual(self.files(f".{place}/courses/spring"), expected, word)
+        self.assertIn("--replace", self.kubarium("course", "add", "spring", who=0, code=1))
+        self.kubarium("course", "add", "spring", "--replace", who=0)
+        self.kubarium("course", "remove", "spring", who=0)
+        self.assertIn("no course spring", self.kubarium("run", "spring/1", who=0, code=2))
+
+    def test_a_course_reads_and_writes_nothing_outside_its_folder(self):
+        self.write({"secret.txt": "sesame\n"})
+        self.kubarium("course", "new", "links")
+        (self.folder / "links/labs/01-prices/leak.txt").symlink_to(self.folder / "secret.txt")
+        self.assertIn("lies outside", self.kubarium("run", "links/labs/01-prices", code=2))
+        self.assertIn("left out", self.kubarium("course", "add", "links"))
+        self.assertNotIn(b"sesame\n", self.files(".teacher").values())
+        self.scenario("dots", {}, intro={"text": "../secret.txt"})
+        self.assertIn("lies outside", self.kubarium("run", "dots", code=2))
+        packed = io.BytesIO()
+        with zipfile.ZipFile(packed, "w") as archive:
+            archive.writestr("index.json", "{}")
+            archive.writestr("../../../escaped", "x")
+        self.write({"climbs.zip": packed.getvalue(), "cut.zip": packed.getvalue()[:-30]})
+        self.assertIn("lies outside", self.kubarium("course", "add", "climbs.zip"))
+        self.assertEqual(list(self.folder.rglob("escaped")), [])
+        self.assertIn("damaged", self.kubarium("course", "add", "cut.zip", code=1))
+
+    def test_a_proof_names_its_course_and_lab_whatever_its_file_is_called(self):
+        self.kubarium("course", "new", "spring")
+        self.kubarium("course", "add", "spring", who="ann")
+        shown = self.kubarium("run", "spring/1", typed=[FIRST, "undo", FIRST, SECOND], who="ann")
+        self.assertIn("next: lab spring/2", shown)
+        self.assertIn("    `coffee`    `price`   12", shown)
+        (self.folder / "in").mkdir()
+        self.kubarium("submit", "spring/1", "in/02-ann.proof", who="ann")
+        self.assertRegex(self.kubarium("grade", "in", code=1), "broken.*no course spring")
+        self.kubarium("course", "add", "spring")
+        self.assertRegex(self.kubarium("grade", "in"), r"ann +spring.01-prices +passed +10/10")
+
+    def test_a_recording_in_the_folder_of_labs_is_a_lab_of_the_course(self):
+        self.kubarium("course", "new", "spring")
+        self.kubarium("record", "spring/labs/03-tea.txt", typed=["# Create tea.", "kubectl create configmap tea"])
+        self.assertIn("spring.03-tea is done", self.kubarium("run", "spring/3", typed=["kubectl create cm tea"], cwd="spring"))
+
+    def test_a_solution_that_was_seen_brings_no_points_in_a_later_attempt_unless_the_step_was_done_before(self):
+        self.kubarium("course", "new", "spring")
+        lab = "spring/labs/01-prices"
+        self.kubarium("run", lab, typed=[FIRST, "solution"])
+        self.kubarium("run", lab, typed=["solution"])
+        shown = self.kubarium("run", lab, typed=[FIRST, SECOND])
+        self.assertIn("solution of step exercise in another attempt", shown)
+        self.assertIn("is done: 4/10 points", shown)
+        self.assertIn("4/10 points", self.kubarium("submit", lab))
+        self.assertIn("4 points", self.kubarium("verify", lab, "-", typed=[shown]))
+        self.assertIn("is done: 0/10", self.kubarium("run", lab, "--attempt", "2", typed=[FIRST, SECOND]))

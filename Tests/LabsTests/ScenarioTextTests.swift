@@ -1,0 +1,52 @@
+import Testing
+
+@testable import Labs
+
+@Suite("The Markdown of scenarios and courses")
+struct ScenarioTextTests {
+    @Test(
+        "a mark behind code goes, and other braces and placeholders stay",
+        arguments: [
+            ("`a`{{copy}} `b`{{}} `c`{{execute T1}}", "`a` `b` `c`{{exec}}"),
+            ("`a`{{ .Values.x }} {{exec}} <pod-name>", "`a`{{ .Values.x }} {{exec}} <pod-name>"),
+            ("`<br>`<br><!-- a\nb --><b>c</b>", "`<br>`\n\n**c**"),
+            ("```yaml{3,7-9}\na: <b>\n```{{copy}}", "```yaml\na: <b>\n```"),
+            ("  ```\n  ls\n   -l```{{exec interrupt}}", "```{{exec interrupt}}\nls\n -l\n```"),
+            ("<details><summary>Multiple ways</summary>x</details>", "**Multiple ways**\n\nx"),
+        ])
+    func prose(source: String, expected: String) { #expect(ScenarioText(source).prose == expected) }
+
+    @Test("of a solution, the marked code is typed; without any, its shell fences are")
+    func commands() {
+        func typed(_ body: String) -> [[String]] {
+            ScenarioText("<details><summary>Answer</summary>\n\n" + body).solutionCommands.map(\.typed)
+        }
+        #expect(typed("```\na\n```{{exec}}\n```\noutput\n```") == [["a"]])
+        #expect(typed("```yaml\nx: 1\n```\n```bash\na\nb\n```\n`c`") == [["a", "b"]])
+        #expect(typed("```console\n$ a\noutput\n$ b\n```") == [["a", "b"]])
+    }
+
+    @Test("no page, however torn, stops the reader or shows a solution in the prose")
+    func torn() {
+        let pieces = ["<details>", "</details>", "<summary>", "</summary>", "```", "`", "{{exec}}", "\n", "<", "<!--", "![", "](", "|", "{{"]
+        var state: UInt64 = 1
+        for _ in 0..<500 {
+            let noise = (0..<12).map { _ in
+                state = state &* 6_364_136_223_846_793_005 &+ 1
+                return pieces[Int(state >> 33) % pieces.count]
+            }.joined()
+            let page = ScenarioText("<details><summary>Solution</summary>sesame " + noise)
+            #expect(!PlainMarkdown.lines(page.prose).joined().contains("sesame"))
+            #expect(page.solutions.joined().contains("sesame"))
+        }
+    }
+
+    @Test("a terminal gets tables in columns, links with their addresses, and code as it is")
+    func plain() {
+        let text = "# Title\nSee [this](https://a.example)\nnow.\n\n| a | bb |\n| - | - |\n| 价格 | c |\n\n```\nx\n  y\n```"
+        #expect(
+            PlainMarkdown.lines(text) == [
+                "Title", "", "See this (https://a.example) now.", "", "    a      bb", "    价格   c", "", "    x", "      y",
+            ])
+    }
+}
