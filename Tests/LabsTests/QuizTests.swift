@@ -122,7 +122,7 @@ struct QuizTests {
         #expect(try findings("answer: ${pod/a .spec.nodeName}\nwrong 2: x").contains("no value"))
     }
 
-    @Test("each lab has three to five questions, and all but the last a picture")
+    @Test("each lab has three to five questions, and all but lab 35 a picture")
     func coverage() throws {
         for lab in try LabLibrary(root: RealLab.root, language: .english).labs() {
             #expect((3...5).contains(lab.questions.count), "\(lab.name)")
