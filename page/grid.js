@@ -33,7 +33,12 @@ function drawGrid(link, { lab, steps, rows, groups }) {
     };
     return el(
       "td",
-      el(`button.${standing}`, { onclick, title: label, ariaLabel: label }, SIGNS[standing], stumbles > 0 && el("sup", stumbles)),
+      el(
+        `button.${standing}`,
+        { onclick, title: label, ariaLabel: label },
+        SIGNS[standing],
+        stumbles > 0 && el("sup", stumbles),
+      ),
     );
   }
   const heads = steps.map((name, index) => el("th", { scope: "col", title: name }, index + 1, el("small", name)));
@@ -64,8 +69,12 @@ function drawReplay(link, { name, lab, step, attempt, turns }) {
   const parts = turns.map(({ command, output, entries, step }) =>
     el(
       "div.turn",
-      el("pre.screen", el("b", `$ ${command}`), output && `\n${output}`),
-      el("button", { onclick: () => offerMoment(link, { name, lab, attempt, entries, step }) }, "Give everybody this moment"),
+      el("pre.card", el("b", `$ ${command}`), output && `\n${output}`),
+      el(
+        "button",
+        { onclick: () => offerMoment(link, { name, lab, attempt, entries, step }) },
+        "Give everybody this moment",
+      ),
     ),
   );
   const heading = el("h2", { tabIndex: -1 }, `${name}, step ${step + 1}${attempt ? `, attempt ${attempt}` : ""}`);

@@ -58,8 +58,9 @@ function task(lesson, run) {
     return [el("p.good", `✓ ${done}`), !!lesson.score && el("div.row", onward)];
   }
   if (goals && judge !== "goals") {
-    const label = judge === "reading" ? "Go on" : kind === "lab" ? "Check" : "Check the repair";
-    const onclick = () => confirm(say("With the solution, this step brings no points. Show it?")) && run("solution", true);
+    const label = judge === "reading" ? "Go on" : kind === "lab" ? "Check the step" : "Check the repair";
+    const onclick = () =>
+      confirm(say("With the solution, this step brings no points. Show it?")) && run("solution", true);
     return [
       el("p", line(task)),
       ...goals.missing.map((text) => el("p.goals", el("small", line(text)))),

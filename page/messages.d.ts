@@ -59,7 +59,15 @@ export type Lesson = {
   /** Null in a demonstration. */
   score: { points: number; of: number; understood: number; questions: number } | null;
 };
-export type Lab = { key: LabKey; label: string; number: number; name: string; title: string; steps: number; chapter: string };
+export type Lab = {
+  key: LabKey;
+  label: string;
+  number: number;
+  name: string;
+  title: string;
+  steps: number;
+  chapter: string;
+};
 export type Cell = { standing: "done" | "shown" | "open" | "ahead"; stumbles: number };
 export type Grid = {
   lab: LabKey;

@@ -5,7 +5,7 @@ import { language } from "./settings.js";
 const CHINESE = {
   "Another drill": "再来一个",
   "Begin an exam of 8 tasks in 60 minutes, or go on with yours?": "开始一场 8 题、60 分钟的考试，或继续你的考试？",
-  Check: "检查",
+  "Check the step": "检查这一步",
   "Go on": "继续",
   Solution: "参考解答",
   "With the solution, this step brings no points. Show it?": "看了参考解答，这一步就不再计分。要显示吗？",

@@ -65,8 +65,8 @@ class CourseTests(unittest.TestCase):
             teacher.sees("#notice", "moments.01-moment")
 
             cy = room.join("Cy")
-            self.assertIn("price: \"21\"", cy.run("kubectl get cm coffee -o yaml"))
-            self.assertIn("10/10", cy.run("kubectl patch cm coffee -p '{\"data\":{\"price\":\"12\"}}'"))
+            self.assertIn('price: "21"', cy.run("kubectl get cm coffee -o yaml"))
+            self.assertIn("10/10", cy.run('kubectl patch cm coffee -p \'{"data":{"price":"12"}}\''))
             teacher.click("#grade")
             teacher.sees("#grades", r"Ann example.01-prices failed 4/10.*Cy moments.01-moment passed 10/10")
 

@@ -75,7 +75,9 @@ class TermTests(unittest.TestCase):
         shutil.rmtree(self.home / "term")
 
     def kubarium(self, *words):
-        result = subprocess.run([support.KUBARIUM, *words, "--lang", "en"], cwd=self.home, capture_output=True, check=False)
+        result = subprocess.run(
+            [support.KUBARIUM, *words, "--lang", "en"], cwd=self.home, capture_output=True, check=False
+        )
         self.assertLess(result.returncode, 2, result.stderr)
         return result.stdout.decode()
 
@@ -115,7 +117,10 @@ class TermTests(unittest.TestCase):
                 download = teacher.message("gradebook")
         book = {row["learner"]: row for row in csv.DictReader(io.StringIO(download.removeprefix("\ufeff")))}
         self.assertEqual(
-            {name: ({lab: int(row[lab]) for lab in LABS if row[lab]}, int(row["total"]), row["of"]) for name, row in book.items()},
+            {
+                name: ({lab: int(row[lab]) for lab in LABS if row[lab]}, int(row["total"]), row["of"])
+                for name, row in book.items()
+            },
             {one.name: (one.points, sum(one.points.values()), "40") for one in [*learners, late]},
         )
         self.assertEqual([book[name]["hints"] for name in ["L00", "L02"]], ["0", "1"])

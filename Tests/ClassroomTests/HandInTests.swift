@@ -51,7 +51,7 @@ struct HandInTests {
         let next = desk.nextCase()
         let open = try #require(next)
         let score = try #require(
-            GradeProgram(settings: lesson.settings).score(open.proof, lab: .number(7)))
+            GradeProgram(settings: lesson.settings).score(open.proof, lab: .number(7), of: name))
         #expect(score == Score(points: 15, most: 15, steps: 6))
         try desk.close(open, score: score)
         #expect(lesson.text("hand-ins/\(name)/07.txt") == old)

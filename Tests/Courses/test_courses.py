@@ -72,7 +72,36 @@ class CourseTests(InFolder):
     def test_a_recording_in_the_folder_of_labs_is_a_lab_of_the_course(self):
         self.kubarium("course", "new", "spring")
         self.kubarium("record", "spring/labs/03-tea.txt", typed=["# Create tea.", "kubectl create configmap tea"])
-        self.assertIn("spring.03-tea is done", self.kubarium("run", "spring/3", typed=["kubectl create cm tea"], cwd="spring"))
+        self.assertIn(
+            "spring.03-tea is done", self.kubarium("run", "spring/3", typed=["kubectl create cm tea"], cwd="spring")
+        )
+
+    def test_a_lab_starts_with_the_gateway_controller_and_has_goals_on_its_kinds(self):
+        listeners = "[{name: a, port: 80, protocol: HTTP}, {name: b, port: 81, protocol: HTTP}, {name: c, port: 81, "
+        listeners += "protocol: HTTPS, tls: {certificateRefs: [{name: s}]}}]"
+        objects = f"""apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata: {{name: g}}
+spec: {{gatewayClassName: nginx, listeners: {listeners}}}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {{name: r}}
+spec: {{parentRefs: [{{name: g, sectionName: a}}, {{name: g, port: 80}}]}}
+"""
+        lab = """title: Gateway
+format: 3
+addons: nginx-gateway-fabric gateway-api
+
+```step make
+do: Apply g.yaml.
+goal: gateway/g is Programmed
+goal: gtw/g has {.status.listeners[*].attachedRoutes} = 1 0 0
+goal: gtw/g has {.status.listeners[*].conditions[?(@.type=="Conflicted")].status} = False True True
+```
+"""
+        self.write({"c/course.yaml": "name: c", "c/labs/1-g/lab.md": lab, "c/labs/1-g/g.yaml": objects})
+        self.assertIn("is done", self.kubarium("run", "c/labs/1-g", typed=["kubectl apply -f g.yaml; sleep 20"]))
 
     def test_a_solution_that_was_seen_brings_no_points_in_a_later_attempt_unless_the_step_was_done_before(self):
         self.kubarium("course", "new", "spring")

@@ -49,17 +49,23 @@ class GradebookTests(InFolder):
         }
         self.write({f"in/{name}": self.part for name in names} | {f"in/{LAB}.proof": self.part + "learner ann lee\n"})
         people = [*names.values(), "Zoe Absent"]
-        rows = [f"{name.replace(' ', ',')},{name.split()[0].lower()}@example.com,{20260001 + n}" for n, name in enumerate(people)]
+        rows = [
+            f"{name.replace(' ', ',')},{name.split()[0].lower()}@example.com,{20260001 + n}"
+            for n, name in enumerate(people)
+        ]
         self.write({"list.csv": "\n".join(["First name,Last name,Email address,ID number", *rows])})
         book = self.book("in", "--roster", "list.csv")
-        self.assertEqual({name: row[LAB] for name, row in book.items()}, dict.fromkeys(people, "4") | {"Zoe Absent": ""})
+        self.assertEqual(
+            {name: row[LAB] for name, row in book.items()}, dict.fromkeys(people, "4") | {"Zoe Absent": ""}
+        )
         self.assertEqual(book["Bo Ek"]["notes"].count("the same as"), 8)
 
     def test_a_download_of_moodle_fills_its_worksheet_and_nothing_else_in_it_changes(self):
         with zipfile.ZipFile(self.folder / "week.zip", "w", zipfile.ZIP_DEFLATED) as archive:
             for name, text in [("李 伟_11", self.whole), ("李 伟_12", self.part)]:
                 archive.writestr(GbkName(f"{name}_assignsubmission_file_/证明.proof", (2026, 3, 15, 8, 0, 0)), text)
-        table = 'Identifier;Full name;Grade;Remark\r\nParticipant 12;李 伟;;"a;b"\r\nParticipant 11;李 伟;3;=1+1\r\nParticipant 13;王 芳;;\r\n'
+        table = 'Identifier;Full name;Grade;Remark\r\nParticipant 12;李 伟;;"a;b"\r\n'
+        table += "Participant 11;李 伟;3;=1+1\r\nParticipant 13;王 芳;;\r\n"
         self.write({"sheet.csv": table.encode("gbk")})
         shown = self.kubarium("grade", "week.zip", "--fill", "sheet.csv", code=1)
         self.assertRegex(shown, r"李 伟 \(Participant 11\) +10 +10 +10 +0 +0 +1 +2026-03-15")
@@ -71,17 +77,23 @@ class GradebookTests(InFolder):
 
     def test_canvas_gets_the_named_column_and_a_name_that_fits_two_learners_counts_for_neither(self):
         self.write({"in/leeann_31_207797_x-1.proof": self.whole, "in/Bo Ek.proof": self.part})
-        table = 'Student,ID,Section,Lab 1 (77)\n    Points Possible,,,10\n"Lee, Ann",31,A,\n"Ek, Bo",32,A,\n"Ek, Bo",33,B,\n'
+        table = "Student,ID,Section,Lab 1 (77)\n    Points Possible,,,10\n"
+        table += '"Lee, Ann",31,A,\n"Ek, Bo",32,A,\n"Ek, Bo",33,B,\n'
         self.write({"canvas.csv": table})
         shown = self.kubarium("grade", "in", "--fill", "canvas.csv", "--column", "Lab 1", code=1)
         self.assertIn("the name fits Ek, Bo (32) and Ek, Bo (33), so it counts for neither", shown)
         self.assertEqual((self.folder / "canvas-graded.csv").read_text(), table.replace("31,A,", "31,A,10"))
         self.kubarium("grade", "in", "--fill", "canvas.csv", code=1)
-        self.assertIn(f'(77),{LAB},total\nPoints Possible,,,10,10,10\n"Lee, Ann",31,A,,10,10\n', (self.folder / "canvas-graded.csv").read_text())
+        self.assertIn(
+            f'(77),{LAB},total\nPoints Possible,,,10,10,10\n"Lee, Ann",31,A,,10,10\n',
+            (self.folder / "canvas-graded.csv").read_text(),
+        )
 
     def test_the_best_file_counts_and_a_proof_with_a_classmates_name_is_named(self):
         signed = self.whole + "learner ann\n"
-        self.write({"in/ann/a.proof": self.part, "in/ann/b.proof": signed, "in/bob/b.proof": signed, "in/=cy.proof": "?"})
+        self.write(
+            {"in/ann/a.proof": self.part, "in/ann/b.proof": signed, "in/bob/b.proof": signed, "in/=cy.proof": "?"}
+        )
         book = self.book("in")
         self.assertEqual([book["ann"][key] for key in [LAB, "total", "of", "hints"]], ["10", "10", "10", "1"])
         self.assertIn("the same as ann (100%), the proof has the name of ann", book["bob"]["notes"])

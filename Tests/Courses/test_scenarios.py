@@ -56,27 +56,41 @@ class ScenarioTests(InFolder):
     def test_no_script_asset_pod_or_typed_solution_changes_the_workspace(self):
         self.write({"work/thesis": "mine\n", "work/notes": "mine\n"})
         mount = "{volumes: [{name: h, hostPath: {path: /root}}], containers: [{name: c, image: busybox, "
-        mount += "command: [sh, -c, 'sleep 20; rm /h/notes; echo pod > /h/pod'], volumeMounts: [{name: h, mountPath: /h}]}]}"
+        mount += (
+            "command: [sh, -c, 'sleep 20; rm /h/notes; echo pod > /h/pod'], volumeMounts: [{name: h, mountPath: /h}]}]}"
+        )
         files = {
             "back.sh": "echo script > thesis; (sleep 30; echo late > late; rm -f thesis) &\n"
-            f"kubectl apply -f - <<EOF\n---\n{{apiVersion: v1, kind: Pod, metadata: {{name: p}}, spec: {mount}}}\nEOF\n",
+            "kubectl apply -f - <<EOF\n---\n"
+            f"{{apiVersion: v1, kind: Pod, metadata: {{name: p}}, spec: {mount}}}\nEOF\n",
             "step.md": "`rm -f notes; echo typed > typed; touch /tmp/ok`{{exec}}",
             "verify.sh": "echo checker > notes; test -f /tmp/ok",
             "assets/thesis": "asset\n",
         }
         assets = {"host01": [{"file": "thesis", "target": "~/"}]}
         self.scenario("s", files, intro={"background": "back.sh"}, steps=[STEP], assets=assets)
-        typed = ["cat thesis", "sleep 60", "check", "skip", "echo own > own", "undo", "undo", "echo own > own"]
-        self.assertIn("cat thesis\nmine\n", self.kubarium("run", "s", "--workspace", "work", typed=typed))
-        self.assertEqual(self.files("work"), {"thesis": b"mine\n", "notes": b"mine\n", "own": b"own\n"})
+        for last in [[], ["undo", "undo", "echo own > own"]]:
+            typed = ["cat thesis", "sleep 60", "check", "skip", "echo own > own", *last]
+            self.assertIn("cat thesis\nmine\n", self.kubarium("run", "s", "--workspace", "work", typed=typed))
+            self.assertEqual(self.files("work"), {"thesis": b"mine\n", "notes": b"mine\n", "own": b"own\n"})
+
+    def test_a_script_that_never_waits_is_stopped_and_a_failing_pipeline_has_its_own_line(self):
+        files = {"front.sh": "while :; do :; done", "step.md": "", "verify.sh": "set -e\ntrue\necho a | grep -q b"}
+        self.scenario("s", files, intro={"foreground": "front.sh"}, steps=[STEP])
+        shown = self.kubarium("run", "s", typed=["check"])
+        self.assertIn("front.sh, line 1: the script was stopped, since it never waits", shown)
+        self.assertIn("verify.sh, line 3: the script has ended with exit code 1", shown)
 
     def test_the_profile_has_the_names_addresses_taint_and_storage_that_scenarios_expect(self):
         typed = [
             "kubectl get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.addresses[0].address} "
             "{.spec.taints[*].effect};{end}'",
             "kubectl run web --image=nginx; sleep 20; kubectl get pod web -o wide; ssh node01 hostname; kubectl get sc",
+            "ssh node01 'systemctl restart kubelet; grep Stopping /var/log/syslog'",
         ]
         shown = self.kubarium("--profile", "killercoda", typed=typed)
         self.assertIn("controlplane 172.30.1.2 NoSchedule;node01 172.30.2.2 ;", shown)
-        self.assertRegex(shown, r"(?s)Running.*192\.168\.1\.\d+ +node01.*\nnode01\n.*local-path \(default\)")
+        self.assertRegex(
+            shown, r"(?s)Running.*192\.168\.1\.\d+ +node01.*\nnode01\n.*local-path \(default\).*node01 systemd"
+        )
         self.assertIn("\ncontrolplane 172.30.1.2 ;\n", self.kubarium("--profile", "killercoda-1node", typed=typed[:1]))

@@ -19,16 +19,37 @@ struct ScenarioTextTests {
     @Test("of a solution, the marked code is typed; without any, its shell fences are")
     func commands() {
         func typed(_ body: String) -> [[String]] {
-            ScenarioText("<details><summary>Answer</summary>\n\n" + body).solutionCommands.map(\.typed)
+            ScenarioText("<details><summary>Answer</summary>\n\n" + body).solutionCommands.map(
+                \.typed)
         }
         #expect(typed("```\na\n```{{exec}}\n```\noutput\n```") == [["a"]])
         #expect(typed("```yaml\nx: 1\n```\n```bash\na\nb\n```\n`c`") == [["a", "b"]])
         #expect(typed("```console\n$ a\noutput\n$ b\n```") == [["a", "b"]])
+        #expect(typed("```\ncontrolplane:~$ a\noutput\n```") == [["a"]])
+    }
+
+    @Test("a solution's manifest goes into the file that is applied next, or is applied itself")
+    func manifests() {
+        func typed(_ body: String) -> [String] {
+            ScenarioText("<details><summary>Answer</summary>\n\n" + body).solutionCommands.map {
+                $0.typed[0]
+            }
+        }
+        let manifest = "```plain\napiVersion: v1\nkind: Pod\n```\n"
+        #expect(
+            typed(manifest + "`k apply -f p.yaml`{{exec}}") == [
+                "cat > p.yaml <<'END_OF_MANIFEST'", "k apply -f p.yaml",
+            ])
+        #expect(typed(manifest) == ["kubectl apply -f - <<'END_OF_MANIFEST'"])
+        #expect(typed("`k run p`{{exec}} gives\n" + manifest) == ["k run p"])
     }
 
     @Test("no page, however torn, stops the reader or shows a solution in the prose")
     func torn() {
-        let pieces = ["<details>", "</details>", "<summary>", "</summary>", "```", "`", "{{exec}}", "\n", "<", "<!--", "![", "](", "|", "{{"]
+        let pieces = [
+            "<details>", "</details>", "<summary>", "</summary>", "```", "`", "{{exec}}", "\n", "<",
+            "<!--", "![", "](", "|", "{{",
+        ]
         var state: UInt64 = 1
         for _ in 0..<500 {
             let noise = (0..<12).map { _ in
@@ -43,10 +64,12 @@ struct ScenarioTextTests {
 
     @Test("a terminal gets tables in columns, links with their addresses, and code as it is")
     func plain() {
-        let text = "# Title\nSee [this](https://a.example)\nnow.\n\n| a | bb |\n| - | - |\n| 价格 | c |\n\n```\nx\n  y\n```"
+        let text =
+            "# Title\nSee [this](https://a.example)\nnow.\n\n| a | bb |\n| - | - |\n| 价格 | c |\n\n```\nx\n  y\n```"
         #expect(
             PlainMarkdown.lines(text) == [
-                "Title", "", "See this (https://a.example) now.", "", "    a      bb", "    价格   c", "", "    x", "      y",
+                "Title", "", "See this (https://a.example) now.", "", "    a      bb", "    价格   c",
+                "", "    x", "      y",
             ])
     }
 }

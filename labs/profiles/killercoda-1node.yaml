@@ -2,6 +2,7 @@
 kind: Profile
 machines: [controlplane]
 taintsControlPlane: false
+system: ubuntu
 network:
   addresses: [172.30.1.2, 172.30.2.2]
   spare: node01

@@ -1,6 +1,7 @@
 # The cluster that scenarios with the backend kubernetes-kubeadm-2nodes expect.
 kind: Profile
 machines: [controlplane, node01]
+system: ubuntu
 network:
   addresses: [172.30.1.2, 172.30.2.2, 172.30.3.2]
   spare: node02

@@ -54,6 +54,11 @@ extension AddOn {
         ---
         \#(rights)
         ---
+        # A stand-in without webhooks, which guides delete or wait for. #+
+        apiVersion: admissionregistration.k8s.io/v1 #+
+        kind: ValidatingWebhookConfiguration #+
+        metadata: {name: ingress-nginx-admission} #+
+        --- #+
         # An Ingress with ingressClassName: nginx belongs to this controller.
         apiVersion: networking.k8s.io/v1
         kind: IngressClass

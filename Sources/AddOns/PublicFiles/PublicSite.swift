@@ -59,6 +59,8 @@ package struct PublicSite: Sendable {
                 "resources: [\"\($0.url)\"]\n".bytes
             }
         case "raw.githubusercontent.com": body = Examples.repositories[repository]?.files[rest]
+        case "github.com" where repository == "mikefarah/yq" && rest == "releases/yq_linux_amd64":
+            body = "#!program yq\n".bytes
         case "github.com" where rest.hasPrefix("archive/"):
             guard let files = Examples.repositories[repository] else {
                 return .text(

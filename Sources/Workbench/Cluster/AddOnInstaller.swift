@@ -25,8 +25,18 @@ struct AddOnInstaller: Sendable {
             + (try (cluster.topology.addOns + (cluster.topology.profile?.addOns ?? [])).map {
                 try AddOns.named($0).fitting(cluster.topology).manifest()
             })
-        for object in try Manifest.documents(texts.joined(separator: "---\n")) {
-            try await create(object, client)
+        let objects = try Manifest.documents(texts.joined(separator: "---\n"))
+        let definitions = objects.filter { $0.text("kind") == "CustomResourceDefinition" }
+        let isCustom = { (object: Value) in
+            ResourceCatalog.shared.resource(of: Self.kind(of: object)) == nil
+        }
+        for object in objects where !isCustom(object) { try await create(object, client) }
+        // The server needs a moment until it serves a new kind.
+        if objects.contains(where: isCustom) {
+            try await cluster.simulation.sleep(for: .seconds(1))
+        }
+        for object in objects.filter(isCustom) {
+            try await create(object, client, definedBy: definitions)
         }
     }
 
@@ -114,8 +124,10 @@ struct AddOnInstaller: Sendable {
     }
 
     /// Looks first: a Service that is there would be refused for its address, not for its name.
-    private func create(_ object: Value, _ client: KubeClient) async throws {
-        let collection = try Self.path(for: object)
+    private func create(_ object: Value, _ client: KubeClient, definedBy definitions: [Value] = [])
+        async throws
+    {
+        let collection = try Self.path(for: object, definitions)
         let name = object["metadata"]["name"].string ?? ""
         do {
             _ = try await client.value("GET", collection + "/" + name)
@@ -138,19 +150,29 @@ struct AddOnInstaller: Sendable {
         throw ClusterError("etcd cannot write its data directory: \(refusal)")
     }
 
+    private static func kind(of object: Value) -> GroupVersionKind {
+        GroupVersionKind(apiVersion: object.text("apiVersion"), kind: object.text("kind"))
+    }
+
     /// The collection that an object is posted to.
-    private static func path(for object: Value) throws -> String {
-        let kind = GroupVersionKind(
-            apiVersion: object["apiVersion"].string ?? "", kind: object["kind"].string ?? "")
-        guard let resource = ResourceCatalog.shared.resource(of: kind) else {
-            throw ClusterError("no resource for \(kind)")
+    private static func path(for object: Value, _ definitions: [Value]) throws -> String {
+        let kind = kind(of: object)
+        let defined = definitions.map { $0["spec"] }.first {
+            $0["group"].string == kind.group && $0["names"]["kind"].string == kind.kind
+        }
+        guard
+            let plural = ResourceCatalog.shared.resource(of: kind)?.name
+                ?? (defined ?? nil)["names"]["plural"].string
+        else {
+            throw ClusterError(
+                "no add-on defines the kind \(kind.kind) of \(kind.group); name that one, too")
         }
         var path = kind.group.isEmpty ? "/api/" : "/apis/\(kind.group)/"
         path += kind.version
         if let namespace = object["metadata"]["namespace"].string {
             path += "/namespaces/\(namespace)"
         }
-        return path + "/" + resource.name
+        return path + "/" + plural
     }
 
     /// Waits until every node is Ready and every pod of kube-system Running and ready.

@@ -12,6 +12,7 @@ import Simulation
 /// addOns: [metrics-server]
 /// age: 19h                                 # how long the objects have been there
 /// defaultStorageClass: local-path          # of an add-on
+/// system: ubuntu                           # /etc/os-release, /run and /var/log/syslog
 /// taintsControlPlane: false                # pods may run there
 /// ---
 /// apiVersion: v1                           # any number of objects
@@ -24,6 +25,7 @@ package struct Profile: Hashable, Sendable {
     private var etcdMembers = 1
     private var network: ProfileNetwork?
     private(set) var taintsControlPlane = true
+    private(set) var isUbuntu = false
     private(set) var defaultStorageClass: String?
     private(set) var addOns: [String] = []
     private(set) var age = Duration.zero
@@ -107,6 +109,9 @@ package struct Profile: Hashable, Sendable {
                 throw ClusterError("age is a length of time up to 48h, such as 90m")
             }
             age = length
+        case "system":
+            guard value == "ubuntu" else { throw ClusterError("system is ubuntu, or is left out") }
+            isUbuntu = true
         case "network": network = try ProfileNetwork(value)
         case "taintsControlPlane":
             guard let isSo = value.bool else { throw ClusterError("\(name) is true or false") }
@@ -116,7 +121,7 @@ package struct Profile: Hashable, Sendable {
             defaultStorageClass = text
         default:
             throw ClusterError(
-                "unknown field \(name); there are: machines, etcdMembers, addOns, age, network, taintsControlPlane, defaultStorageClass"
+                "unknown field \(name); there are: machines, etcdMembers, addOns, age, network, system, taintsControlPlane, defaultStorageClass"
             )
         }
     }

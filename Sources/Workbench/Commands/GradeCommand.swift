@@ -120,7 +120,10 @@ struct GradeCommand: ParsableCommand {
         [Lab], Submissions
     ) {
         let (labs, faults) = forced.map { ([$0], []) } ?? library.allLabs()
-        for fault in faults { StandardError.write("kubarium: \(fault.error)\n") }
+        // A file for a faulty lab of a course has the fault in its row.
+        for fault in faults where fault.number != nil {
+            StandardError.write("kubarium: \(fault.error)\n")
+        }
         return (
             labs,
             Submissions(files, lab: forced, of: labs, faulty: Set(faults.compactMap(\.number)))

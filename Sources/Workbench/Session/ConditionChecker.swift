@@ -110,11 +110,33 @@ struct ConditionChecker: Sendable {
 
     /// Where the server has an object; nil for an unknown kind.
     private func path(_ kind: String, _ namespace: String, _ name: String) -> String? {
-        guard let resource = ResourceCatalog.shared.resource(called: kind) else { return nil }
+        guard let resource = ResourceCatalog.shared.resource(called: kind) else {
+            return customPath(kind, namespace, name)
+        }
         var path = resource.group.isEmpty ? "/api/" : "/apis/\(resource.group)/"
         path += resource.version
         if resource.isNamespaced { path += "/namespaces/\(namespace)" }
         return "\(path)/\(resource.name)/\(name)"
+    }
+
+    /// The same for a kind that a CustomResourceDefinition has made, by any of its names.
+    private func customPath(_ kind: String, _ namespace: String, _ name: String) -> String? {
+        guard
+            let definitions = ResourceCatalog.shared.resource(called: "customresourcedefinitions"),
+            cluster.apiServer != nil
+        else { return nil }
+        for spec in cluster.cachedObjects(definitions, namespace: "").compactMap({ $0["spec"] }) {
+            let names = spec["names"] ?? [:]
+            guard
+                ([names.text("plural"), names.text("kind").lowercased()] + names.texts("shortNames"))
+                    .contains(kind.lowercased()),
+                let version = spec.list("versions").first(where: { $0["served"] == true })
+            else { continue }
+            let scope = spec["scope"] == "Namespaced" ? "/namespaces/\(namespace)" : ""
+            return
+                "/apis/\(spec.text("group"))/\(version.text("name"))\(scope)/\(names.text("plural"))/\(name)"
+        }
+        return nil
     }
 
     /// Runs a command on the master, unseen.

@@ -27,6 +27,10 @@ package enum Defaults {
     static let scenarioScriptLimit: Duration = .seconds(300)
     /// How long a foreground script may go on after that, or after its background script has failed.
     static let foregroundGrace: Duration = .seconds(5)
+    /// How much of that time they may compute; a loop that never waits would cost minutes of real time.
+    static let scriptWorkLimit: Duration = .seconds(10)
+    /// How many of a foreground script's last lines are shown.
+    static let foregroundLines = 40
     /// How often the prompt looks whether such a script has ended.
     static let scriptPoll: Duration = .milliseconds(100)
     /// How much of a command's output is kept for judging. **Unit**: bytes.

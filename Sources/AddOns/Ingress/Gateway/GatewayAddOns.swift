@@ -21,6 +21,12 @@ extension AddOn {
     package static let gatewayFabricOnNodePorts = gatewayFabric(
         "nodeport", fabric.replacing("type: LoadBalancer", with: "type: NodePort"))
 
+    /// The controller's own kinds, which its guide installs first. Nothing acts on their objects.
+    package static let gatewayFabricKinds = AddOn(
+        "nginx-gateway-fabric-kinds",
+        url: "https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/main/deploy/crds.yaml",
+        manifest: kinds(of: "gateway.nginx.org", ["NginxGateway"]))
+
     private static func gatewayFabric(
         _ folder: String, _ manifest: @escaping @autoclosure @Sendable () -> String
     ) -> AddOn {

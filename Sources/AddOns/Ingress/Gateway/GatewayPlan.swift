@@ -46,8 +46,9 @@ struct GatewayPlan: Sendable {
         /// Why its references do not resolve.
         var unresolved: Objection?
         var secret: NamespacedName?
+        var isConflicted = false
         /// **Order**: oldest first.
-        var routes: [(hosts: [HostPattern], rules: [RouteRule])] = []
+        var routes: [(name: NamespacedName, hosts: [HostPattern], rules: [RouteRule])] = []
 
         var port: Int { spec["port"].int ?? 0 }
         var host: HostPattern { HostPattern(text: spec.text("hostname")) }
@@ -76,15 +77,19 @@ struct GatewayPlan: Sendable {
 
     /// **Order**: oldest first, and before the routes.
     mutating func add(_ gateway: Gateway, _ around: Surroundings) {
-        for spec in gateway.value["spec"].list("listeners") {
+        let specs = gateway.value["spec"].list("listeners")
+        // Within a Gateway no side of a conflict wins; between two, the older one does.
+        let rivals = specs + listeners.filter { $0.refusal == nil }.map(\.spec)
+        for spec in specs {
             var listener = Listener(gateway: gateway.namespacedName, spec: spec)
             let kind = spec.text("protocol")
             if !["HTTP", "HTTPS"].contains(kind) {
                 listener.refusal = Objection(
                     "UnsupportedProtocol", "Kubarium simulates HTTP and HTTPS, and not \(kind)")
-            } else if listeners.contains(where: {
-                $0.refusal == nil && $0.port == listener.port && $0.hasTLS != listener.hasTLS
+            } else if rivals.contains(where: {
+                $0["port"] == spec["port"] && $0.text("protocol") != kind && $0["protocol"] != "UDP"
             }) {
+                listener.isConflicted = true
                 listener.refusal = Objection(
                     "ProtocolConflict",
                     "another listener has port \(listener.port) with another protocol")
@@ -192,7 +197,10 @@ struct GatewayPlan: Sendable {
             throw Objection(
                 "NoMatchingListenerHostname", "no listener has one of the route's host names")
         }
-        for (index, hosts) in shared { listeners[index].routes.append((hosts, rules)) }
+        for (index, hosts) in shared
+        where listeners[index].routes.last?.name != route.namespacedName {
+            listeners[index].routes.append((route.namespacedName, hosts, rules))
+        }
     }
 
     private static func allows(_ listener: Listener, _ namespace: String, _ around: Surroundings)

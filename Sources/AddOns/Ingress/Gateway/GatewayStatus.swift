@@ -61,13 +61,19 @@ struct GatewayStatus {
                 condition(
                     "Programmed", cause.map { Objection("Invalid", $0.message) }, among: before),
                 condition("ResolvedRefs", listener.unresolved, among: before),
+                condition(
+                    "Conflicted", is: listener.isConflicted,
+                    listener.isConflicted ? listener.refusal : Objection("NoConflicts", ""),
+                    among: before),
             ],
         ]
     }
 
-    /// True without an objection. It keeps the time of the same condition in `before`, unless it has changed.
-    private func condition(_ type: String, _ objection: Objection?, among before: Value?) -> Value {
-        let status = objection == nil ? "True" : "False"
+    /// By default true without an objection. It keeps the time of the same condition in `before`, unless it has changed.
+    private func condition(
+        _ type: String, is holds: Bool? = nil, _ objection: Objection?, among before: Value?
+    ) -> Value {
+        let status = holds ?? (objection == nil) ? "True" : "False"
         let same = before.list("conditions").first {
             $0.text("type") == type && $0.text("status") == status
         }

@@ -100,6 +100,7 @@ final class Interpreter: Sendable {
             status = try await run(pipeline.commands[0], io, isTail: isTail && !pipeline.isTimed)
             if pipeline.failsByItself { state.stageStatuses = [status] }
         } else {
+            state.line = pipeline.commands[0].line
             status = try await runStages(pipeline.commands, io)
         }
         if pipeline.isTimed {

@@ -20,7 +20,9 @@ struct ScenarioLint {
         var findings = lab.pictures.problems.map { finding(.remark, $0) }
         for index in 0...lab.steps.count {
             findings += lab.setUp(stepAt: index, in: console).troubles.map {
-                finding($0.kind == .passedOver ? .remark : .setUp, texts.troubleInSetUp($0))
+                finding(
+                    [.passedOver, .goesOn].contains($0.kind) ? .remark : .setUp,
+                    texts.troubleInSetUp($0))
             }
             guard let step = lab.step(at: index) else { break }
             let (found, isDone) = play(step, on: console)
@@ -49,26 +51,36 @@ struct ScenarioLint {
                 "没有可以输入的解答；请把命令放进名为 Solution 的折叠块")
             return ([(.solution, text)], false)
         }
-        let failed = step.solution.compactMap { failure(typing: $0, on: console) }
+        let failed = step.solution.flatMap { failures(typing: $0, on: console) }.prefix(3).map {
+            (LintFinding.Rule.remark, $0)
+        }
         guard let reasons = trial.reasons(in: console, isPatient: true) else {
-            return (found, true)
+            return (found + failed, true)
         }
         let text = texts.pick("the checker fails after the solution: ", "执行解答之后，检查脚本仍然失败：")
         return (
-            found + [(.solution, text + reasons.suffix(3).joined(separator: "; "))]
-                + failed.prefix(3).map { (.remark, $0) }, false
+            found + [(.solution, text + reasons.suffix(3).joined(separator: "; "))] + failed, false
         )
     }
 
-    /// Types a command of the solution; returns a sentence if it fails.
-    private func failure(typing command: ConsoleCommand, on console: SessionConsole) -> String? {
-        let result = console.run(command)
-        guard
-            result.wasInterrupted
-                || result.exitCode ?? 0 != 0 && command.linesBeforeInterrupt == nil
-        else { return nil }
-        return "`\(command.input[0])`: "
-            + (result.wasInterrupted ? texts.hangs : result.output.last ?? "")
+    /// Types the lines of a command of the solution; returns a sentence for each that fails with a message.
+    private func failures(typing command: ConsoleCommand, on console: SessionConsole) -> [String] {
+        var first: String?
+        return command.input.compactMap { line in
+            var typed = ConsoleCommand(
+                input: [line],
+                linesBeforeInterrupt: line == command.input.last
+                    ? command.linesBeforeInterrupt : nil)
+            if first != nil { typed.pause = .zero }
+            let result = console.run(typed)
+            first = first ?? line
+            guard result.prompt != "> ", let start = first.take(), typed.linesBeforeInterrupt == nil
+            else { return nil }
+            let message =
+                result.wasInterrupted
+                ? texts.hangs : result.exitCode ?? 0 == 0 ? nil : result.output.last { !$0.isEmpty }
+            return message.map { "`\(start)`: \($0)" }
+        }
     }
 
     private func finding(_ rule: LintFinding.Rule, _ text: String) -> LintFinding {

@@ -64,6 +64,10 @@ package struct ProofJudge {
         do { recording = try RecordingText.parse(text) } catch {
             return Judgement(finding: Finding(line: error.line, message: error.message, next: nil))
         }
+        if lab.course != nil, let name = RecordingText.lab(of: text), name != lab.name {
+            return Judgement(
+                finding: Finding(line: 1, message: texts.proofOfOther(name, than: lab), next: nil))
+        }
         if let finding = workbench.refusal(of: recording, in: lab) {
             return Judgement(finding: finding)
         }

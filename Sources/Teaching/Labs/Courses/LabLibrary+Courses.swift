@@ -59,7 +59,7 @@ extension LabLibrary {
         guard let course = courses.all.first(where: { $0.name == name }) else {
             throw LabError(
                 name == "scenario"
-                    ? "\(word) is a scenario outside any course; name its folder"
+                    ? "\(word) is a scenario outside any course; name its folder, for grade with --lab"
                     : "there is no lab \(word), and no course \(name); `kubarium course add` adds one"
             )
         }
@@ -99,7 +99,9 @@ extension LabLibrary {
         } else {
             library.coursePaths.insert(course.folder.path, at: 0)
         }
-        if !coursePaths.compactMap(LabFolder.real).contains(course.folder.path) { library.namedFolder = path }
+        if !coursePaths.compactMap(LabFolder.real).contains(course.folder.path) {
+            library.namedFolder = path
+        }
         let (entries, problems) = course.contents
         let below = entries.filter { (course.folder.path(of: $0.path) + "/").hasPrefix(real + "/") }
         if below.isEmpty {
@@ -137,7 +139,8 @@ extension LabLibrary {
         )
         lab.title = lab.title.withoutControlCharacters
         lab.course = Lab.CoursePlace(
-            name: course.name, title: course.title, kind: entry.kind, folder: course.folder.path(of: entry.path),
+            name: course.name, title: course.title, kind: entry.kind,
+            folder: course.folder.path(of: entry.path),
             label: course.isLoose
                 ? Self.quoted(namedFolder ?? "") : "\(course.name)/\(entry.number)")
         return lab

@@ -143,7 +143,9 @@ package struct Scorecard {
         step.map { step in
             if let failedSetUp { return OpenGoals(waitingWith: [texts.failedSetUp(failedSetUp)]) }
             if step.isJudgedOnRequest {
-                return OpenGoals(waitingWith: failedTrial ?? [texts.typeCheck])
+                return OpenGoals(
+                    waitingWith: failedTrial
+                        ?? (lab.course?.kind == .scenario ? [] : [texts.typeCheck]))
             }
             let all = commands == nil ? lab.facts(of: step).count : 0
             return OpenGoals(step, facts: openFacts, allFacts: all, in: view, texts)

@@ -89,7 +89,9 @@ package struct LabLibrary: Sendable {
 
     /// What names `lab` on the command line.
     package func argument(for lab: Lab) -> String {
-        guard let namedFolder, let place = lab.course, place.name == courses.all.first?.name else { return looseFile ?? lab.label }
+        guard let namedFolder, let place = lab.course, place.name == courses.all.first?.name else {
+            return looseFile ?? lab.label
+        }
         return Self.quoted(LabFolder.real(namedFolder) == place.folder ? namedFolder : place.folder)
     }
 

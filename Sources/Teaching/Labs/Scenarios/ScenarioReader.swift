@@ -35,6 +35,17 @@ struct ScenarioReader {
         let (details, backend) = (
             index["details"] ?? [:], ScenarioBackend(index["backend"]["imageid"].string ?? "")
         )
+        for key in ["details", "backend"]
+        where index[key].map({ $0.object == nil && !$0.isNull }) == true {
+            throw LabError("\(folder.path(of: head + "index.json")): \(key) must be an object")
+        }
+        guard
+            details["steps"].map({ $0.isNull || $0.array?.allSatisfy { $0.object != nil } == true })
+                ?? true
+        else {
+            throw LabError(
+                "\(folder.path(of: head + "index.json")): details.steps must be a list of objects")
+        }
         let profile = try backend.profile(profiles)
         var lab = Lab(
             number: 0, name: "", title: index["title"].string ?? String(head.dropLast()),
@@ -65,7 +76,9 @@ struct ScenarioReader {
     /// Adds the step that `pages` lead to.
     private func add(_ pages: [Page], to lab: inout Lab) {
         let (own, number) = (pages[pages.count - 1], lab.steps.count + 1)
-        var name = own.title.map { Course.slug($0, most: 30) } ?? String(number)
+        var name =
+            own.title.map { String(Course.slug($0, most: 30).trimmingPrefix("step-")) }
+            ?? String(number)
         while lab.steps.contains(where: { $0.name == name }) { name += "-\(number)" }
         var step = Lab.Step(name: name, line: 1)
         (step.checker, step.pages) = (own.checker, pages.map(\.scripts).filter { !$0.isEmpty })

@@ -13,15 +13,39 @@ struct ScenarioText {
 
         /// Without the prompts and outputs of a fence that shows a console.
         var typed: [String] {
-            let prompted = lines.filter { $0.hasPrefix("$ ") }.map { String($0.dropFirst(2)) }
-            return lines.first?.hasPrefix("$ ") == true ? prompted : lines
+            func command(_ line: String) -> String? {
+                guard let (prompt, rest) = line.splitOnce("$ "),
+                    prompt.trimmed.allSatisfy({ $0.isLetter || $0.isNumber || "@:~/-".contains($0) }
+                    ),
+                    prompt.isEmpty || prompt.hasPrefix("controlplane") || prompt.hasPrefix("root@")
+                else { return nil }
+                return rest
+            }
+            return lines.first.flatMap(command) == nil ? lines : lines.compactMap(command)
+        }
+
+        /// Whether it is a whole object of Kubernetes, whatever its fence says.
+        fileprivate var isManifest: Bool {
+            let content = lines.filter { !$0.hasPrefix("#") && !$0.isEmpty && $0 != "---" }
+            let keys = ["apiVersion:", "kind:"]
+            return keys.contains { content.first?.hasPrefix($0) == true }
+                && keys.allSatisfy { key in content.contains { $0.hasPrefix(key) } }
+                && !content.contains { $0.trimmed == "..." }
         }
 
         fileprivate var isShell: Bool {
-            mark != .inert
+            mark != .inert && !isManifest
                 && language.map(
                     ["", "bash", "sh", "shell", "console", "plain", "plaintext", "text"].contains)
                     == true
+        }
+
+        /// The file that its first `-f` names.
+        fileprivate var manifestFile: String? {
+            let words = typed.joined(separator: " ").parts(between: " ", omittingEmpty: true)
+            return zip(words, words.dropFirst()).first {
+                $0 == "-f" && [".yaml", ".yml"].contains(where: $1.hasSuffix) && !$1.contains(":")
+            }?.1
         }
     }
 
@@ -78,12 +102,24 @@ struct ScenarioText {
         return (text.trimmed, codes)
     }
 
-    /// Where the author has marked commands, other fences show outputs or manifests.
+    /// Where the author has marked commands, other fences show outputs. A manifest is written into the file that
+    /// a later command names with `-f`; without one, it is applied unless commands before it may have made it.
     private mutating func addSolution(_ text: String, _ codes: [Code]) {
         solutions.append(text)
-        let marked = codes.filter(\.mark.runs)
-        solutionCommands += (marked.isEmpty ? codes.filter(\.isShell) : marked).filter {
-            !$0.lines.isEmpty
+        let hasMarks = codes.contains(where: \.mark.runs)
+        func isCommand(_ code: Code) -> Bool {
+            !code.lines.isEmpty && !code.isManifest && (hasMarks ? code.mark.runs : code.isShell)
+        }
+        for (place, code) in codes.enumerated() {
+            if isCommand(code) { solutionCommands.append(code) }
+            guard code.isManifest else { continue }
+            let file = codes[(place + 1)...].prefix { !$0.isManifest }.filter(isCommand).compactMap(
+                \.manifestFile
+            ).first
+            guard file != nil || !codes[..<place].contains(where: isCommand) else { continue }
+            let head = file.map { "cat > " + $0 } ?? "kubectl apply -f -"
+            solutionCommands.append(
+                Code(lines: [head + " <<'END_OF_MANIFEST'"] + code.lines + ["END_OF_MANIFEST"]))
         }
     }
 

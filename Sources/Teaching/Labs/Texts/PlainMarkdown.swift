@@ -55,12 +55,14 @@ package enum PlainMarkdown {
 
     /// A line without marks behind code, with a link's address behind its words, and a picture's words in brackets.
     private static func inline(_ line: Substring) -> String {
-        var (text, rest) = ("", line)
+        var (text, rest, isBold) = ("", line, false)
         while let first = rest.first {
             if first == "`", let end = rest.dropFirst().firstIndex(of: "`") {
                 text += rest[...end]
                 rest = rest[end...].dropFirst()
                 _ = CodeMark(taking: &rest)
+            } else if rest.hasPrefix("**"), rest.dropFirst(2).first?.isLetter == true || isBold {
+                (rest, isBold) = (rest.dropFirst(2), !isBold)
             } else if let link = MarkdownLink(taking: &rest) {
                 text +=
                     link.isPicture

@@ -9,6 +9,18 @@ extension Texts {
         pick("This step has no checker. To go on, type `next`.", "这一步没有检查脚本。要继续，请输入 `next`。")
     }
 
+    package func solutionCannotBeTyped(_ step: String) -> String {
+        pick(
+            "step \(step) is still open: its solution does not work when it is only typed; read it with: solution",
+            "步骤 \(step) 仍未完成：它的解答光靠输入行不通；请用 solution 查看")
+    }
+
+    package func proofOfOther(_ name: String, than lab: Lab) -> String {
+        pick(
+            "this is a proof of the lab \(name), and not of \(lab.name)",
+            "这是实验 \(name) 的证明，而不是 \(lab.name) 的")
+    }
+
     func credits(_ text: String) -> String { pick("Credits: ", "致谢：") + text }
 
     func backendWithoutCluster(_ image: String) -> String {
@@ -35,6 +47,12 @@ extension Texts {
             case .ended(let status):
                 pick("the script has ended with exit code \(status)", "脚本以退出码 \(status) 结束")
             case .unfinished: pick("the script was stopped after five minutes", "脚本在五分钟后被终止")
+            case .busy:
+                pick(
+                    "the script was stopped, since it never waits; a loop needs a sleep",
+                    "脚本从不等待，已被终止；循环里需要 sleep")
+            case .goesOn:
+                pick("the script has not ended after five minutes, and goes on", "脚本五分钟后仍未结束，将继续运行")
             }
         return ([place, what, failure.message].filter { !$0.isEmpty }).joined(
             separator: pick(": ", "："))

@@ -49,8 +49,14 @@ extension LabSession {
         }
         // What a course has Kubarium type is the course's work, and stays out of the workspace.
         if lab.course != nil { shieldWorkspace() }
-        defer { if lab.course != nil { _ = session.home.takeOperations() } }
+        isCourseTyping = lab.course != nil
+        defer {
+            giveFilesOut()
+            isCourseTyping = false
+        }
         whilePlaying {
+            // A solution of its own begins on the master; a walk through the text goes on wherever it is.
+            if !step.solutionText.isEmpty { leaveNestedShells(at: "") }
             for command in rest { play(command) }
             if step.isJudgedOnRequest { askForCheck(of: step, at: index) }
         }
@@ -60,7 +66,13 @@ extension LabSession {
             session.advance(until: { false }, limit: Session.Defaults.typingPause)
             feed(.told, to: "")
         }
-        if progress.stepIndex == index { say("## " + texts.skipFailed(step.name) + "\n") }
+        if progress.stepIndex == index {
+            say(
+                "## "
+                    + (lab.course?.kind == .scenario
+                        ? texts.solutionCannotBeTyped(step.name) : texts.skipFailed(step.name))
+                    + "\n")
+        }
     }
 
     /// Types `check`. A checker does not wait for pods, so it gets three more tries.
@@ -97,19 +109,23 @@ extension LabSession {
     }
 
     private func points(of step: Lab.Step, _ lab: Lab) -> Int? {
-        lab.isOptional ? nil : zip(lab.steps, lab.pointsOfSteps).first { $0.0.name == step.name }?.1
+        lab.isOptional || step.checker == .reading
+            ? nil : zip(lab.steps, lab.pointsOfSteps).first { $0.0.name == step.name }?.1
     }
 
     package func play(_ command: Transcript.Command) {
         let name = command.prompt.terminal
         // A nested shell is left where the text goes on at the master's prompt.
-        for _ in 0..<4 where command.prompt.isHost {
-            guard session.terminal(name).reader == .shellElsewhere else { break }
-            press(.endOfFile, at: name)
-        }
+        if command.prompt.isHost { leaveNestedShells(at: name) }
         session.terminal(name).prepareEditor(command.isEditor ? command.output : nil)
         for line in command.input { press(.line(line), at: name) }
         session.existingTerminal(name)?.prepareEditor(nil)
+    }
+
+    private func leaveNestedShells(at name: String) {
+        for _ in 0..<4 where session.terminal(name).reader == .shellElsewhere {
+            press(.endOfFile, at: name)
+        }
     }
 
     /// Types as fast as a person can, and waits for the next prompt.

@@ -38,6 +38,7 @@ extension LabSession {
     /// Does in the folder what commands have done in the home.
     func giveFilesOut(cause: String? = nil) {
         let (operations, files) = (session.home.takeOperations(), session.master.files)
+        if isCourseTyping { return }
         let cause = cause ?? commands.last ?? ""
         withMirror { $0.carryOut(operations, from: files, cause: cause) }
     }

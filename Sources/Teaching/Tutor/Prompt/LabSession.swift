@@ -61,6 +61,8 @@ package final class LabSession {
     /// **Unit**: seconds since 1970.
     package var wallClock: (() -> Int)?
     var isReplaying = false
+    /// Whether `skip` types the solution of a course's lab.
+    var isCourseTyping = false
     private var onShown: @Sendable (Shown) -> Void
     private var editor: SessionEditor.Edit?
 

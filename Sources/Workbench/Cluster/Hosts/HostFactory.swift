@@ -90,6 +90,7 @@ struct HostFactory {
             privileges: privileges)
         let node = try ClusterNode(
             plan, machine: machine, images: cluster.images, containers: containerPrograms)
+        if cluster.topology.profile?.isUbuntu == true { try node.layOutUbuntu() }
         for image in SystemImages.names(cluster.topology) where isMember {
             node.runtime.preload(image)
         }

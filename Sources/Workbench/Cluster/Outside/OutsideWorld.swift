@@ -45,7 +45,7 @@ final class OutsideWorld: Sendable {
         addOns =
             AddOns.all.map { $0.fitting(topology) }
             + (topology.has(.addOnManifests)
-                ? [.ingressNginxOnBareMetal, .gatewayFabricOnNodePorts] : [])
+                ? [.ingressNginxOnBareMetal, .gatewayFabricOnNodePorts, .gatewayFabricKinds] : [])
         simulation = network.simulation
         router = network.makeHost("router", addresses: [topology.nameServer])
         do {

@@ -23,8 +23,12 @@ package struct HostScript: Hashable, Sendable {
             /// The script went on.
             case passedOver
             case ended(status: Int32)
-            /// The script was stopped while the command ran.
+            /// The script was stopped while the command ran, since its time was over.
             case unfinished
+            /// The same, since it computed without ever waiting.
+            case busy
+            /// A background script is still at the command.
+            case goesOn
         }
 
         package let file: String

@@ -11,8 +11,9 @@ extension LearnerSession {
     func run(checker: HostScript) -> HostScript.Outcome {
         hiding {
             let run = ScriptRun(checker, on: master)
-            wait { run.status != nil }
-            return run.stop()
+            wait(for: [run])
+            run.stop(because: .unfinished)
+            return run.outcome
         }
     }
 
@@ -29,12 +30,15 @@ extension LearnerSession {
             let foreground = page.foreground.map {
                 ScriptRun($0, on: master, after: [Self.profile, Self.bashrc])
             }
-            let runs = [background, foreground].compactMap(\.self)
+            let runs = [foreground, background].compactMap(\.self)
             // A foreground script usually waits for a file that a failed background script never makes.
-            wait { runs.allSatisfy { $0.status != nil } || background?.status ?? 0 != 0 }
-            wait(for: Defaults.foregroundGrace) { runs.allSatisfy { $0.status != nil } }
+            let hasFailed: @Sendable () -> Bool = {
+                background.map { !$0.isRunning && $0.status != 0 } ?? false
+            }
+            wait(for: runs, unless: hasFailed)
+            wait(for: runs, within: Defaults.foregroundGrace)
             if let background {
-                outcome.failures += background.outcome.failures
+                outcome.failures += background.outcome.failures + background.standing
                 try? master.files.put(
                     "/var/log/killercoda/background.log",
                     background.outcome.output.map { $0 + "\n" }.joined())
@@ -43,14 +47,14 @@ extension LearnerSession {
                 let reading = ScriptRun(
                     HostScript(file: ".bashrc", text: ". " + Self.bashrc), on: master,
                     after: [Self.profile])
-                wait(for: Defaults.foregroundGrace) { reading.status != nil }
-                _ = reading.stop()
+                wait(for: [reading], within: Defaults.foregroundGrace)
+                reading.stop(because: .unfinished)
                 existingTerminal("")?.inherit(from: reading)
             }
             guard let foreground else { return outcome }
-            let end = foreground.stop()
-            outcome.output = end.output
-            if background?.status ?? 0 == 0 { outcome.failures += end.failures }
+            foreground.stop(because: .unfinished)
+            outcome.output = foreground.outcome.output.suffix(Defaults.foregroundLines)
+            if !hasFailed() { outcome.failures += foreground.outcome.failures }
             existingTerminal("")?.inherit(from: foreground)
             return outcome
         }
@@ -78,14 +82,23 @@ extension LearnerSession {
         return home.keepingFromWorkspace(body)
     }
 
+    /// Lets the cluster go on until `runs` have ended. Each time that they have computed for
+    /// `Defaults.scriptWorkLimit`, the first that still runs is stopped.
     private func wait(
-        for limit: Duration = Defaults.scenarioScriptLimit,
-        until isDone: @escaping @Sendable () -> Bool
+        for runs: [ScriptRun], within limit: Duration = Defaults.scenarioScriptLimit,
+        unless isInVain: @escaping @Sendable () -> Bool = { false }
     ) {
         let end = simulation.now.advanced(by: limit)
         try? simulation.run(limit: limit + .seconds(1)) { [simulation] in
             await simulation.reconciles.whileOpen {
-                while !isDone(), simulation.now < end, !Task.isCancelled {
+                var work = simulation.workTime
+                while let first = runs.first(where: \.isRunning), !isInVain(), simulation.now < end,
+                    !Task.isCancelled
+                {
+                    if simulation.workTime - work > Defaults.scriptWorkLimit {
+                        first.stop(because: .busy)
+                        work = simulation.workTime
+                    }
                     try? await simulation.sleep(for: Defaults.scriptPoll)
                 }
             }

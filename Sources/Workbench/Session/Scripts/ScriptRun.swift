@@ -15,6 +15,7 @@ final class ScriptRun: Program, Sendable {
         /// The same of the last command that has failed.
         var lastMessage = ""
         var failures: [HostScript.Failure] = []
+        var isStopped = false
     }
 
     private let script: HostScript
@@ -45,7 +46,7 @@ final class ScriptRun: Program, Sendable {
         (state.value.shell, state.value.before) = (shell, shell.definitions)
         shell.onCommandEnd { [state, file = script.file] line, hasFailed in
             let errors = Self.lines(exchange(&state.value.errors, with: []))
-            guard hasFailed else { return }
+            guard hasFailed, !state.value.isStopped else { return state.value.lastMessage = "" }
             // `set -x` writes its lines there, too.
             let message = errors.last { !$0.hasPrefix("+") && !$0.isEmpty } ?? ""
             state.value.lastMessage = message
@@ -57,30 +58,37 @@ final class ScriptRun: Program, Sendable {
         let status = await shell.run(text: script.text)
         let ending = failure(.ended(status: status))
         await shell.close()
-        if status != 0 {
+        if status != 0, !state.value.isStopped {
             state.value.failures.removeAll { $0.line == ending.line }
             state.value.failures.append(ending)
         }
         return status
     }
 
-    /// Nil while it runs.
-    var status: Int32? { state.value.process?.exitCode }
+    /// Nil while it runs, and if it was stopped.
+    var status: Int32? { state.value.isStopped ? nil : state.value.process?.exitCode }
+    var isRunning: Bool { !state.value.isStopped && status == nil }
 
     var outcome: HostScript.Outcome {
         HostScript.Outcome(
             status: status, output: Self.lines(state.value.output), failures: state.value.failures)
     }
 
-    /// Ends it, if it still runs.
-    func stop() -> HostScript.Outcome {
-        guard status == nil else { return outcome }
-        let result = HostScript.Outcome(
-            status: nil, output: outcome.output, failures: outcome.failures + [failure(.unfinished)]
-        )
-        state.value.process?.signal(.kill)
-        return result
+    /// Ends it and all that it has started, if it still runs.
+    func stop(because kind: HostScript.Failure.Kind) {
+        guard let root = state.value.process, isRunning else { return }
+        state.value.failures.append(failure(kind))
+        state.value.isStopped = true
+        let table = root.process.machine.processes
+        var family = [root.process.id]
+        while let id = family.popLast() {
+            family += table.all.filter { $0.parent == id }.map(\.id)
+            _ = table.signal(id, .kill)
+        }
     }
+
+    /// Where it stands, if it still runs.
+    var standing: [HostScript.Failure] { isRunning ? [failure(.goesOn)] : [] }
 
     /// Gives `shell` the variables, aliases, functions and folder that the script has left.
     func bequeath(to shell: ShellSession) {
@@ -90,9 +98,10 @@ final class ScriptRun: Program, Sendable {
 
     private func failure(_ kind: HostScript.Failure.Kind) -> HostScript.Failure {
         let pending = Self.lines(state.value.errors).last { !$0.hasPrefix("+") && !$0.isEmpty }
+        let last = if case .ended = kind { state.value.lastMessage } else { "" }
         return HostScript.Failure(
             file: script.file, line: state.value.shell?.line ?? 1, kind: kind,
-            message: pending ?? (kind == .unfinished ? "" : state.value.lastMessage))
+            message: pending ?? last)
     }
 
     /// What stays on a screen: nothing before a `clear`, and of each line the part after its last carriage return.
