@@ -103,5 +103,11 @@ export function showGrid(link) {
     grid: (grid) => drawGrid(link, grid),
     replay: (replay) => drawReplay(link, replay),
     gradebook: download,
+    given(lab) {
+      $("#lab").value = lab;
+      $("#moment form").reset();
+      notice(`Everybody gets this moment now, as the lab ${lab}.`);
+      ask();
+    },
   });
 }

@@ -100,7 +100,7 @@ function node(token) {
 }
 
 /** @param {string} text */
-export const blocks = (text) => nodes(marked.lexer(text, { mangle: false }));
+export const blocks = (text) => nodes(marked.lexer(text, { mangle: false, gfm: true }));
 
 /**
  * One line, in which only `backticks` mean something: a hint may be a command full of stars.

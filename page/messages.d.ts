@@ -116,6 +116,8 @@ export type Incoming = {
   pictures: Record<string, string>;
   grid: Grid;
   replay: Replay;
+  /** The lab that a moment has become. */
+  given: LabKey;
   /** CSV; empty if nothing has been handed in. */
   gradebook: string;
   refused: string;

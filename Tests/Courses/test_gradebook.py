@@ -83,11 +83,25 @@ class GradebookTests(InFolder):
         shown = self.kubarium("grade", "in", "--fill", "canvas.csv", "--column", "Lab 1", code=1)
         self.assertIn("the name fits Ek, Bo (32) and Ek, Bo (33), so it counts for neither", shown)
         self.assertEqual((self.folder / "canvas-graded.csv").read_text(), table.replace("31,A,", "31,A,10"))
+        self.write({"hundred.csv": table.replace(",10", ",100")})
+        self.assertIn(
+            "maximum is 100", self.kubarium("grade", "in", "--fill", "hundred.csv", "--column", "Lab 1", code=1)
+        )
         self.kubarium("grade", "in", "--fill", "canvas.csv", code=1)
         self.assertIn(
             f'(77),{LAB},total\nPoints Possible,,,10,10,10\n"Lee, Ann",31,A,,10,10\n',
             (self.folder / "canvas-graded.csv").read_text(),
         )
+
+    def test_a_class_word_fits_the_names_that_canvas_writes_and_a_wrong_seed_says_what_is_wrong(self):
+        for file, name in [("leeann_31_9001_x.proof", "Ann Lee"), ("_32_9002_x.proof", "张三")]:
+            self.kubarium("run", "spring/1", "--learner", name, "--class", "w", typed=[FIRST], who=name, cwd="spring")
+            self.write({"in/ekbo_33_9003_x.proof": self.part})
+            self.kubarium("submit", "spring/1", f"../in/{file}", who=name, cwd="spring")
+        book = self.book("in", "--seed-per-learner", "w")
+        self.assertEqual({name: row["total"] for name, row in book.items()}, {"leeann": "4", "张三": "4", "ekbo": "0"})
+        self.assertIn("made without --learner", book["ekbo"]["notes"])
+        self.assertIn("--seed-per-learner", self.book("in")["leeann"]["notes"])
 
     def test_the_best_file_counts_and_a_proof_with_a_classmates_name_is_named(self):
         signed = self.whole + "learner ann\n"

@@ -56,7 +56,7 @@ struct RosterTests {
             ("ana,3\nbert;4\n", "line 1 of the roster: \"ana\" or \"ana,3\" can be the name"),
             ("ana,1.84467E+14\n", "line 1 of the roster: \"1.84467E+14\" is not an integer"),
             ("Class 7b\nana,3\nbert,4\n", "line 1 of the roster: \"Class 7b\" is the only line"),
-            ("Name,ID\nana,3\nbert,4\n", "line 1 of the roster: \"ID\" has numbers below it"),
+            ("Name,No\nana,3\nbert,4\n", "line 1 of the roster: \"No\" has numbers below it"),
             ("ana,3\nana,4\n", "line 2 of the roster: ana is there twice"),
             ("ana,3\n,4\n", "line 2 of the roster: \"4\" has no name"),
             ("ana,3\n\"bert,4\n", "line 2 of the roster: the quote is not closed"),

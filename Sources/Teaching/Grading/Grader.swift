@@ -222,7 +222,12 @@ package struct Grader {
         }
         var own = lab
         own.seed = seed(of: job.submission, lab, claimed: RecordingText.seed(of: text))
-        if let verdict = judge.with(seed: own.seed).exact(text, workbench, in: fresh) {
+        if var verdict = judge.with(seed: own.seed).exact(text, workbench, in: fresh) {
+            if let claimed = RecordingText.seed(of: text), claimed != own.seed, !lab.hasFixedSeed,
+                let advice = advice(onSeed: claimed, of: lab)
+            {
+                verdict.reason = advice
+            }
             return .decided(verdict)
         }
         let console: any Console
@@ -234,6 +239,16 @@ package struct Grader {
             return judge.with(seed: own.seed).strict(text, on: console, workbench)
         }
         return .decided(judge.partial(text, after: fault, on: console))
+    }
+
+    /// What a proof with another seed than its learner's means; nil where a roster has named the seed.
+    private func advice(onSeed claimed: UInt64, of lab: Lab) -> String? {
+        switch seeds {
+        case .lab: texts.needsClassWord(lab.seed)
+        case .learner: claimed == lab.seed ? texts.madeWithoutClassWord : texts.otherLearnersSeed
+        case .roster(let roster):
+            roster.seeds.values.contains { $0 != nil } ? nil : texts.needsClassWord(lab.seed)
+        }
     }
 
     /// Of the seeds that the spellings of a learner's name give, `claimed` counts.

@@ -49,6 +49,22 @@ extension Texts {
             "评判程序在此文件上出错，可能是内存不足（信号 \(signal)）")
     }
     var nothingHandedIn: String { pick("nothing handed in", "未提交") }
+    func needsClassWord(_ seed: UInt64) -> String {
+        pick(
+            "not made with the lab's seed, \(seed); if the class has a word, give it with --seed-per-learner",
+            "不是用实验的种子 \(seed) 完成的；如果班级有口令，请用 --seed-per-learner 提供")
+    }
+    var madeWithoutClassWord: String {
+        pick("made without --learner and --class", "完成时没有使用 --learner 和 --class")
+    }
+    var otherLearnersSeed: String {
+        pick("made with another learner's name, or with another class word", "完成时用的是别人的名字，或别的班级口令")
+    }
+    func otherMaximum(_ own: String, than most: Int) -> String {
+        pick(
+            "your table's maximum is \(own), and the labs have \(most) points; nothing was scaled",
+            "你的表格满分是 \(own)，而这些实验共 \(most) 分；得分未做换算")
+    }
     var isModelSolution: String {
         pick("exactly the commands of the model solution", "命令与参考解答完全相同")
     }

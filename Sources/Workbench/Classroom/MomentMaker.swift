@@ -22,7 +22,7 @@ struct MomentMaker {
 
     let settings: ClassSettings
 
-    /// Returns the new lab. With a `task`, that is the exercise, and the command `check` judges it.
+    /// Tries it, which blocks, and returns the new lab. With a `task`, that is the exercise, and the command `check` judges it.
     func make(of source: Source, task: String, check: String) throws(Refusal) -> LabKey {
         let lab: Lab?
         do {
@@ -56,7 +56,16 @@ struct MomentMaker {
             try course.folder("labs").folder(name).write(
                 Array(encoder.encode(moment)), to: Moment.file)
         } catch { throw Refusal("The moment cannot be saved in \(course.path): \(error).") }
-        return .name(Moment.courseFolder + "." + name)
+        let whole = Moment.courseFolder + "." + name
+        let verdict = String(
+            decoding: (try? settings.output(of: settings.command("try-moment", whole))) ?? [],
+            as: UTF8.self
+        ).trimmed
+        guard verdict == "good" else {
+            course.folder("labs").folder(name).removeWhole()
+            throw Refusal(verdict.isEmpty ? "This moment cannot be replayed." : verdict)
+        }
+        return .name(whole)
     }
 
     private func task(_ text: String, check: String, in lab: Lab?, step: Int) throws(Refusal)

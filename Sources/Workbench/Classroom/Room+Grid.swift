@@ -24,7 +24,7 @@ extension Room {
         else { return teacher.send("notice", "There is no such cell. Reload the page.") }
         guard !exchange(&isReplaying, with: true) else {
             return teacher.send(
-                "notice", "Another attempt is being replayed. Try again in a moment.")
+                "notice", Self.isBusy)
         }
         let (settings, words) = (
             settings, settings.command("replay", lab.name, "--step", String(step))
@@ -56,16 +56,34 @@ extension Room {
             learner: seat.name, lab: isPast ? LabKey(request["lab"]) : seat.place?.lab,
             step: (isPast ? request["step"].int : seat.place?.step) ?? 0,
             attempt: request["attempt"].int, entries: request["entries"].int)
-        do {
-            let lab = try MomentMaker(settings: settings).make(
-                of: source, task: (request["task"].string ?? "").trimmed,
-                check: (request["check"].string ?? "").trimmed)
-            menu = LabMenu(settings.library)
-            for visitor in teachers + seats.values.flatMap(\.visitors) {
-                visitor.send("labs", menu.value)
+        let (task, check) = (
+            (request["task"].string ?? "").trimmed, (request["check"].string ?? "").trimmed
+        )
+        guard !exchange(&isReplaying, with: true) else {
+            return teacher.send("notice", Self.isBusy)
+        }
+        teacher.send("notice", "Trying the moment…")
+        DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings] in
+            Result { () throws(Refusal) in
+                (
+                    try MomentMaker(settings: settings).make(of: source, task: task, check: check),
+                    LabMenu(settings.library)
+                )
             }
-            openForAll(lab)
-            teacher.send("notice", .string("Everybody gets this moment now, as the lab \(lab)."))
-        } catch { teacher.send("notice", .string(error.description)) }
+        }.assumeIsolated().whenSuccess { [self] result in
+            isReplaying = false
+            switch result {
+            case .failure(let refusal): teacher.send("notice", .string(refusal.description))
+            case .success(let (lab, labs)):
+                menu = labs
+                for visitor in teachers + seats.values.flatMap(\.visitors) {
+                    visitor.send("labs", menu.value)
+                }
+                openForAll(lab)
+                teacher.send("given", lab.value)
+            }
+        }
     }
+
+    private static let isBusy: Value = "Another attempt is being replayed. Try again in a moment."
 }

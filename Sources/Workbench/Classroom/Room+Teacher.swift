@@ -47,7 +47,7 @@ extension Room {
 
     func openForAll(_ lab: LabKey) {
         record.openForAll(lab)
-        for seat in seats.values { open(lab, at: seat) }
+        for seat in seats.values { open(lab, at: seat, isForAll: true) }
     }
 
     /// Sends the table if it has changed.

@@ -156,9 +156,9 @@ final class Room {
     }
 
     /// Opens the lab that has just become due, or leaves it due if the learner is away.
-    func open(_ lab: LabKey, at seat: Seat) {
+    func open(_ lab: LabKey, at seat: Seat, isForAll: Bool = false) {
         guard seat.isRunning else { return seat.hasLearner ? start(seat) : () }
-        seat.write(["type": "lab", "value": lab.value])
+        seat.write(["type": "lab", "value": lab.value, "isForAll": .bool(isForAll)])
         // A session that is in this lab already may have no new place to report.
         if let place = record[seat.name]?.place { record.note(place, of: seat.name) }
     }

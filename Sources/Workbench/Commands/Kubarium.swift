@@ -15,6 +15,7 @@ package struct Kubarium: ParsableCommand {
             AttemptsCommand.self, SubmitCommand.self, RestoreCommand.self, VerifyCommand.self,
             DemoCommand.self, GradeCommand.self,
             WebCommand.self, ClassCommand.self, CourseCommand.self, ReplayCommand.self,
+            TryMomentCommand.self,
             RecordCommand.self,
             LintCommand.self, CheckCommand.self, BlessCommand.self, ServeCommand.self,
             EtcdctlSubcommand.self,

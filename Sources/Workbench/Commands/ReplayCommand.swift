@@ -15,10 +15,15 @@ struct ReplayCommand: ParsableCommand {
     @OptionGroup var state: StateOptions
     @OptionGroup var language: LanguageOptions
 
-    func run() throws {
+    /// What a learner has typed may never end.
+    static func limitProcessorTime() {
         var limit = rlimit(
             rlim_cur: rlim_t(Grader.secondsPerFile), rlim_max: rlim_t(Grader.secondsPerFile))
         setrlimit(Int32(RLIMIT_CPU.rawValue), &limit)
+    }
+
+    func run() throws {
+        Self.limitProcessorTime()
         let (library, found) = try language.lab(lab)
         let attempts = try state.requiredStore().attempts(at: found)
         // The newest attempt that has finished the step, or else the newest that has come to it.

@@ -105,7 +105,7 @@ struct SessionRunner {
     }
 
     private func promptLoop(_ labSession: LabSession, _ page: PageFeed?) -> PromptLoop {
-        let labs = ((try? language.library())?.allLabs().labs ?? []).map(\.label)
+        let labs = (try? language.library())?.labels ?? []
         return PromptLoop(
             labSession, labs: labs, appearance: appearance,
             history: kept.state.folder.map(HistoryFile.init(folder:)), page: page)

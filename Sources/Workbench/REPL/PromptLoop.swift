@@ -204,7 +204,8 @@ package final class PromptLoop {
                 pacer.speed = 0
                 session.simulation.advanceToNextWrite(within: Defaults.pageStep)
             case .submit: editor?.showAbove { labSession.submit() }
-            case .lab(let number): change = { [labSession] in labSession.open(number) }
+            case .lab(let word, let isForAll):
+                change = { [labSession] in labSession.open(word, isForAll: isForAll) }
             case .exam(let order): change = { [labSession] in labSession.exam(.begin(order)) }
             case .rewind(let instant): change = { [labSession] in labSession.rewind(to: instant) }
             case .type(let input, let name) where page.isSeat:

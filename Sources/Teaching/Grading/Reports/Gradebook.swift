@@ -5,7 +5,7 @@ import Phrases
 
 /// A row for each learner and a column for each lab. Of a learner's files for one lab, the best counts.
 ///
-/// The tasks of an exam share a column. Drills are practice, and have none.
+/// The tasks of an exam share a column. Drills and a class's moments are practice, and have none.
 package struct Gradebook {
     struct Column: Hashable {
         let name: String
@@ -48,7 +48,9 @@ package struct Gradebook {
     }
 
     private static func column(of lab: Lab) -> Column? {
-        guard let drill = lab.drill else { return Column(name: lab.name, most: lab.points) }
+        guard let drill = lab.drill else {
+            return lab.prelude == nil ? Column(name: lab.name, most: lab.points) : nil
+        }
         return drill.name.task.map { Column(name: "exam-" + $0.paper, most: $0.count * lab.points) }
     }
 

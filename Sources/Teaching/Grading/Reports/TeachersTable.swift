@@ -14,7 +14,7 @@ package struct TeachersTable {
     private let target: Int?
 
     /// What Moodle's grading worksheet calls the column of the points.
-    private static let gradeHeadings = ["grade", "成绩"]
+    private static let gradeHeadings = ["grade", "bewertung", "calificación", "成绩"]
 
     /// `column` is the heading of the column for the total, or its beginning.
     package init(_ bytes: [UInt8], column: String?) throws(Roster.Failure) {
@@ -77,12 +77,27 @@ package struct TeachersTable {
             }
             changed[row.line] = cells
         }
+        if let maximum, Double(maximum.replacing(",", with: ".")) != Double(book.most) {
+            notes.append(texts.otherMaximum(maximum, than: book.most))
+        }
         return (
             text(with: changed),
             notes.map(GradeFormat.printable) + [
                 texts.filled(count, of: roster.members.count, most: book.most)
             ]
         )
+    }
+
+    /// What the table says that the total's column is out of: Canvas in a row, Moodle in the next column.
+    private var maximum: String? {
+        guard let target else { return nil }
+        let rows = roster.layout.rows
+        let isNext = ["maximum grade", "bestwertung", "最高成绩"].contains(
+            heading[target + 1].lowercased())
+        let cell =
+            rows.first { $0.cells.contains(Roster.pointsRow) }?[target]
+            ?? (isNext ? rows.first?[target + 1] : nil)
+        return cell?.isEmpty == true ? nil : cell
     }
 
     /// UTF-8 with the separator and the line ends of the table. `changed` has each row's cells by its line.

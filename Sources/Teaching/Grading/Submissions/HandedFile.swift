@@ -95,7 +95,10 @@ package struct HandedFile: Sendable, Hashable {
                     of: member, limit: min(room, SubmissionReader.mostBytes))
                 room -= unpacked.count
                 content = .unpacked(unpacked)
-            } catch { content = .refused(.archive(error)) }
+            } catch {
+                if error == .tooLarge { room -= min(room, SubmissionReader.mostBytes) }
+                content = .refused(.archive(error))
+            }
             let (year, month, day) = member.day
             files.append(HandedFile(path: path, day: text(year, month, day), content: content))
         }

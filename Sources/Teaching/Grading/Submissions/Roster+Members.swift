@@ -8,6 +8,8 @@ extension Roster {
         var label: String
         /// The name in both orders, and the learner's numbers, logins and addresses.
         let spellings: [String]
+        /// The digits of each of those numbers.
+        let numbers: [String]
         /// What Moodle or Canvas puts into the names of the learner's files.
         let platformID: String?
         let seed: UInt64?
@@ -29,7 +31,10 @@ extension Roster {
             "name", "learner", "student", "user", "username", "user name", "login", "姓名", "名字",
             "学员", "学生", "用户名",
         ]
-        private static let fullNames: Set = ["full name", "student name", "全名", "学生姓名"]
+        private static let fullNames: Set = [
+            "full name", "student name", "vollständiger name", "nom complet", "nombre completo",
+            "全名", "学生姓名",
+        ]
         private static let firstNames: Set = ["first name", "firstname", "given name", "名"]
         private static let lastNames: Set = [
             "last name", "lastname", "surname", "family name", "姓",
@@ -37,7 +42,8 @@ extension Roster {
         private static let identifierNames: Set = [
             "id", "identifier", "id number", "student id", "student number", "sis user id",
             "sis login id", "email",
-            "e-mail", "email address", "username", "user name", "login", "学号", "标识", "标识符", "邮箱",
+            "e-mail", "email address", "username", "user name", "login", "identifiant",
+            "identificador", "识别码", "学号", "标识", "标识符", "邮箱",
             "电子邮件地址", "用户名",
         ]
 
@@ -60,7 +66,7 @@ extension Roster {
                 Self.identifierNames.contains(words[$0]) && !name.contains($0)
             }
             platformID =
-                words.firstIndex(where: ["identifier", "标识", "标识符"].contains)
+                words.firstIndex(where: ["identifier", "标识", "标识符", "识别码"].contains)
                 ?? (words.contains("section") ? words.firstIndex(of: "id") : nil)
         }
 
@@ -71,23 +77,17 @@ extension Roster {
 
         func member(_ row: SeparatedRows.Row, seed: UInt64?) -> Member {
             let label = name.map { row[$0] }.joined(separator: " ").trimmed
-            let words =
-                label.splitOnce(",").map { [$0.0, $0.1.trimmed] }
-                ?? label.parts(between: " ", omittingEmpty: true)
             let pair = firstAndLast.map { row[$0] }
-            let (lastFirst, firstLast) = (
-                Array(words.suffix(1) + words.dropLast()),
-                Array(words.dropFirst() + words.prefix(1))
-            )
-            let orders: [[String]] = [words, lastFirst, firstLast, pair, pair.reversed()]
             let numbers = identifiers.map { row[$0] }.filter { !$0.isEmpty }
             let others = numbers.flatMap {
                 [$0, $0.splitOnce("@")?.0 ?? $0, $0 + label, label + $0]
             }
             return Member(
                 label: label,
-                spellings: [label] + orders.map { $0.joined(separator: " ") }.filter { !$0.isEmpty }
-                    + others,
+                spellings: Roster.orders(of: label)
+                    + (pair.isEmpty
+                        ? [] : [pair, pair.reversed()].map { $0.joined(separator: " ") }) + others,
+                numbers: numbers.map { $0.filter(\.isNumber) },
                 platformID: platformID.map { row[$0].filter(\.isNumber) }, seed: seed, row: row)
         }
 
@@ -95,6 +95,17 @@ extension Roster {
         func identifier(_ row: SeparatedRows.Row) -> String? {
             identifiers.map { row[$0] }.first { !$0.isEmpty }
         }
+    }
+
+    /// `name`, and the same with its first or last word at the other end.
+    static func orders(of name: String) -> [String] {
+        let words =
+            name.splitOnce(",").map { [$0.0, $0.1.trimmed] }
+            ?? name.parts(between: " ", omittingEmpty: true)
+        let (lastFirst, firstLast) = (
+            Array(words.suffix(1) + words.dropLast()), Array(words.dropFirst() + words.prefix(1))
+        )
+        return [name] + [words, lastFirst, firstLast].map { $0.joined(separator: " ") }
     }
 
     /// A name without case, accents, blanks and punctuation, as Canvas writes it into a file's name.
@@ -110,8 +121,8 @@ extension Roster {
         let numbered = members.filter { platformID != nil && $0.platformID == platformID }
         let named = places[Self.key(name), default: []].map { members[$0] }
         if named.isEmpty { return numbered }
-        let both = named.filter { platformID != nil && $0.platformID == platformID }
-        let spelled = named.filter { platformID == nil && $0.spellings[0] == name }
+        let both = named.filter { platformID.map($0.numbers.contains) == true }
+        let spelled = named.filter { $0.spellings[0] == name }
         return both.isEmpty ? (spelled.isEmpty ? named : spelled) : both
     }
 }

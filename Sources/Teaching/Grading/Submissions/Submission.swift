@@ -94,7 +94,11 @@ package struct LabGuess {
     package init(_ labs: [Lab]) {
         var counts: [String: Int] = [:]
         let all = labs.map { lab in
-            (lab: lab.name, lines: Set(lab.transcript.commands.compactMap { $0.input.first }))
+            let exercises = lab.course == nil ? [] : lab.steps.flatMap(\.solution).map(\.input)
+            return (
+                lab: lab.name,
+                lines: Set((lab.transcript.commands.map(\.input) + exercises).compactMap(\.first))
+            )
         }
         for (_, lines) in all { for line in lines { counts[line, default: 0] += 1 } }
         commands = all.map { lab, lines in (lab, lines.filter { counts[$0] == 1 }) }

@@ -13,7 +13,9 @@ package struct Submissions {
             let (name, text) = (SubmissionName(path: file.path), (try? file.text()) ?? "")
             let inProof = RecordingText.isRecording(text) ? RecordingText.lab(of: text) : nil
             let named =
-                labs.first { $0.name == name.stem }
+                labs.last {
+                    $0.name == name.stem || $0.course != nil && name.stem.hasPrefix($0.name + "-")
+                }
                 ?? labs.first { $0.course == nil && $0.number == name.labNumber }
             var submission = Submission(learner: name.learner, path: file.path)
             (submission.file, submission.platformID, submission.signature) = (
@@ -24,11 +26,17 @@ package struct Submissions {
             submission.lab =
                 lab?.name ?? (isExact ? inProof : nil) ?? named?.name
                 ?? (faulty.contains(name.labNumber ?? -1) ? nil : guess.lab(of: text))
-            // `submit` calls the file like its lab, and such a name says nothing of the learner.
-            if name.isFromStem, let signature = submission.signature,
-                inProof.map(name.stem.hasPrefix) == true
-            {
+            if name.isFromStem, let named, named.course != nil, name.stem != named.name {
+                submission.learner = String(name.stem.dropFirst(named.name.count + 1))
+            }
+            guard let signature = submission.signature else { return submission }
+            // `submit` calls the file like its lab, and Canvas leaves a Chinese name out: neither says whose it is.
+            if name.isFromStem && name.stem == inProof || name.learner == name.platformID {
                 submission.learner = signature
+            } else if Roster.orders(of: signature).map(Roster.key).contains(
+                Roster.key(name.learner))
+            {
+                submission.spellings = [signature]
             }
             return submission
         }
@@ -42,7 +50,7 @@ package struct Submissions {
             let shared = Dictionary(grouping: all) { [$0.learner, $0.lab ?? ""] }
                 .filter { Set($1.compactMap(\.platformID)).count > 1 }.map(\.key[0])
             for index in all.indices where shared.contains(all[index].learner) {
-                all[index].spellings = [all[index].learner]
+                all[index].spellings.append(all[index].learner)
                 all[index].learner += all[index].platformID.map { " (\($0))" } ?? ""
             }
         }
@@ -58,12 +66,14 @@ package struct Submissions {
     }
 
     private func assign(_ submission: inout Submission, by roster: Roster, _ texts: Texts) {
-        var fitting = roster.members(called: submission.learner, platformID: submission.platformID)
-        if fitting.isEmpty, let signature = submission.signature {
+        var fitting = roster.members(
+            called: submission.learner, platformID: submission.platformID)
+        // A platform knows who has uploaded a file, whichever name is in it.
+        if fitting.isEmpty, submission.platformID == nil, let signature = submission.signature {
             fitting = roster.members(called: signature, platformID: nil)
         }
         if fitting.count == 1 {
-            submission.spellings = [submission.learner] + fitting[0].spellings
+            submission.spellings += [submission.learner] + fitting[0].spellings
             submission.learner = fitting[0].label
         } else {
             submission.doubt =

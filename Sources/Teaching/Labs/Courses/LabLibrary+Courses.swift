@@ -34,6 +34,14 @@ extension LabLibrary {
         return (labs, faults)
     }
 
+    /// What names each lab at the prompt. No lab is read for it.
+    package var labels: [String] {
+        names.compactMap { Int($0.prefix(while: \.isNumber)).map(String.init) }
+            + courses.all.flatMap { course in
+                course.contents.entries.map { "\(course.name)/\($0.number)" }
+            }
+    }
+
     package func readableLabs(of course: Course) -> (labs: [Lab], faults: [Fault]) {
         let (entries, problems) = course.contents
         var (labs, faults) = ([Lab](), problems.map { Fault(error: $0) })

@@ -55,6 +55,7 @@ package struct Moment: Codable, Sendable {
                 throw LabError("\(lab.file): the lab \(name) has no step \(stepName) any more")
             }
             var step = source.steps[index]
+            lab.source = source.name
             (step.setUp, step.pages, step.points, step.scene) = (
                 nil, [], nil, source.scene(at: index)
             )

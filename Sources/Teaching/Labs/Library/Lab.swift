@@ -28,6 +28,8 @@ package struct Lab: Sendable {
     package var course: CoursePlace?
     /// The session that every attempt begins by replaying, if the lab is a `Moment`.
     package var prelude: SessionRecording?
+    /// The name of the lab from which a moment has its step.
+    package var source: String?
     /// The prose and the steps in the order of the file.
     package var blocks: [Block]
     /// **Order**: as they are asked.

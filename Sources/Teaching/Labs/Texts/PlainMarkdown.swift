@@ -40,7 +40,9 @@ package enum PlainMarkdown {
 
     private static func table(_ lines: ArraySlice<Substring>) -> [String] {
         let rows = lines.filter { !$0.allSatisfy("|-: ".contains) }.map { line in
-            String(line.dropFirst()).trimmed.droppingSuffix("|").parts(between: "|").map {
+            String(line.dropFirst()).trimmed.droppingSuffix("|").replacing("\\|", with: "\0").parts(
+                between: "|"
+            ).map { $0.replacing("\0", with: "|") }.map {
                 inline($0[...]).trimmed
             }
         }

@@ -94,9 +94,9 @@ package final class LabProgress: Sendable {
         state.value.spent.insert(Spent.solution(step.name).key(in: lab))
     }
 
-    /// Notes for later attempts that the open step's solution has been seen.
-    func noteSolutionSeen() {
-        if let lab, let step, !lab.isOptional { state.value.book.noteSeen(step.name, of: lab.name) }
+    /// Notes for later attempts that a step's solution has been seen.
+    func noteSolutionSeen(_ step: String, of lab: String) {
+        state.value.book.noteSeen(step, of: lab)
     }
 
     /// What `task`, `check`, `hint` and the commands are about: the optional steps, once they are open.

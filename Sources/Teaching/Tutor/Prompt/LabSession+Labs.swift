@@ -12,8 +12,9 @@ import Simulation
 ///      └──────────────── exit ────────────────┘
 /// ```
 extension LabSession {
-    /// Opens the lab that `word` names. An unfinished attempt at it goes on if the learner says so.
-    package func open(_ word: String) {
+    /// Opens the lab that `word` names. An unfinished attempt at it goes on if the learner says so, or
+    /// without a question if the teacher has opened it for all.
+    package func open(_ word: String, isForAll: Bool = false) {
         guard let library = workbench.library else { return say("## \(texts.noLab)\n") }
         let lab: Lab
         do throws(LabError) { lab = try library.lab(word) } catch {
@@ -22,11 +23,11 @@ extension LabSession {
         // In the first release a lab was opened in the cluster at hand.
         if isReplaying { return state.plan.release == 1 ? begin(lab) : () }
         if let refusal = examDesk?.refusal(toOpen: lab) { return say("## \(refusal)\n") }
-        switchTo(lab)
+        switchTo(lab, asks: !isForAll)
     }
 
     /// Gives `lab` a cluster of its own. A task of an exam always goes on where it was.
-    func switchTo(_ lab: Lab) {
+    func switchTo(_ lab: Lab, asks: Bool = true) {
         if lab.name == progress.lab?.name, progress.step != nil || lab.isExam {
             return remindOfTask()
         }
@@ -38,7 +39,7 @@ extension LabSession {
         start.pace = session.control.pace
         start.seed = seed(for: lab)
         if let number = lab.isExam ? attempts?.numbers.last : attempts?.unfinished,
-            lab.isExam || ask?(question) ?? false, goOn(with: number, at: lab)
+            lab.isExam || !asks || ask?(question) ?? false, goOn(with: number, at: lab)
         {
             remindOfTask()
         } else if switchSession(to: start) {

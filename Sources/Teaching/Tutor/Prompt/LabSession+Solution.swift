@@ -87,10 +87,11 @@ extension LabSession {
     /// The open step brings no points any more; nor in later attempts, unless the learner has done it before.
     private func spendSolution() {
         progress.active.spend()
-        guard !isReplaying, let lab = progress.lab, let step = progress.step,
-            book.mark(step, of: lab) != .done
-        else { return }
-        progress.noteSolutionSeen()
+        guard !isReplaying, let lab = progress.lab, let step = progress.step else { return }
+        for name in [lab.name, lab.source].compactMap(\.self)
+        where book.labs[name]?[step.name] != .done {
+            progress.noteSolutionSeen(step.name, of: name)
+        }
     }
 
     /// Takes the points of the open and later steps whose solution was seen in another attempt or window.

@@ -19,7 +19,7 @@ package enum PageRequest {
 
     case look(Look)
     case speed(Double), step, submit
-    case rewind(SimulatedInstant), lab(String)
+    case rewind(SimulatedInstant), lab(String, isForAll: Bool)
     /// Input for a terminal that is not in front; nil only opens it.
     case type(SessionInput?, terminal: String)
     /// `replaces` if the editor has shown the file as it was.
@@ -49,7 +49,9 @@ package enum PageRequest {
         case "speed": self = .speed(min(max(value?.real ?? 1, 0), 1))
         case "step": self = .step
         case "submit": self = .submit
-        case "lab": self = .lab(value.string ?? String(value.int ?? 0))
+        case "lab":
+            self = .lab(
+                value.string ?? String(value.int ?? 0), isForAll: message["isForAll"] == true)
         case "exam":
             var order = ExamDesk.Order()
             (order.tasks, order.minutes, order.level) = (

@@ -1,0 +1,33 @@
+import ArgumentParser
+import Labs
+import Session
+import Tutor
+
+/// `kubarium try-moment NAME`: prints why a moment is no exercise, or `good`. A class's server runs it.
+struct TryMomentCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(commandName: "try-moment", shouldDisplay: false)
+
+    @Argument var lab: String
+    @OptionGroup var language: LanguageOptions
+
+    /// What a shell exits with for a wrong syntax, and for a command that it does not know.
+    private static let (misuse, notFound): (Int32, Int32) = (2, 127)
+
+    func run() throws {
+        ReplayCommand.limitProcessorTime()
+        let (library, found) = try language.lab(lab)
+        guard case .script(let script)? = found.step(at: 0)?.checker, found.source == nil else {
+            return print("good")
+        }
+        let labSession = try LabSession(
+            LabWorkbench(library: library, texts: language.texts), recording: found.start)
+        let outcome = SessionConsole(labSession.session).run(checker: script)
+        switch outcome?.status {
+        case 0: print("Your command succeeds already, so there would be nothing to do.")
+        case Self.notFound,
+            Self.misuse where outcome?.output.last?.contains("syntax error") == true:
+            print("Your command cannot run: " + (outcome?.output.last ?? ""))
+        default: print("good")
+        }
+    }
+}
