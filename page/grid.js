@@ -99,7 +99,11 @@ export function showGrid(link) {
     link.send("gradebook", null);
   };
   link.on({
-    welcome: ask,
+    welcome() {
+      // A request that was under way is lost with its connection.
+      $("#replay > p:only-child")?.remove();
+      ask();
+    },
     grid: (grid) => drawGrid(link, grid),
     replay: (replay) => drawReplay(link, replay),
     gradebook: download,

@@ -91,7 +91,7 @@ spec: {{parentRefs: [{{name: g, sectionName: a}}, {{name: g, port: 80}}]}}
 """
         lab = """title: Gateway
 format: 3
-addons: nginx-gateway-fabric gateway-api
+addons: nginx-gateway-fabric
 
 ```step make
 do: Apply g.yaml.

@@ -183,7 +183,7 @@ struct PromptTests {
     @Test("Ctrl-Z stops the command, and fg lets it go on")
     func suspends() throws {
         try withTerminal([]) { terminal, _ in
-            terminal.send("sh -c 'echo be$((1+1))gun; sleep 4; echo en$((1+1))ded'\r")
+            terminal.send("sh -c 'echo be$((1+1))gun; sleep 12; echo en$((1+1))ded'\r")
             try terminal.expect("be2gun")
             terminal.send("\u{1a}")
             try terminal.expect("Stopped")

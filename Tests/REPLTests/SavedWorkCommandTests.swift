@@ -98,7 +98,7 @@ final class SavedWorkCommandTests {
         let said = try run("submit", "3")
         let points = try #require(said.firstMatch(of: /your teacher will see: (\d+)\/15 points/)?.1)
         #expect(points == "10" && said.contains("files of your workspace: note.txt\n"), "\(said)")
-        #expect(said.contains("add your name, as in 03-ann.proof\n"), "\(said)")
+        #expect(said.contains("add your name: kubarium submit 3 --name"), "\(said)")
         #expect(text("03-downward-env.proof")?.contains("private.txt") == false)
         #expect(try run("attempts", "3").contains(/2 +2 +1\/5 +\d\/15 +--continue goes on here/))
         #expect(try run("run", "3", "--continue").contains("kubarium run 3 --attempt 1"))

@@ -14,6 +14,8 @@ package struct AddOn: Sendable {
     package let programs: KeyValuePairs<String, Body>
     /// The flags that its programs read, without dashes; any other is announced as not simulated.
     package let flags: [String]
+    /// The add-on that defines the kinds of its objects; a cluster that starts with this one gets that, too.
+    package let needs: String?
     /// YAML; written only when somebody asks for it.
     private let source: @Sendable () -> String
     private var isOfRelease2 = false
@@ -21,11 +23,11 @@ package struct AddOn: Sendable {
     /// An add-on with these parts.
     package init(
         _ name: String, url: String, programs: KeyValuePairs<String, Body> = [:],
-        flags: [String] = [],
+        flags: [String] = [], needs: String? = nil,
         manifest: @escaping @autoclosure @Sendable () -> String
     ) {
         (self.name, self.url, self.programs, source) = (name, url, programs, manifest)
-        self.flags = flags
+        (self.flags, self.needs) = (flags, needs)
     }
 
     /// The YAML of its objects.

@@ -22,7 +22,7 @@ struct AddOnInstaller: Sendable {
                     cluster.topology, authorityPEM: cluster.pki.authority.certificatePEM),
                 AddOnManifests.yaml(cluster.topology),
             ]
-            + (try (cluster.topology.addOns + (cluster.topology.profile?.addOns ?? [])).map {
+            + (try addOnNames().map {
                 try AddOns.named($0).fitting(cluster.topology).manifest()
             })
         let objects = try Manifest.documents(texts.joined(separator: "---\n"))
@@ -38,6 +38,13 @@ struct AddOnInstaller: Sendable {
         for object in objects.filter(isCustom) {
             try await create(object, client, definedBy: definitions)
         }
+    }
+
+    /// The add-ons that the cluster starts with, and then those that they need.
+    private func addOnNames() throws -> [String] {
+        let named = cluster.topology.addOns + (cluster.topology.profile?.addOns ?? [])
+        return try named
+            + named.compactMap { try AddOns.named($0).needs }.filter { !named.contains($0) }
     }
 
     /// Creates a profile's objects, and lets them reach its age. **Order**: once the cluster is up.
@@ -165,7 +172,7 @@ struct AddOnInstaller: Sendable {
                 ?? (defined ?? nil)["names"]["plural"].string
         else {
             throw ClusterError(
-                "no add-on defines the kind \(kind.kind) of \(kind.group); name that one, too")
+                "no resource for \(kind)")
         }
         var path = kind.group.isEmpty ? "/api/" : "/apis/\(kind.group)/"
         path += kind.version

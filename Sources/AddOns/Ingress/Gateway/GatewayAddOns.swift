@@ -35,7 +35,7 @@ extension AddOn {
             url:
                 "https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/main/deploy/\(folder)/deploy.yaml",
             programs: ["nginx-gateway": { try await GatewayController($0).run() }],
-            flags: ["gateway-ctlr-name", "service"], manifest: manifest())
+            flags: ["gateway-ctlr-name", "service"], needs: gatewayAPI.name, manifest: manifest())
     }
 
     private static let fabricRights = account(
