@@ -50,6 +50,7 @@ class ScenarioTests(InFolder):
         self.assertIn("## Welcome", before)
         self.assertNotRegex(before, "Nudge|mark")
         self.assertRegex(after, r"(?s)## not made.*hint: Nudge.*## not made.*step 1 done.*step read done.*10/10 points")
+        self.assertIn("has no transcript", self.kubarium("bless", "s", code=2))
         self.kubarium("submit", "s", "s.proof")
         self.assertIn("10 points", self.kubarium("verify", "s", "s.proof"))
 

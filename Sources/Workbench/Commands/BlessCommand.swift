@@ -21,6 +21,11 @@ struct BlessCommand: ParsableCommand {
 
     func run() throws {
         let (library, lab) = try language.lab(language.authored(lab))
+        guard !lab.transcriptFile.isEmpty else {
+            throw Failure(
+                "\(lab.name) has no transcript to update; check it with: kubarium lint \(library.argument(for: lab))"
+            )
+        }
         do {
             guard let data = FileManager.default.contents(atPath: lab.transcriptFile) else {
                 throw Failure("\(lab.transcriptFile) cannot be read")

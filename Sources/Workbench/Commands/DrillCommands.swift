@@ -30,7 +30,13 @@ struct DrillCommand: ParsableCommand {
     @OptionGroup var language: LanguageOptions
     @OptionGroup var terminal: TerminalOptions
 
-    func validate() throws { try session.requireOwnCluster(for: "a drill") }
+    func validate() throws {
+        try session.requireOwnCluster(for: "a drill")
+        if list, kept.proof != nil || session.workspace != nil || session.pace != nil {
+            throw ValidationError(
+                "--list opens no session: leave out --proof, --workspace and --pace")
+        }
+    }
 
     func run() throws {
         let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
