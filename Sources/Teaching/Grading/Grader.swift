@@ -221,9 +221,10 @@ package struct Grader {
             return .decided(judge.lostAll(.failed, texts.isNoProof(lab)))
         }
         var own = lab
-        own.seed = seed(of: job.submission, lab, claimed: RecordingText.seed(of: text))
+        let claimed = RecordingText.seed(of: text)
+        own.seed = seed(of: job.submission, lab, claimed: claimed)
         if var verdict = judge.with(seed: own.seed).exact(text, workbench, in: fresh) {
-            if let claimed = RecordingText.seed(of: text), claimed != own.seed, !lab.hasFixedSeed,
+            if let claimed, claimed != own.seed, !lab.hasFixedSeed,
                 let advice = advice(onSeed: claimed, of: lab)
             {
                 verdict.reason = advice

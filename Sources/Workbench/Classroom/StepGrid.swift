@@ -101,10 +101,7 @@ struct StepGrid {
 
     private mutating func book(of learner: String) -> ProgressBook {
         if let known = books[learner] { return known }
-        let bytes = try? folder.folder("learners").folder(learner).read(ProgressStore.progressFile)
-        let book =
-            bytes.flatMap { try? ProgressBook(parsing: String(decoding: $0, as: UTF8.self)) }
-            ?? ProgressBook()
+        let book = ProgressStore(folder: folder.folder("learners").folder(learner).path).book
         books[learner] = book
         return book
     }

@@ -14,7 +14,7 @@ package struct ProgressStore: Sendable {
         package var description: String
     }
 
-    package static let progressFile = "progress.json"
+    private static let progressFile = "progress.json"
     private static let nameFile = "name"
 
     package init(folder: String) { self.folder = PrivateFolder(folder) }
@@ -32,6 +32,12 @@ package struct ProgressStore: Sendable {
             let place = setAside(bytes).map { "; it is now \($0)" } ?? ""
             return (ProgressBook(), "\(folder.path)/\(Self.progressFile): \(error)\(place)")
         }
+    }
+
+    /// The same without changing any file; empty if the file is damaged.
+    package var book: ProgressBook {
+        let bytes = try? folder.read(Self.progressFile)
+        return bytes.flatMap { try? ProgressBook(parsing: SavedText.text($0)) } ?? ProgressBook()
     }
 
     /// Moves the damaged progress file, which holds `bytes`; returns its new path.

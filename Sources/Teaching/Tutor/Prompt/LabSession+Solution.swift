@@ -96,7 +96,7 @@ extension LabSession {
 
     /// Takes the points of the open and later steps whose solution was seen in another attempt or window.
     func spendSeenSolutions() {
-        guard !isReplaying, let lab = progress.lab, let kept = store?.load().book else { return }
+        guard !isReplaying, let lab = progress.lab, let kept = store?.book else { return }
         for step in lab.steps.dropFirst(progress.stepIndex)
         where kept.hasSeenSolution(of: step, in: lab) {
             let key = Spent.solution(step.name).key(in: lab)

@@ -15,10 +15,10 @@ extension LabSession {
 
     /// Tells of the first of `lines` that names an error, or else of the last.
     func stumble(_ kind: Stumble.Kind, over lines: [String], at step: Int) {
+        guard !isReplaying, let onStumble, let lab = progress.lab else { return }
         let lines = lines.map(\.trimmed).filter { !$0.isEmpty }
-        guard !isReplaying, let lab = progress.lab,
-            let line = lines.first(where: { $0.lowercased().hasPrefix("error") }) ?? lines.last
+        guard let line = lines.first(where: { $0.lowercased().hasPrefix("error") }) ?? lines.last
         else { return }
-        onStumble?(Stumble(lab: lab, step: step, kind: kind, text: String(line.prefix(200))))
+        onStumble(Stumble(lab: lab, step: step, kind: kind, text: String(line.prefix(200))))
     }
 }
