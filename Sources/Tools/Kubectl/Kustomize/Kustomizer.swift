@@ -10,7 +10,7 @@ import Encoding
 ///
 /// Upstream: kubernetes-sigs/kustomize api/internal/target.
 /// Differs: a kustomization cannot have `replacements`, `vars`, `helmCharts`, plugins or remote
-/// directories, and may read files outside its own directory.
+/// directories but the Gateway API's, and may read files outside its own directory.
 struct Kustomizer {
     static let spec = CommandSpec(
         "kustomize", summary: "Build a kustomization target", flags: [.string("output", "o")]
