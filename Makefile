@@ -16,7 +16,7 @@ PAGE_PACKAGES = libjs-xterm node-xterm libjs-codemirror libjs-marked
 CLASS_PACKAGES = $(PAGE_PACKAGES) python3-websocket
 
 .PHONY: site run build server install package package-test test bench soak lint linters format generate setup
-.PHONY: interop interop-go compare compare-extensions compare-nodes compare-scheduler compare-tools
+.PHONY: interop interop-go compare compare-extensions compare-labs compare-nodes compare-scheduler compare-tools
 .PHONY: record-faults compare-prometheus bench-real bench-class browser-test homework check-generated
 .NOTPARALLEL:
 
@@ -84,6 +84,9 @@ compare: build
 
 compare-extensions: build
 	@Scripts/compare-extensions.sh .build/release/kubarium $(ARGS)
+
+compare-labs: server
+	@Scripts/compare-labs.sh .build/release/kubarium-server $(ARGS)
 
 compare-nodes: build
 	@Scripts/compare-nodes.sh .build/release/kubarium $(ARGS)

@@ -6,6 +6,9 @@
 # Usage: Scripts/compare/node.sh FOLDER            as real.sh was given it; `pids` there gets more lines
 #        Scripts/compare/node.sh FOLDER --clean    takes away what the node has left, once it is stopped
 #
+# With NGINX, the path of Debian's nginx, registry.py stands in for Docker Hub, on port 5000 of loopback.
+# With CGROUP, a control group that exists, the pods' groups are made below it.
+#
 # From Debian: containerd, containernetworking-plugins, busybox-static, iptables, openssl.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -39,8 +42,12 @@ root = "$folder/containerd"
 state = "$folder/containerd-state"
 [grpc]
   address = "$folder/containerd.sock"
+[plugins."io.containerd.internal.v1.opt"]
+  path = "$folder/containerd-opt"
 [plugins."io.containerd.grpc.v1.cri"]
   sandbox_image = "registry.k8s.io/pause:3.10"
+  [plugins."io.containerd.grpc.v1.cri".registry]
+    config_path = "$folder/registries"
   [plugins."io.containerd.grpc.v1.cri".cni]
     bin_dir = "/usr/lib/cni"
     conf_dir = "$folder/cni"
@@ -49,6 +56,13 @@ state = "$folder/containerd-state"
     [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
       BinaryName = "$here/runc.py"
 END
+if [ -n "${NGINX:-}" ]; then
+    mkdir -p registries/docker.io
+    # containerd 1.6 ignores a file without the table `host`.
+    printf '%s\n' 'server = "http://127.0.0.1:5000"' '[host]' >registries/docker.io/hosts.toml
+    run registry python3 -B "$here/registry.py" 5000 "$NGINX"
+    until curl -s -f http://127.0.0.1:5000/token >/dev/null; do sleep 0.2; done
+fi
 run containerd containerd --config containerd.toml
 until ctr --address containerd.sock version >/dev/null 2>&1; do sleep 0.2; done
 python3 "$here/images.py" images.tar
@@ -63,6 +77,8 @@ kind: KubeletConfiguration
 containerRuntimeEndpoint: unix://$folder/containerd.sock
 authentication: {x509: {clientCAFile: $folder/ca.crt}}
 cgroupDriver: cgroupfs
+cgroupRoot: "${CGROUP:-}"
+volumePluginDir: $folder/volume-plugins
 clusterDNS: [10.96.0.10]
 clusterDomain: cluster.local
 failSwapOn: false

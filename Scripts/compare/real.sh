@@ -70,7 +70,7 @@ run controllers "$programs/kube-controller-manager" --kubeconfig controllers.con
     --authentication-kubeconfig controllers.conf --authorization-kubeconfig controllers.conf \
     --bind-address 127.0.0.1 --secure-port $((port + 3)) --controllers '*,bootstrapsigner,tokencleaner' \
     --use-service-account-credentials --root-ca-file ca.crt --service-account-private-key-file accounts.key \
-    --cluster-signing-cert-file ca.crt --cluster-signing-key-file ca.key \
+    --cluster-signing-cert-file ca.crt --cluster-signing-key-file ca.key --flex-volume-plugin-dir volume-plugins \
     --allocate-node-cidrs --cluster-cidr 10.244.0.0/16 --service-cluster-ip-range 10.96.0.0/12
 run scheduler "$programs/kube-scheduler" --kubeconfig scheduler.conf \
     --authentication-kubeconfig scheduler.conf --authorization-kubeconfig scheduler.conf \
