@@ -269,6 +269,10 @@ let workbench: [Target] =
         ] + nio,
         testLibraries: [.product(name: "NIOEmbedded", package: "swift-nio")])
     + component(
+        "RealKubernetes", in: "Workbench",
+        imports: ["API", "APIServer", "Client", "Cluster", "Encoding", "Simulation", websocket]
+            + nio, tests: nil)
+    + component(
         "EtcdGRPC", in: "Workbench",
         imports: ["Encoding", "Etcd", "PKI", "Simulation", niotls] + grpc + nio,
         tests: [
@@ -281,7 +285,8 @@ let workbench: [Target] =
     + component(
         "Session", in: "Workbench",
         imports: [
-            "API", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Encoding", "Etcd", "Etcdctl",
+            "API", "APIServer", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Encoding",
+            "Etcd", "Etcdctl",
             "Machine",
             "PKI", "Phrases", "PodNetwork", "Scenes", "Simulation", "Transcript", "UserFiles",
             "Userland",
@@ -332,8 +337,7 @@ let workbench: [Target] =
                 "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
                 "Etcdctl", "Gateway", "Grading",
                 "Labs", "ManifestFuzz", "PKI", "Phrases", "PodNetwork", "RaftSimulation",
-                "RequestFuzz",
-                "Session",
+                "RealKubernetes", "RequestFuzz", "Session",
                 "Simulation", "UserFiles", arguments,
             ]),
         .testTarget(name: "TidyTests", path: "Tests/TidyTests", swiftSettings: settings),

@@ -37,6 +37,7 @@ package final class APIServerProcess: APITransport {
     private let identityLease: IdentityLease
     /// Traces of the most recent user requests.
     package let traces: TraceRecorder
+    package let disturbances: Disturbances
     private let isReady: Confined<Bool>
     private let readiness: WaitQueue
 
@@ -49,7 +50,7 @@ package final class APIServerProcess: APITransport {
         let registry = Registry(
             simulation, store: store, eventTimeToLive: configuration.eventTimeToLive,
             encryption: configuration.encryption)
-        self.registry = registry
+        (self.registry, disturbances) = (registry, Disturbances(registry))
         let serviceRange = AddressRange(cidr: configuration.serviceCIDR)
         if let definitions = configuration.extensionDefinitions {
             ExtensionResources.register(definitions, in: registry)
@@ -271,6 +272,7 @@ package final class APIServerProcess: APITransport {
         context.record(
             "authorization",
             decision.reason.isEmpty ? "allowed" : decision.reason)
+        if let rival = disturbances.takeRival(of: context.info) { await rival() }
         if let response = try await aggregator.respond(context) { return response }
         guard context.info.isResourceRequest else { return try await paths.handle(context) }
         let resource = registry.resource(context.info.groupVersionResource)

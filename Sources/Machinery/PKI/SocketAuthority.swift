@@ -27,7 +27,8 @@ package final class SocketAuthority: Sendable {
     private let privateKey: Certificate.PrivateKey
     private let name: DistinguishedName
     private let validity: Validity
-    private let random: RandomStream
+    /// Nil if the keys follow from no seed.
+    private let random: RandomStream?
     private static let organization = "Kubarium"
 
     /// Validity periods that hold by both the cluster's clock and the clients'.
@@ -39,8 +40,10 @@ package final class SocketAuthority: Sendable {
     }
 
     /// Creates the companion of `authority`; `clientsNow` is the time on the clients' clock.
+    ///
+    /// Unless `isSeeded`, its key and all that it issues come from the system's random numbers.
     package init(
-        beside authority: CertificateAuthority, clientsNow: SimulatedInstant
+        beside authority: CertificateAuthority, clientsNow: SimulatedInstant, isSeeded: Bool = true
     ) throws(PKIError) {
         let (birth, now) = (authority.birth.now, authority.simulation.now)
         let (oldest, newest) = (min(now, clientsNow), max(now, clientsNow))
@@ -50,10 +53,10 @@ package final class SocketAuthority: Sendable {
             leafStart: Date(oldest).addingTimeInterval(-300),
             leafEnd: Date(newest.advanced(by: Defaults.leafLifetime)))
         let stream = "pki \(authority.commonName) on sockets"
-        random = authority.simulation.random(stream)
+        random = isSeeded ? authority.simulation.random(stream) : nil
         do {
             let key = Certificate.PrivateKey(
-                try SocketAuthority.key(from: authority.birth.random(stream)))
+                try SocketAuthority.key(from: isSeeded ? authority.birth.random(stream) : nil))
             privateKey = key
             let name = try DistinguishedName {
                 OrganizationName(SocketAuthority.organization)
@@ -124,7 +127,8 @@ package final class SocketAuthority: Sendable {
     }
 
     /// One number in 2^32 is not a valid key for this curve; the next one is then tried.
-    private static func key(from random: RandomStream) throws -> P256.Signing.PrivateKey {
+    private static func key(from random: RandomStream?) throws -> P256.Signing.PrivateKey {
+        guard let random else { return P256.Signing.PrivateKey() }
         for _ in 0..<8 {
             let raw = random.bytes(32)
             if let key = try? P256.Signing.PrivateKey(rawRepresentation: raw) { return key }

@@ -37,13 +37,15 @@ extension History {
     package enum Action: Sendable {
         /// A line was typed at a shell.
         case command(String)
+        /// A client outside has sent requests; the text is its user agent.
+        case visit(String)
         case write(Write)
         case reconcile(Reconcile)
 
         /// The object that was written or reconciled.
         package var subject: Subject? {
             switch self {
-            case .command: nil
+            case .command, .visit: nil
             case .write(let write): write.subject
             case .reconcile(let reconcile): reconcile.subject
             }

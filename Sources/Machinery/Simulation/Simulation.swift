@@ -35,6 +35,8 @@ package final class Simulation: Sendable {
         var pendingAnswers = 0
         /// Sources of the outside world from which something may come at any moment.
         var outsideSources = 0
+        /// The clock that this one may not overtake.
+        var wallClock: (@Sendable () -> SimulatedInstant)?
         var work: InstantWork
         var onEndlessWork: (@Sendable (EndlessWork) -> Void)?
         var onCheckpoint: (@Sendable () -> Void)?
@@ -184,6 +186,7 @@ package final class Simulation: Sendable {
         limit: Duration = .hours(24 * 365),
         _ body: @escaping @Sendable () async throws -> Success
     ) throws -> Success {
+        if state.value.wallClock != nil { settle() }
         let outcome = Confined<Result<Success, any Error>?>(self, nil)
         let task = spawn("run") {
             do { outcome.value = .success(try await body()) } catch {
@@ -207,6 +210,7 @@ package final class Simulation: Sendable {
                     executor.awaitForeignJob()
                     continue
                 }
+                guard keepsPace(until: min(next ?? end, end)) else { continue }
                 guard let next, next <= end else {
                     task.cancel()
                     executor.runReadyJobs(limit: Defaults.jobsPerStep)
@@ -246,7 +250,9 @@ package final class Simulation: Sendable {
                     continue
                 }
                 skipIdleTurns(before: instant)
-                guard let next = nextTimer, next <= instant else { break }
+                let next = nextTimer
+                guard keepsPace(until: min(next ?? instant, instant)) else { continue }
+                guard let next, next <= instant else { break }
                 fireTimers(of: next)
             }
             if instant > now, !isInEndlessWork { move(to: instant) }
@@ -258,7 +264,26 @@ package final class Simulation: Sendable {
 
     /// Finishes the current instant. If the driver stopped among skipped turns, as after Ctrl-C, it
     /// also advances until the routines have overwritten what those left stale.
-    package func settle() { advance(to: max(now, state.value.freshFrom)) }
+    package func settle() {
+        advance(to: max(now, state.value.freshFrom, state.value.wallClock?() ?? now))
+    }
+
+    /// Ties the clock to `wallClock` from now on, for programs that talk to a real cluster: `run` and
+    /// `advance` wait for it, and `settle` catches up with it.
+    package func follow(_ wallClock: @escaping @Sendable () -> SimulatedInstant) {
+        state.value.wallClock = wallClock
+    }
+
+    /// Whether the clock may move to `instant`. If not, waits a moment for the wall or for the outside world.
+    private func keepsPace(until instant: SimulatedInstant) -> Bool {
+        guard let wallClock = state.value.wallClock, case let present = wallClock(),
+            present < instant
+        else { return true }
+        executor.awaitForeignJob(atMost: present.duration(to: instant))
+        let reached = min(wallClock(), instant)
+        if reached > now { move(to: reached) }
+        return false
+    }
 
     /// Whether the turns of a `Routine` may be skipped; tests compare both ways.
     package var skipsIdleTurns: Bool {

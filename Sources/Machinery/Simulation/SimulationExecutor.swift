@@ -61,11 +61,12 @@ final class SimulationExecutor: TaskExecutor, Sendable {
 
     /// Lets the driving thread sleep until a foreign thread has added a job, or a moment of real
     /// time has passed.
-    func awaitForeignJob() {
+    func awaitForeignJob(atMost limit: Duration = .seconds(1)) {
         isAwaited.store(true, ordering: .releasing)
         // A job added before the flag was seen gave no signal; look once more.
         if state.withLock({ $0.ready.isEmpty && $0.arrivals.isEmpty }) {
-            _ = arrival.wait(timeout: .now() + .milliseconds(50))
+            _ = arrival.wait(
+                timeout: .now() + .nanoseconds(Int(min(limit, .milliseconds(50)).nanoseconds)))
         }
         isAwaited.store(false, ordering: .releasing)
     }

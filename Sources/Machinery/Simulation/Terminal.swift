@@ -20,12 +20,20 @@ package protocol Terminal: Sendable {
     /// **Throws** `.interrupted` on Ctrl-C while the line is typed, `.cancelled` if the task is.
     func readLine(prompt: String) async throws(TerminalReadError) -> String?
 
+    /// The same for the prompt of a shell that runs in a real container.
+    func readLine(atRemotePrompt prompt: String) async throws(TerminalReadError) -> String?
+
     /// The stack of Ctrl-C handlers; only the top one is called.
     var interrupts: InterruptStack { get }
 }
 
 extension Terminal {
     package func waitForRoom() async throws(CancellationError) {}
+
+    package func readLine(atRemotePrompt prompt: String) async throws(TerminalReadError) -> String?
+    {
+        try await readLine(prompt: prompt)
+    }
 }
 
 package struct TerminalSize: Sendable, Hashable {

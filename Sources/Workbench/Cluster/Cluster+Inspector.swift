@@ -27,7 +27,9 @@ extension Cluster {
     package func layOutAdministrator(in files: FileSystem) throws(FileError) -> Environment {
         let folder = Self.administratorFolder
         try files.install(["kubectl", "etcdctl"], in: folder)
-        if let admin = pki.client("owner") {
+        if let real {
+            try files.put(folder + "/config", real.cluster.kubeconfig)
+        } else if let admin = pki.client("owner") {
             let config = KubeconfigText(
                 server: topology.apiURL, authorityPEM: pki.authority.certificatePEM,
                 user: "kubernetes-admin", identity: admin)

@@ -36,6 +36,8 @@ package final class Cluster: Sendable {
     private let external: (etcd: any EtcdService, record: WorldRecord)?
     /// How the API server reaches the members of `etcdGroup`.
     private let balancer: EtcdBalancer?
+    /// Set if requests go to real Kubernetes. No machine is switched on then.
+    package let real: RealLink?
     package let images: ImageRegistry
     /// In the order of `Topology.machines`.
     private let hosts: Confined<[ClusterNode]>
@@ -68,6 +70,7 @@ package final class Cluster: Sendable {
         self.topology = topology
         positions = Dictionary(zip(topology.machines.map(\.name), 0...)) { first, _ in first }
         network = SimulatedNetwork(simulation)
+        real = storage.real.map { RealLink($0, simulation) }
         images = ImageRegistry(simulation)
         (server, settingNotes) = (Confined(simulation, nil), SettingNotes(simulation))
         (etcdStarts, storeReplacements) = (WaitQueue(simulation), Confined(simulation, 0))
@@ -206,7 +209,11 @@ package final class Cluster: Sendable {
     }
 
     /// An administrator's kubectl that no user can lock out.
-    package var admin: KubeClient { client("owner", userAgent: "kubectl/v1.36.4") }
+    package var admin: KubeClient {
+        let userAgent = "kubectl/v1.36.4"
+        return real.map { KubeClient(transport: $0, simulation: simulation, userAgent: userAgent) }
+            ?? client("owner", userAgent: userAgent)
+    }
 
     // MARK: - Life
 
@@ -226,6 +233,7 @@ package final class Cluster: Sendable {
     package func boot(onProgress: @escaping BootProgress = { _, _ in }) throws(ClusterError) {
         onProgress(0, 1)
         defer { onProgress(1, 1) }
+        if let real { return try leadMaster(to: real.cluster) }
         if let directory { try restoreDisks(from: directory) }
         if external != nil {
             addStartNote(
@@ -254,6 +262,14 @@ package final class Cluster: Sendable {
                 if let profile = topology.profile { try await installer.furnish(as: profile) }
             }
         } catch { throw ClusterError("the cluster did not come up: \(error)") }
+    }
+
+    /// Leaves the master a machine with a kubeconfig, and without the files of a control plane.
+    private func leadMaster(to real: RealCluster) throws(ClusterError) {
+        do {
+            try controlPlane.files.removeAll("/etc/kubernetes")
+            try controlPlane.files.put("/root/.kube/config", real.kubeconfig, mode: 0o600)
+        } catch { throw ClusterError("cannot lay out the kubeconfig: \(error.text)") }
     }
 
     /// Sentences that the user should read after `boot`: what is not kept, or has not come up.

@@ -9,10 +9,16 @@ package enum ClusterStorage: Sendable {
     case directory(String)
     /// A real etcd, which the cluster's API server uses instead of its own.
     case external(ExternalStore)
+    /// Nothing is simulated but the master's shell, whose kubectl talks to real Kubernetes.
+    case real(RealCluster)
 
-    /// Whether the cluster can be started again from it.
+    /// Whether the cluster outlives the session, so that a replay cannot make it again.
     package var isKept: Bool {
         if case .memory = self { false } else { true }
+    }
+
+    package var real: RealCluster? {
+        if case .real(let cluster) = self { cluster } else { nil }
     }
 
     var directory: String? {

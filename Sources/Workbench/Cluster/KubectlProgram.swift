@@ -67,6 +67,7 @@ private struct KubectlDialer {
     let process: Process
 
     func dial(_ config: KubectlConfig) throws(KubectlError) -> any APITransport {
+        if let real = cluster.real, config.server == real.cluster.server { return real }
         guard let address = ServerAddress(config.server) else {
             throw .message("parse \"\(config.server)\": no host in the server's URL")
         }

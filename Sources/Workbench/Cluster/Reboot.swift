@@ -130,6 +130,10 @@ extension Cluster {
         let past: (newest: SimulatedInstant, lives: Int)?
         switch storage {
         case .memory: past = nil
+        case .real(let cluster):
+            let simulation = Simulation(seed: seed, start: cluster.wallClock())
+            simulation.follow(cluster.wallClock)
+            return simulation
         case .directory(let path):
             do {
                 past = try EtcdProcess.history(of: path).map { ($0.newest, $0.starts) }

@@ -58,10 +58,15 @@ struct VerifyCommand: ParsableCommand {
     var seed: UInt64?
     @Option(help: "The processor seconds that judging FILE may take.")
     var seconds = Grader.secondsPerFile
+    @OptionGroup var real: RealClusterOptions
     @OptionGroup var language: LanguageOptions
 
     func validate() throws {
         if all != (lab == nil) { throw ValidationError("name a lab, or say --all") }
+        if real.cluster != nil, all || file != nil || seed != nil {
+            throw ValidationError(
+                "--cluster replays one lab's own transcript: leave out FILE, --all and --seed")
+        }
         guard (1...3600).contains(seconds) else {
             throw ValidationError("--seconds is a number from 1 to 3600")
         }
@@ -70,6 +75,7 @@ struct VerifyCommand: ParsableCommand {
     func run() throws {
         let named = try lab.map(language.lab)
         let library = try named?.library ?? language.library()
+        if let named, real.cluster != nil { return try replayOnRealCluster(named.lab, of: library) }
         var hasFailed = false
         var labs =
             named.map { [$0.lab] } ?? library.usableLabs(withCourses: false) { hasFailed = true }
@@ -89,6 +95,23 @@ struct VerifyCommand: ParsableCommand {
             show(outcome, lab)
         }
         if hasFailed { throw ExitCode(1) }
+    }
+
+    private func replayOnRealCluster(_ whole: Lab, of library: LabLibrary) throws {
+        let texts = language.texts
+        try real.withNamespace(for: whole, of: library, texts, takesInterrupt: true) {
+            lab, cluster in
+            for step in whole.steps {
+                if let need = step.need { print("## " + texts.leftOut(step.task, for: need)) }
+            }
+            let session = try LabWorkbench(library: library, texts: texts).session(
+                for: lab, storage: .real(cluster)
+            ).session
+            let console = LabWorkbench.console(for: lab, in: session)
+            let finding = LabRunner(lab, on: console, texts: texts, isPatient: true).run()
+            show(FileJudge.Outcome(finding: finding, points: lab.points), lab)
+            if finding != nil { throw ExitCode(1) }
+        }
     }
 
     private func judge(

@@ -18,6 +18,7 @@ struct PromptCommand: ParsableCommand {
     @OptionGroup var session: SessionOptions
     @OptionGroup var kept: KeptOptions
     @OptionGroup var language: LanguageOptions
+    @OptionGroup var door: DoorOptions
     @OptionGroup var terminal: TerminalOptions
 
     func validate() throws {
@@ -45,9 +46,11 @@ struct PromptCommand: ParsableCommand {
 
     func run() throws {
         let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
-        let profile = try profile.map(readProfile)
+        let (profile, door) = (try profile.map(readProfile), door)
         try MainActor.assumeIsolated {
-            try SessionRunner(options, kept, language, screen, profile: profile).run(lab: nil)
+            var runner = SessionRunner(options, kept, language, screen, profile: profile)
+            runner.door = door
+            try runner.run(lab: nil)
         }
     }
 }
@@ -69,10 +72,23 @@ struct RunCommand: ParsableCommand {
     @OptionGroup var session: SessionOptions
     @OptionGroup var kept: KeptOptions
     @OptionGroup var language: LanguageOptions
+    @OptionGroup var door: DoorOptions
+    @OptionGroup var real: RealClusterOptions
     @OptionGroup var terminal: TerminalOptions
 
     func validate() throws {
         try kept.validate(with: session)
+        if real.cluster != nil {
+            try session.requireOwnCluster(for: "--cluster")
+            let isSimulated =
+                continues || attempt != nil || kept.proof != nil || door.kubeconfig != nil
+                || session.pace != nil || session.chosenSeed != nil || terminal.picture.page
+            guard !isSimulated else {
+                throw ValidationError(
+                    "a real cluster cannot be replayed or paced: --cluster excludes --continue, --attempt, --proof, --kubeconfig, --pace, --seed, --learner and --page"
+                )
+            }
+        }
         if continues || attempt != nil,
             session.isKept || session.nodes != nil || session.etcdMembers != nil
                 || session.chosenSeed != nil
@@ -95,10 +111,16 @@ struct RunCommand: ParsableCommand {
         let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
         let start: SessionRunner.Start =
             attempt.map { .attempt($0) } ?? (continues ? .unfinished : .ask)
-        try MainActor.assumeIsolated {
-            try SessionRunner(options, kept, language, screen, library: library).run(
-                lab: found, from: start)
+        func run(_ lab: Lab, on real: RealCluster?) throws {
+            try MainActor.assumeIsolated { [door] in
+                var runner = SessionRunner(options, kept, language, screen, library: library)
+                (runner.door, runner.real) = (door, real)
+                try runner.run(lab: lab, from: start)
+            }
         }
+        guard real.cluster != nil else { return try run(found, on: nil) }
+        try real.withNamespace(
+            for: found, of: library, language.texts, takesInterrupt: isatty(STDIN_FILENO) != 1, run)
     }
 }
 

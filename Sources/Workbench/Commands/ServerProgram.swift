@@ -19,6 +19,10 @@ package protocol ServerCommands: Sendable {
     func etcdutl(_ command: EtcdutlSubcommand) throws
     /// The etcd that `--store` names; nil without that option.
     func externalStore(_ options: StoreOptions) throws(Failure) -> ExternalStore?
+    /// Listens for a session's clients, and adds their credentials to the file `kubeconfig`.
+    func openDoor(kubeconfig: String) throws(Failure) -> OpenDoor
+    /// Reads the file `kubeconfig`, and sends nothing yet.
+    func realCluster(kubeconfig: String, context: String?) throws(Failure) -> any RealClusterAccess
 }
 
 /// Hands a command over from `kubarium` to `kubarium-server`.

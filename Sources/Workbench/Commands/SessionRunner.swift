@@ -31,6 +31,9 @@ struct SessionRunner {
     /// Without labs there is still a cluster to play with.
     private let library: LabLibrary?
     private let profile: Profile?
+    var door: DoorOptions?
+    /// Set if the lab is done on real Kubernetes.
+    var real: RealCluster?
 
     init(
         _ options: SessionOptions, _ kept: KeptOptions, _ language: LanguageOptions,
@@ -46,6 +49,8 @@ struct SessionRunner {
         let proof = kept.proof.map { OutputFile(path: $0, kind: .proof, texts: language.texts) }
         // A refusal at the end would cost the whole session.
         try proof?.checkPlace()
+        let door = try door?.open()
+        defer { door?.close() }
         let page = try picture.feed(in: language.texts.language)
         if let warning = kept.state.store?.load().warning {
             StandardError.write("kubarium: \(warning)\n")
@@ -55,6 +60,13 @@ struct SessionRunner {
         let attempt = try first.flatMap { lab throws(Failure) in try self.attempt(at: lab, start) }
         let labSession = try open(attempt?.recording ?? recording(for: first))
         labSession.wallClock = StateOptions.now
+        if let door {
+            labSession.open(door.door)
+            print(
+                "## "
+                    + language.texts.doorIsOpen(door.server, file: door.file, context: door.context)
+            )
+        }
         if isTerminal, lab == nil { print(language.texts.welcome) }
         if isTerminal, attempt != nil {
             print("## " + language.texts.wentOn(labSession.commands.count))
@@ -88,7 +100,7 @@ struct SessionRunner {
     }
 
     private func open(_ recording: SessionRecording) throws(Failure) -> LabSession {
-        let storage = try options.storage()
+        let storage: ClusterStorage = if let real { .real(real) } else { try options.storage() }
         if options.topology.holdsManyPods { LargeHeap.prepare() }
         do {
             var texts = language.texts
@@ -134,7 +146,8 @@ struct SessionRunner {
     private func attempt(at lab: Lab, _ start: Start) throws(Failure) -> Attempts.Kept? {
         switch start {
         case .ask:
-            guard isTerminal, !options.isKept, let attempts = kept.state.store?.attempts(at: lab),
+            guard isTerminal, !options.isKept, real == nil,
+                let attempts = kept.state.store?.attempts(at: lab),
                 let number = attempts.unfinished
             else { return nil }
             do {

@@ -1,3 +1,4 @@
+import API
 import NIOCore
 import NIOHTTP1
 import NIOHTTP2
@@ -107,9 +108,10 @@ struct ConnectionPipeline: Sendable {
     ) -> RequestHandler {
         var chain = state.certificates
         if !chain.isEmpty { chain.insert(contentsOf: intermediates, at: 1) }
-        return RequestHandler(
-            pipeline: pipeline, certificates: chain,
-            address: connection.remoteAddress?.ipAddress ?? "127.0.0.1", codec: codec)
+        var peer = APIRequest.Peer(
+            certificateChain: chain, address: connection.remoteAddress?.ipAddress ?? "127.0.0.1")
+        peer.port = connection.remoteAddress?.port ?? 0
+        return RequestHandler(pipeline: pipeline, peer: peer, codec: codec)
     }
 }
 

@@ -48,6 +48,10 @@ enum Defaults {
     static let streamIdleMax: TimeAmount = .hours(4)
     /// Streams at a time in one tunnel.
     static let tunnelStreamsMax = 1000
+    /// What may wait for a client behind a session's door before its call is ended: bytes, and watch events.
+    static let (doorBacklogBytes, doorBacklogEvents) = (64 << 20, 10_000)
+    /// How long a client may take to begin the command that it has asked for.
+    static let commandStartLimit: Duration = .seconds(30)
     /// How long a server that ends waits for its clients.
     static let farewellMillis = 300
     /// How much of the cluster's time is caught up at once before requests have their turn.

@@ -4,7 +4,7 @@ import Encoding
 import Foundation
 import PKI
 
-/// The kubeconfig to which `serve` adds its cluster; everything else in the file stays.
+/// The kubeconfig to which `serve` or a session adds its cluster; everything else in the file stays.
 ///
 /// ```
 ///   file                                 names of cluster, user and context
@@ -13,7 +13,8 @@ import PKI
 ///   has them, for another cluster        kubarium-6443, with the port, for all three
 /// ```
 /// A cluster that takes any free port would find another address in the file each time: it also
-/// replaces its own last entry, if nobody listens there any more.
+/// replaces its own last entry, if nobody listens there any more. A session's door does so, too,
+/// under the name `kubarium`.
 ///
 /// Upstream: kind merges in the same way; kubectl and kind both lock with `FILE.lock`.
 struct KubeconfigFile {
@@ -24,11 +25,15 @@ struct KubeconfigFile {
         var hasFixedPort: Bool
         var authority: SocketAuthority
         var admin: Identity
+        /// Whether the credentials end with this run.
+        var isOfSession = false
     }
     private struct Names {
         var cluster = "kubernetes"
         var user = "kubernetes-admin"
         var context = "kubernetes-admin@kubernetes"
+
+        static let ofSession = Names(cluster: "kubarium", user: "kubarium", context: "kubarium")
 
         static func ofPort(_ port: Int) -> Names {
             let name = "kubarium-\(port)"
@@ -55,7 +60,7 @@ struct KubeconfigFile {
         let lock = try FileLock(path)
         defer { lock.release() }
         let old = try read()
-        let names = old.map { Self.names(for: entry, in: $0) } ?? Names()
+        let names = Self.names(for: entry, in: old ?? [:])
         var text = KubeconfigText(
             server: Self.address(entry.port), authorityPEM: entry.authority.certificatePEM,
             user: names.user, identity: entry.admin)
@@ -126,7 +131,7 @@ struct KubeconfigFile {
     // MARK: - Names
 
     private static func names(for entry: Entry, in file: Value) -> Names {
-        let plain = Names()
+        let plain = entry.isOfSession ? .ofSession : Names()
         func find(_ list: String, _ name: String) -> Value? {
             file[list].array?.first { $0["name"].string == name }
         }
@@ -141,7 +146,8 @@ struct KubeconfigFile {
         if server == address(entry.port) { return plain }
         let oldPort = server.split(separator: ":").last.flatMap { Int($0) }
         let isLeft = oldPort.map { LoopbackPort.problem($0) == nil } ?? false
-        let isSame = !entry.hasFixedPort && entry.authority.isSame(as: authority)
+        let isSame =
+            entry.isOfSession || !entry.hasFixedPort && entry.authority.isSame(as: authority)
         return isSame && isLeft ? plain : .ofPort(entry.port)
     }
 

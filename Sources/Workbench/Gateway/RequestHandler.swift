@@ -34,12 +34,11 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     /// `codec` is empty for a stream of HTTP/2.
     init(
-        pipeline: RequestPipeline, certificates: [[UInt8]], address: String,
-        codec: [any RemovableChannelHandler]
+        pipeline: RequestPipeline, peer: APIRequest.Peer, codec: [any RemovableChannelHandler]
     ) {
         self.pipeline = pipeline
         self.codec = codec
-        peer = APIRequest.Peer(certificateChain: certificates, address: address)
+        self.peer = peer
         isHTTP2 = codec.isEmpty
     }
 

@@ -1,3 +1,4 @@
+import Simulation
 import CReadline
 import Foundation
 
@@ -63,6 +64,11 @@ final class LineEditor {
         // What a program reads without a prompt may be anything, a password too.
         if HistoryFile.keeps(line), !prompt.isEmpty { remember(line) }
         return .line(line)
+    }
+
+    /// Calls `onIdle` each `period` from now on.
+    func callIdle(every period: Duration) {
+        creadline_call_hook_every(Int32(period.nanoseconds / 1000))
     }
 
     /// How much has been typed that nobody has read yet.

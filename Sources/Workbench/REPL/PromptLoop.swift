@@ -29,6 +29,8 @@ package final class PromptLoop {
     private var change: (() -> Void)?
     /// The terminal whose line is being read.
     private var reading: String?
+    /// The prompt behind which it is being read.
+    private var standing: String?
     private var session: LearnerSession { labSession.session }
 
     /// The labSession shows on what `printer` gives.
@@ -70,6 +72,7 @@ package final class PromptLoop {
             if self?.change != nil { self?.editor?.abandonLine() }
         }
         self.editor = editor
+        if labSession.hasDoor { editor.callIdle(every: Session.Defaults.doorPoll) }
         LineEditor.complete = { [weak self] line, cursor in
             self?.complete(line, cursor) ?? Completion(start: cursor, candidates: [])
         }
@@ -137,7 +140,9 @@ package final class PromptLoop {
 
     /// The line that says that the clock rests, once for each rest.
     private func takeRestNote() -> String? {
-        let rests = pacer.isResting && pacer.speed > 0 && session.control.pace == .real
+        let rests =
+            pacer.isResting && !labSession.isOnRealCluster && pacer.speed > 0
+            && session.control.pace == .real
         guard exchange(&hasSaidRest, with: rests) != rests, rests else { return nil }
         return appearance.paint("## \(texts.clockRests)\n")
     }
@@ -153,7 +158,7 @@ package final class PromptLoop {
     /// False if the prompt is given back.
     private func readAndFeed(_ terminal: SessionTerminal, _ editor: LineEditor) -> Bool {
         let prompt = terminal.prompt ?? ""
-        reading = terminal.name
+        (reading, standing) = (terminal.name, prompt)
         let input = editor.read(prompt: prompt)
         reading = nil
         pacer.wake()
@@ -182,14 +187,26 @@ package final class PromptLoop {
     /// keys must still be heard.
     private func keepUp() {
         servePage()
-        guard session.control.pace == .real else { return }
+        serveClients()
+        guard session.control.pace == .real else { return labSession.hasDoor ? announce() : () }
         followJump()
         let clock = ContinuousClock()
         let end = clock.now.advanced(by: Defaults.catchUpSlice)
         session.simulation.advance(
             to: max(pacer.now, session.control.skipsUntil ?? pacer.now), until: { clock.now >= end }
         )
+        // A program in a real container may show its prompt late, or end by itself.
+        if labSession.isOnRealCluster, change == nil, let reading,
+            session.existingTerminal(reading)?.prompt != standing
+        {
+            change = {}
+        }
         announce()
+    }
+
+    private func serveClients() {
+        labSession.serveClients()
+        if labSession.hasClients { pacer.wake() }
     }
 
     private func servePage() {
@@ -248,7 +265,10 @@ package final class PromptLoop {
             editor?.showAbove { Screen.show(appearance.paint(warning)) }
         }
         if page != nil { labSession.reviewGoals() }
-        guard labSession.isStepReached else { return }
+        if let news = labSession.takeOutsideNews() {
+            editor?.showAbove { Screen.show(appearance.paint(news)) }
+        }
+        guard labSession.hasUntoldRequests || labSession.isStepReached else { return }
         editor?.showAbove { labSession.glance() }
     }
 
@@ -290,6 +310,7 @@ package final class PromptLoop {
                 followJump()
             }
             servePage()
+            serveClients()
             // Ctrl-C is heard between any two steps of the cluster: a busy program, or a jump of the
             // clock, may need long for the stretch of time that is asked for here.
             advance(until: {

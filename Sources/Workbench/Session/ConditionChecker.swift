@@ -53,10 +53,18 @@ struct ConditionChecker: Sendable {
         return (try? LinePattern(text))?.filled { values[$0.name] ?? $0.source } ?? text
     }
 
+    /// The object that `reference` names, or for the name `*` the list of all.
+    func object(of reference: FieldReference) async -> Value? {
+        guard
+            let path = path(
+                reference.kind, reference.namespace, reference.name == "*" ? "" : reference.name)
+        else { return nil }
+        return try? await client.value("GET", path)
+    }
+
     /// What an object has at a path; nil if there is no such object, or nothing there.
     func value(of reference: FieldReference) async -> String? {
-        guard let path = path(reference.kind, reference.namespace, reference.name),
-            let object = try? await client.value("GET", path),
+        guard reference.name != "*", let object = await object(of: reference),
             let field = try? JSONPath(parsing: "{\(reference.path)}"),
             let text = try? field.render(object), !text.isEmpty
         else { return nil }
@@ -113,10 +121,8 @@ struct ConditionChecker: Sendable {
         guard let resource = ResourceCatalog.shared.resource(called: kind) else {
             return customPath(kind, namespace, name)
         }
-        var path = resource.group.isEmpty ? "/api/" : "/apis/\(resource.group)/"
-        path += resource.version
-        if resource.isNamespaced { path += "/namespaces/\(namespace)" }
-        return "\(path)/\(resource.name)/\(name)"
+        return resource.path(
+            namespace: cluster.real?.namespace(for: namespace) ?? namespace, name: name)
     }
 
     /// The same for a kind that a CustomResourceDefinition has made, by any of its names.
@@ -164,5 +170,14 @@ struct ConditionChecker: Sendable {
         machine.processes.reuse(from: next)
         let isThere = sink.text.split(separator: "\n").contains { $0.contains(text) }
         return isThere ? .holds : .differs("`\(command)` shows no \(text)")
+    }
+}
+
+extension APIResource {
+    /// Where the server has an object; without a name, all of the namespace.
+    func path(namespace: String, name: String) -> String {
+        let scope = isNamespaced ? "/namespaces/\(namespace)" : ""
+        return (group.isEmpty ? "/api/" : "/apis/\(group)/") + "\(version)\(scope)/\(self.name)"
+            + (name.isEmpty ? "" : "/\(name)")
     }
 }

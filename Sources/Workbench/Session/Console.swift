@@ -16,6 +16,9 @@ package protocol ClusterView {
     /// Runs a lab's script where the learner does not see it; returns why it has failed, if it has.
     func runHidden(_ script: String) -> String?
 
+    /// The same while clients outside are served, at the wall's pace if one is connected.
+    func runHiddenWithClients(_ script: String) -> String?
+
     /// Runs the scripts of a scenario's page.
     func open(_ page: PageScripts) -> PageScripts.Outcome
 
@@ -65,6 +68,8 @@ extension Console {
 
 extension ClusterView {
     package func runHidden(_ script: String) -> String? { "this console runs no scripts" }
+
+    package func runHiddenWithClients(_ script: String) -> String? { runHidden(script) }
 
     package func open(_ page: PageScripts) -> PageScripts.Outcome { PageScripts.Outcome() }
 

@@ -1,3 +1,4 @@
+import Foundation
 package import Cluster
 import Etcd
 package import Machine
@@ -20,6 +21,13 @@ package final class LearnerSession {
     package var onTerminal: ((SessionTerminal) -> Void)?
     /// Called before each of a lab's hidden scripts.
     package var onHiddenScript: (() -> Void)?
+    /// What clients outside do in the cluster.
+    package let calls: OutsideCalls
+    /// Set while they come in live.
+    weak var doorway: Doorway?
+    /// What a replay has still to give.
+    private var upcoming: ArraySlice<InputLogEntry> = []
+    private var isInScript = false
     private let log: SessionLog
     private var terminals: [String: SessionTerminal] = [:]
 
@@ -58,7 +66,7 @@ package final class LearnerSession {
             simulation: simulation, topology: configuration.topology,
             storage: configuration.storage)
         control = SessionControl(simulation, pace: configuration.pace)
-        log = SessionLog(simulation)
+        (log, calls) = (SessionLog(simulation), OutsideCalls(cluster))
         editor = SessionEditor(simulation, log: log)
         self.onTerminal = onTerminal
         let faults = ClusterFaults(cluster)
@@ -72,7 +80,7 @@ package final class LearnerSession {
             throw error
         }
         let store = cluster.etcd
-        let status = try? simulation.run { try await store.status() }
+        let status = cluster.real != nil ? nil : try? simulation.run { try await store.status() }
         origin = SessionOrigin(instant: simulation.now, revision: status?.revision ?? 0)
         home = HomeRecord(master.files, simulation)
         _ = open("")
@@ -153,6 +161,9 @@ package final class LearnerSession {
         case .language(let language):
             note(input, for: name)
             control.language = language
+        case .knock(let knock):
+            note(input, for: name)
+            calls.take(knock, entry: isInScript ? nil : log.entries.count - 1)
         case .lab, .told, .word: note(input, for: name)
         }
     }
@@ -191,17 +202,46 @@ package final class LearnerSession {
         _ entries: [InputLogEntry], until end: SimulatedInstant? = nil,
         onEntry: (InputLogEntry) -> Void = { _ in }
     ) {
-        for (index, entry) in entries.enumerated() {
+        upcoming = entries[...]
+        while let entry = upcoming.popFirst() {
             simulation.advance(to: entry.instant)
             simulation.settle()
             // What the editor left is asked for by the editor.
             if entry.input.isFromEditor { continue }
-            editor.expect(entries[(index + 1)...].prefix(while: \.input.isFromEditor).map(\.input))
+            editor.expect(upcoming.prefix(while: \.input.isFromEditor).map(\.input))
             feed(entry.input, to: entry.terminal)
             onEntry(entry)
         }
         if let end { simulation.advance(to: end) }
         editor.expect([])
+    }
+
+    /// Ends the calls whose clients are gone: those of a replay, or of a session that was set aside.
+    package func endOutsideCalls() {
+        for call in calls.open { feed(.knock(Knock(call: call, .leave)), to: "") }
+    }
+
+    /// Lets the cluster go on until `isDone`, and takes knocks meanwhile: live ones at the wall's pace, or a
+    /// replay's. Both stop at the end of the same instant, and take no knock once `isDone`.
+    func advanceWithClients(limit: Duration, until isDone: () -> Bool) {
+        let end = simulation.now.advanced(by: limit)
+        isInScript = true
+        defer { isInScript = false }
+        while !isDone(), simulation.now < end {
+            if let entry = upcoming.first, case .knock = entry.input {
+                simulation.advance(to: min(entry.instant, end), until: isDone)
+                simulation.settle()
+                if !isDone(), simulation.now < end { feed(upcoming.removeFirst().input, to: "") }
+            } else if let doorway, doorway.isConnected {
+                usleep(UInt32(Defaults.doorPoll.nanoseconds / 1000))
+                simulation.advance(
+                    to: min(simulation.now.advanced(by: Defaults.doorPoll), end), until: isDone)
+                doorway.serve(self) { isDone() || simulation.now >= end }
+            } else {
+                simulation.advance(to: end, until: isDone)
+            }
+        }
+        simulation.settle()
     }
 
     /// Lets the cluster go on, as fast as it can, until `isDone`, at most for `limit` of its time.

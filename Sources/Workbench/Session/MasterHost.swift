@@ -39,7 +39,7 @@ struct MasterHost {
             "draw": DrawProgram(reader: ClusterReader(cluster), control: control),
             "power": PowerProgram(cluster: cluster),
             "addons": AddOnsProgram(topology: cluster.topology),
-            "step": StepProgram(control: control),
+            "step": StepProgram(control: control), "disturb": DisturbProgram(cluster: cluster),
         ]
         // What etcd's archives hold; there once somebody has unpacked them.
         for version in EtcdRelease.versions {
@@ -56,6 +56,7 @@ struct MasterHost {
         (catalog["ssh"], catalog["scp"]) = (SSHProgram(login: login), SCPProgram(login: login))
         catalog.declare(.looks, ["draw", "etcdctl", "timeline", "trace", "why"])
         catalog.declare(.launches, ["ssh"])
+        if cluster.real != nil { SimulatedOnly.replacePrograms(in: &catalog, control: control) }
         let node = cluster.controlPlane
         do throws(FileError) {
             // A data folder would keep what a first login lays out, and so hide a later release's.

@@ -180,6 +180,11 @@ private struct RecordingParser {
         case "removed": return .file(path: try path(rest), contents: nil)
         case "lab": return .lab(try unescaped(rest))
         case "told": return .told
+        case "knock":
+            guard let knock = Knock(words: try fields(rest).map(unescaped)) else {
+                throw Problem(message: "not a request from outside")
+            }
+            return .knock(knock)
         case "language":
             guard let language = Language(rawValue: rest) else {
                 throw Problem(message: "no language: \(rest)")

@@ -122,6 +122,7 @@ package struct RecordingText: Sendable {
             "labfile \(escaped(path)) " + Base64.encode(contents)
         case .language(let language): "language " + language.rawValue
         case .told: "told"
+        case .knock(let knock): "knock " + knock.words.map { escaped($0) }.joined(separator: " ")
         }
     }
 

@@ -43,8 +43,13 @@ package final class SessionConsole: Console {
         terminal.prepareEditor(nil)
         let prompt = terminal.prompt ?? ""
         let (output, record) = terminal.takeOutputAndRecord()
+        var lines = Self.lines(output)
+        // A transcript knows the lab's namespace as `default`.
+        if let own = session.cluster.real?.cluster.namespace {
+            lines = lines.map { $0.replacing(own, with: "default") }
+        }
         return ConsoleResult(
-            output: Self.lines(output),
+            output: lines,
             exitCode: prompt.contains("@") || terminal.hasEnded ? Int(terminal.lastStatus) : nil,
             prompt: prompt, limit: reached, start: start, record: record)
     }
@@ -135,6 +140,10 @@ package final class SessionConsole: Console {
         HiddenScript(text: script).run(in: session)
     }
 
+    package func runHiddenWithClients(_ script: String) -> String? {
+        HiddenScript(text: script, letsClientsIn: true).run(in: session)
+    }
+
     package func open(_ page: PageScripts) -> PageScripts.Outcome { session.open(page) }
 
     package func run(checker: HostScript) -> HostScript.Outcome? { session.run(checker: checker) }
@@ -149,18 +158,30 @@ package final class SessionConsole: Console {
     }
 
     package func cachedValues(of reference: FieldReference) -> [String]? {
+        guard let object = cachedObject(of: reference),
+            let path = try? JSONPath(parsing: "{\(reference.path)}")
+        else { return nil }
+        return (try? path.find(in: object))?.joined().map(JSONPath.text)
+    }
+
+    private func cachedObject(of reference: FieldReference) -> Value? {
+        let cluster = session.cluster
+        if cluster.real != nil {
+            let checker = ConditionChecker(cluster: cluster, machine: session.master)
+            return
+                (try? session.simulation.run(limit: Defaults.commandLimit) {
+                    await Peek.$current.withValue(.unrecorded) {
+                        await checker.object(of: reference)
+                    }
+                }) ?? nil
+        }
         guard let resource = ResourceCatalog.shared.resource(called: reference.kind),
-            session.cluster.apiServer != nil
+            cluster.apiServer != nil
         else { return nil }
         let namespace = resource.isNamespaced ? reference.namespace : ""
-        let object: Value? =
-            reference.name == "*"
-            ? ["items": .array(session.cluster.cachedObjects(resource, namespace: namespace))]
-            : session.cluster.cachedObject(resource, namespace: namespace, name: reference.name)
-        guard let object, let path = try? JSONPath(parsing: "{\(reference.path)}") else {
-            return nil
-        }
-        return (try? path.find(in: object))?.joined().map(JSONPath.text)
+        return reference.name == "*"
+            ? ["items": .array(cluster.cachedObjects(resource, namespace: namespace))]
+            : cluster.cachedObject(resource, namespace: namespace, name: reference.name)
     }
 
     package func wait(

@@ -93,6 +93,8 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case language(Language)
     /// A command has ended, and the lab has checked its output.
     case told
+    /// A client outside has sent something.
+    case knock(Knock)
 
     /// Whether an editor notes it, inside the command that started the editor.
     var isFromEditor: Bool {

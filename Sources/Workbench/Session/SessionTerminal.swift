@@ -50,6 +50,8 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         var input: [Input] = []
         var lastStatus: Int32 = 0
         var hasEnded = false
+        /// Whether a shell in a real container waits for a line.
+        var isAtRemotePrompt = false
         var editorText: [String]?
         var shell: ShellSession?
         var loginShell: ShellSession?
@@ -97,6 +99,13 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
             else { return line }
         }
         return nil
+    }
+
+    package func readLine(atRemotePrompt prompt: String) async throws(TerminalReadError) -> String?
+    {
+        state.value.isAtRemotePrompt = true
+        defer { state.value.isAtRemotePrompt = false }
+        return try await nextLine(prompt: prompt)
     }
 
     private func nextLine(prompt: String) async throws(TerminalReadError) -> String? {
@@ -180,6 +189,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
 
     /// Who reads the next line, whatever the prompt looks like.
     package var reader: Reader {
+        if state.value.isAtRemotePrompt { return .shellElsewhere }
         guard let shell, !shell.isRunningLine else { return .program }
         return shell.process.files === state.value.masterFiles ? .shellOnMaster : .shellElsewhere
     }

@@ -1,3 +1,5 @@
+import RealKubernetes
+import Gateway
 import Cluster
 import Commands
 
@@ -16,4 +18,23 @@ struct ServerMain: ServerCommands {
     func externalStore(_ options: StoreOptions) throws(Failure) -> ExternalStore? {
         try options.external()
     }
+
+    func openDoor(kubeconfig: String) throws(Failure) -> OpenDoor {
+        let server: DoorServer
+        do { server = try DoorServer(kubeconfig: kubeconfig) } catch {
+            throw Failure(error.description, code: 1)
+        }
+        return OpenDoor(
+            server.door, server: server.server, file: kubeconfig, context: server.context,
+            close: server.close)
+    }
+
+    func realCluster(kubeconfig: String, context: String?) throws(Failure) -> any RealClusterAccess
+    {
+        do { return try LabNamespace(RealKubeconfig(path: kubeconfig, context: context)) } catch {
+            throw Failure(error.description)
+        }
+    }
 }
+
+extension LabNamespace: RealClusterAccess {}

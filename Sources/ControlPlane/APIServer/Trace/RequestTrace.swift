@@ -1,4 +1,4 @@
-import API
+package import API
 import Encoding
 package import Simulation
 
@@ -185,26 +185,9 @@ package final class TraceRecorder: Sendable {
 extension RequestContext {
     /// The request as an effect of the typed command `work`.
     func effect(status: Int, of work: TypedWork) -> Effect.Request {
-        var effect = Effect.Request()
-        (effect.user, effect.method, effect.path) = (user.username, request.method, request.path)
-        (effect.verb, effect.namespace, effect.name) = (info.verb, info.namespace, info.name)
-        effect.resource = [info.resource, info.subresource].filter { !$0.isEmpty }
-            .joined(separator: "/")
-        (effect.status, effect.refusedBy) = (status, trace?.refusedBy)
-        (effect.proxy, effect.isVerified) = (work.proxy, work.isVerified)
-        effect.isDryRun = isDryRun
+        var effect = Effect.Request(request, info, status: status, of: work)
+        (effect.user, effect.refusedBy) = (user.username, trace?.refusedBy)
         return effect
-    }
-
-    /// A deletion has its options in the body.
-    private var isDryRun: Bool {
-        guard request.parameters("dryRun").isEmpty else { return true }
-        guard request.method == "DELETE" else { return false }
-        return switch request.body {
-        case .none: false
-        case .bytes(let bytes): (try? JSONParser.parse(bytes))["dryRun"].array?.isEmpty == false
-        case .value(let options): options["dryRun"].array?.isEmpty == false
-        }
     }
 
     /// Adds to the trace who has answered a read of `resource`, or why the store has refused.
@@ -221,6 +204,30 @@ extension RequestContext {
             record("storage", "no such key: \(key)")
         case .alreadyExists?: record("storage", "the key exists")
         default: break
+        }
+    }
+}
+
+extension Effect.Request {
+    /// `request` as an effect of `work`, as far as its sender knows it.
+    package init(_ request: APIRequest, _ info: RequestInfo, status: Int, of work: TypedWork) {
+        self.init()
+        (method, path, self.status) = (request.method, request.path, status)
+        (verb, namespace, name) = (info.verb, info.namespace, info.name)
+        resource = [info.resource, info.subresource].filter { !$0.isEmpty }.joined(separator: "/")
+        (proxy, isVerified, isDryRun) = (work.proxy, work.isVerified, request.isDryRun)
+    }
+}
+
+extension APIRequest {
+    /// A deletion has its options in the body.
+    fileprivate var isDryRun: Bool {
+        guard parameters("dryRun").isEmpty else { return true }
+        guard method == "DELETE" else { return false }
+        return switch body {
+        case .none: false
+        case .bytes(let bytes): (try? JSONParser.parse(bytes))["dryRun"].array?.isEmpty == false
+        case .value(let options): options["dryRun"].array?.isEmpty == false
         }
     }
 }

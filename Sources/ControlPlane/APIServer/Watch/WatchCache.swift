@@ -192,6 +192,17 @@ final class WatchCache: Sendable {
         }
     }
 
+    /// Ends every watch with 410 Gone; returns how many there were.
+    func expireWatches() -> Int {
+        let watchers = state.value.watchers
+        let gone = Status.expired("The resourceVersion for the provided watch is too old.")
+        for watcher in watchers {
+            watcher.send(WatchEvent(type: .error, object: gone.value.withKindFirst))
+        }
+        endWatches()
+        return watchers.count
+    }
+
     /// Ends every watch, as a server that goes down does.
     func endWatches() {
         let watchers = state.value.watchers

@@ -34,6 +34,15 @@ package struct APIRequest: Sendable {
         /// From inside the process: a tree of the kind that its `apiVersion` and `kind` name, or a
         /// patch of the type that `Content-Type` names.
         case value(Value)
+
+        /// The bytes on a socket; a tree becomes JSON.
+        package var encoded: [UInt8] {
+            switch self {
+            case .none: []
+            case .bytes(let bytes): bytes
+            case .value(let value): JSONWriter.compact(value)
+            }
+        }
     }
 
     /// The other end of the connection that a request came on.
@@ -41,12 +50,17 @@ package struct APIRequest: Sendable {
         /// DER of the client certificate that the TLS layer was shown (not yet judged), leaf first.
         package var certificateChain: [[UInt8]]
         package var address: String
+        /// Tells the connections of one address apart; 0 inside the cluster.
+        package var port = 0
 
         package init(certificateChain: [[UInt8]] = [], address: String = "") {
             self.certificateChain = certificateChain
             self.address = address
         }
     }
+
+    /// Path and query, as the request's first line has them.
+    package var target: String { query.isEmpty ? path : path + "?" + URLQuery.format(query) }
 
     /// The first value of the query parameter `name`.
     package func parameter(_ name: String) -> String? {

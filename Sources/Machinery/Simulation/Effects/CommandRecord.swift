@@ -15,16 +15,20 @@ package struct CommandRecord: Hashable, Sendable {
     package static let empty = CommandRecord()
 
     /// The effects of the command itself.
-    package var ownEffects: [Effect] { effects.filter { $0.command >= firstCommand } }
+    package var ownEffects: [Effect] {
+        effects.filter { $0.command >= firstCommand && !$0.isFromOutside }
+    }
 
     /// The programs and builtins that the command has run.
     package var runs: [Effect.Run] {
         ownEffects.compactMap { if case .run(let run) = $0.action { run } else { nil } }
     }
 
-    /// The ids in the `History` of the command's writes to objects.
+    /// The ids in the `History` of the writes to objects by the command, and by clients outside.
     package var writes: [Int] {
-        ownEffects.compactMap { if case .change(.object(let id)) = $0.action { id } else { nil } }
+        (ownEffects + effects.filter(\.isFromOutside)).compactMap {
+            if case .change(.object(let id)) = $0.action { id } else { nil }
+        }
     }
 
     /// Whether the command has written an object, a key, a file or a variable.

@@ -7,6 +7,8 @@ package struct Effect: Hashable, Sendable {
     /// The program that did it: `kubectl`.
     package let program: String
     package let action: Action
+    /// Whether a client outside has caused it, and no typed command.
+    package internal(set) var isFromOutside = false
 
     package init(command: Int, host: String, program: String, _ action: Action) {
         (self.command, self.host, self.program, self.action) = (command, host, program, action)

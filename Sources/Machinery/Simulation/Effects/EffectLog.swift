@@ -33,7 +33,8 @@ package final class EffectLog: Sendable {
         switch effect.action {
         case .run, .change:
             // A job in the background would fill the log with these, and nobody asks about them.
-            guard effect.command >= state.value.first?.command ?? .max else { return }
+            guard effect.isFromOutside || effect.command >= state.value.first?.command ?? .max
+            else { return }
         case .request, .etcd, .connection, .lookup: break
         }
         guard state.value.effects.count < Defaults.effectsPerCommand else {

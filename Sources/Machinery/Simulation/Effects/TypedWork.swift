@@ -29,6 +29,7 @@ package struct TypedWork: Sendable {
     private var isRelayed = false
     /// Whether the program reads the machine or the cluster by itself.
     private var looksAround = false
+    private var isFromOutside = false
     private var knowledge = Knowledge(isInformed: false)
 
     /// Shared by the tasks of one simple command.
@@ -45,6 +46,13 @@ package struct TypedWork: Sendable {
         log.begin(command: command, on: host)
     }
 
+    /// The work of `program`, a client outside. It is no command of a terminal's.
+    init(visit: Int, by program: String, log: EffectLog, trail: Trail) {
+        (command, host, terminal) = (visit, Visit.host, "")
+        (self.log, self.trail, self.program) = (log, trail, program)
+        (run, looksAround, isFromOutside) = (log.nextRun(), true, true)
+    }
+
     // MARK: - Effects
 
     /// Adds an effect of the current task, if that works for a typed command.
@@ -54,7 +62,9 @@ package struct TypedWork: Sendable {
     }
 
     func add(_ action: Effect.Action) {
-        log.add(Effect(command: command, host: host, program: program, action))
+        var effect = Effect(command: command, host: host, program: program, action)
+        effect.isFromOutside = isFromOutside
+        log.add(effect)
     }
 
     /// Whether the current task is a proxy's, which carries on a connection of a typed command.

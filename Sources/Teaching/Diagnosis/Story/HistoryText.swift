@@ -64,6 +64,9 @@ package struct HistoryText {
             case .command(let line):
                 places[entry.id] = paragraphs.count
                 paragraphs.append(Self.row(time, "you typed: \(line)"))
+            case .visit(let client):
+                places[entry.id] = paragraphs.count
+                paragraphs.append(Self.row(time, "from outside: \(client.prefix { $0 != " " })"))
             case .reconcile(let reconcile):
                 places[entry.id] = paragraphs.count
                 let found = reconcile.findings + (reconcile.report?.lines() ?? [])

@@ -91,6 +91,13 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
+    /// Whether only a simulated cluster reports such effects. Of a real one, the session knows just the master's
+    /// own programs, and what they have sent.
+    var needsSimulation: Bool {
+        ![.request, .run].contains(kind)
+            || conditions.contains { [.from, .user, .refusedBy, .verified].contains($0.field) }
+    }
+
     /// Whether one of `effects` fits. References take the values that `view` has now.
     package func isMet(by effects: [Effect], in view: any ClusterView) -> Bool {
         var fitting = effects.map(Self.fields).filter { $0.kind == kind }.map(\.values)

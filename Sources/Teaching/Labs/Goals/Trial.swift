@@ -13,6 +13,8 @@ package struct Trial {
     /// Between the looks. Together they outlast the kubelet's longest back-off, so a repair counts even
     /// if no pod has tried again yet. **Unit**: seconds.
     private static let pauses = [10, 20, 60, 120, 150]
+    /// The same where they may be seconds of the wall.
+    private static let livePauses = [1, 2, 3, 4]
 
     package init(_ step: Lab.Step, _ texts: Texts) { (self.step, self.texts) = (step, texts) }
 
@@ -42,12 +44,13 @@ package struct Trial {
     /// The same for a step with `trial:`.
     package func failure(in view: any ClusterView) -> String? {
         var unmet = unmetState(in: view)
-        for pause in Self.pauses where unmet != nil {
-            _ = view.runHidden("sleep \(pause)")
+        let run = step.isLive ? view.runHiddenWithClients : view.runHidden
+        for pause in step.isLive ? Self.livePauses : Self.pauses where unmet != nil {
+            _ = run("sleep \(pause)")
             unmet = unmetState(in: view)
         }
         if let unmet { return unmet }
-        let problem = view.runHidden(step.trial.joined(separator: "\n"))
+        let problem = run(step.trial.joined(separator: "\n"))
         return (unmetState(in: view) ?? problem).map(texts.failedTrial)
     }
 

@@ -21,9 +21,10 @@ extension Lab {
         }
     }
 
-    /// The names of the other ways, sorted.
+    /// The names of the other ways through the simulated cluster, sorted.
     package var routes: [String] {
-        Set(transcript.sections.compactMap { Route($0.name)?.name }).sorted()
+        Set(transcript.sections.compactMap { Route($0.name)?.name }).subtracting([Self.realRoute])
+            .sorted()
     }
 
     /// The lab as it looks on this way; sections that the way does not have are the lab's own.

@@ -38,6 +38,8 @@ package struct Lab: Sendable {
     package var optionalBlocks: [Block] = []
     /// Whether this is the `optionalPart` of a lab.
     package var isOptional = false
+    /// Whether its head offers it for a real cluster.
+    package var isForRealClusters = false
     package var transcript: Transcript
     /// The lab's manifests by file name: laid into the master's home when the lab starts.
     package var files: [String: [UInt8]]
@@ -83,6 +85,12 @@ package struct Lab: Sendable {
         package var setUp: String?
         /// The lines of a hidden script after which the states must still hold (`Trial`).
         package var trial: [String] = []
+        /// Whether clients outside can react to the trial.
+        package var isLive = false
+        /// What it needs that a real cluster does not give; it is left out there.
+        package var need: Need?
+        /// What stands on a real cluster in the place of a goal, by the goal as it is written.
+        package var fallbacks: [String: Fallback] = [:]
         /// What a scenario runs when the step opens.
         package var pages: [PageScripts] = []
         package var checker: Checker?

@@ -38,7 +38,7 @@ package struct LabParser {
 
     private static let keys = [
         "title", "section", "seed", "points", "etcd-members", "format", "nodes", "addons",
-        "profile",
+        "profile", "real",
     ]
     /// The newest format of labs.
     static let newestFormat = 3
@@ -68,6 +68,8 @@ package struct LabParser {
         let head = try ClusterHead(parser.head, of: lab, profiles: profiles)
         (lab.profile, lab.etcdMembers) = (head.profile, head.etcdMembers)
         if let name = parser.head["profile"] { lab.files[name] = nil }
+        lab.isForRealClusters = try parser.isForRealClusters
+        try lab.checkForRealClusters()
         return lab
     }
 
@@ -186,6 +188,16 @@ package struct LabParser {
         return lab
     }
 
+    private var isForRealClusters: Bool {
+        get throws(LabError) {
+            guard let word = head["real"] else { return false }
+            guard word == "yes", try format > 2 else {
+                throw error(1, "write `real: yes` beside `format: 3`, or leave it out")
+            }
+            return true
+        }
+    }
+
     private var format: Int {
         get throws(LabError) {
             guard let format = Int(head["format"] ?? "1"), (1...Self.newestFormat).contains(format)
@@ -218,6 +230,9 @@ package struct LabParser {
             if !step.trial.isEmpty, !step.facts.isEmpty || step.checks.isEmpty {
                 throw error(
                     step.line, "the goals of a step with trial: are states, and it needs one")
+            }
+            if step.isLive, step.trial.isEmpty {
+                throw error(step.line, "`live: yes` belongs to a step with trial:")
             }
             if hasSection, !step.solution.isEmpty {
                 throw error(

@@ -41,7 +41,7 @@ struct StepParser {
     }
 
     private static let lines =
-        "do:, points:, scene:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:, trial:, clue:"
+        "do:, points:, scene:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
 
     mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if let open, line.hasPrefix("  ") {
@@ -87,6 +87,21 @@ struct StepParser {
             try requireFormat3("trial:", number)
             step.trial.append(rest.trimmed)
             open = .trial
+        } else if let rest = text.after("live:") {
+            guard rest.trimmed == "yes" else {
+                throw error(number, "write `live: yes`, or leave it out")
+            }
+            step.isLive = true
+        } else if let rest = text.after("needs:") {
+            try requireFormat3("needs:", number)
+            step.need = Lab.Need(rawValue: rest.trimmed)
+            guard step.need != nil else {
+                throw error(
+                    number,
+                    "needs: is one of " + Lab.Need.allCases.map(\.rawValue).joined(separator: ", "))
+            }
+        } else if let rest = text.after("real:") {
+            try takeFallback(rest.trimmed, number)
         } else if let rest = text.after("clue:") {
             try requireFormat3("clue:", number)
             guard !rest.trimmed.isEmpty else { throw error(number, "the clue has no text") }
@@ -194,6 +209,20 @@ struct StepParser {
         } else {
             step.checks.append(try condition(text, "a goal", number))
             lastGoal = step.checks.last?.description
+        }
+    }
+
+    private mutating func takeFallback(_ text: String, _ number: Int) throws(LabError) {
+        try requireFormat3("real:", number)
+        guard let lastGoal, step.fallbacks[lastGoal] == nil else {
+            throw error(number, "one real: may follow a goal")
+        }
+        if text == "none" {
+            step.fallbacks[lastGoal] = .nothing
+        } else if let sign = try sign(text, number) {
+            step.fallbacks[lastGoal] = .fact(Fact(sign))
+        } else {
+            step.fallbacks[lastGoal] = .state(try condition(text, "a goal", number))
         }
     }
 

@@ -50,7 +50,7 @@ package struct LabQuestion: Hashable, Sendable {
     package let kind: Kind
     package let name: String
     /// The place of the step before which it is asked; the number of steps for one at the lab's end.
-    package let place: Int
+    package internal(set) var place: Int
     /// The line of its head in the lab file, counted from 1.
     package let line: Int
     package var text = ""

@@ -1,3 +1,4 @@
+import Simulation
 package import Session
 package import Transcript
 
@@ -7,8 +8,15 @@ package struct LabRunner {
     private let console: any Console
     private let texts: Texts
 
-    package init(_ lab: Lab, on console: any Console, texts: Texts) {
+    /// Whether the cluster is a real one, whose pace no transcript knows.
+    private let isPatient: Bool
+
+    /// How often a patient runner repeats a command that only reads.
+    private static let mostRepeats = 15
+
+    package init(_ lab: Lab, on console: any Console, texts: Texts, isPatient: Bool = false) {
         (self.lab, self.console, self.texts) = (lab, console, texts)
+        self.isPatient = isPatient
     }
 
     /// Types everything; `onCommand` sees each command as the console showed it.
@@ -21,11 +29,15 @@ package struct LabRunner {
         for step in lab.steps {
             let section = lab.section(of: step)
             for command in section.commands {
-                let (shown, result) = typist.type(command)
-                onCommand(shown)
-                if let finding = judge(command, section.words, result, &bindings) {
-                    return finding
+                var (shown, result) = typist.type(command)
+                var finding = judge(command, section.words, result, &bindings)
+                for _ in 0..<Self.mostRepeats
+                where isPatient && finding != nil && result.record.hasOnlyRead {
+                    (shown, result) = typist.type(command)
+                    finding = judge(command, section.words, result, &bindings)
                 }
+                onCommand(shown)
+                if let finding { return finding }
             }
             if let finding = solve(step, onCommand) { return finding }
             if let finding = settle(step) { return finding }
@@ -81,6 +93,9 @@ package struct LabRunner {
 
     /// Waits for what a step waits for, checks it, and sets the next one up; a finding for what is not so.
     package func settle(_ step: Lab.Step) -> Finding? {
+        if isPatient, let reason = console.unmetState(of: step, patience: .full) {
+            return Finding(line: step.line, message: texts.notSo(reason), next: nil)
+        }
         for wait in step.waits {
             if case .differs(let reason) = console.wait(until: wait.condition, within: wait.limit) {
                 return Finding(line: step.line, message: texts.notSo(reason), next: nil)
@@ -139,5 +154,15 @@ extension [String] {
         var lines = self
         while lines.last?.isEmpty == true { lines.removeLast() }
         return lines
+    }
+}
+
+extension CommandRecord {
+    /// Whether the command has sent requests, and all were GET.
+    fileprivate var hasOnlyRead: Bool {
+        let methods = ownEffects.compactMap {
+            if case .request(let request) = $0.action { request.method } else { nil }
+        }
+        return Set(methods) == ["GET"]
     }
 }

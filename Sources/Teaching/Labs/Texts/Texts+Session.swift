@@ -216,6 +216,7 @@ extension Texts {
         ssh MACHINE       log in to a node
         power             the machines; power off|on MACHINE switches one
         addons [NAME]     Ingress, storage, monitoring: list them, or save a manifest
+        disturb           try a controller: disturb watches KIND; disturb conflict KIND/NAME
         partition A,B C   cut the network between groups of etcd members; heal joins it again
         crash M           kill etcd member M; restart M starts it (kubarium --etcd-members 5)
         timeline          the history of each etcd member; timeline --svg FILE as a picture
@@ -255,6 +256,7 @@ extension Texts {
         ssh MACHINE       登录节点
         power             列出机器；power off|on MACHINE 关闭或开启一台
         addons [NAME]     Ingress、存储、监控等附加组件：列出它们，或保存一份清单
+        disturb           考验控制器：disturb watches KIND；disturb conflict KIND/NAME
         partition A,B C   切断 etcd 成员组之间的网络；heal 恢复网络
         crash M           终止 etcd 成员 M；restart M 重新启动（kubarium --etcd-members 5）
         timeline          etcd 各成员的变化过程；timeline --svg FILE 输出为图片

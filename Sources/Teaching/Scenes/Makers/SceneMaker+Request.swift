@@ -8,6 +8,13 @@ import Simulation
 extension SceneMaker {
     static let apiServer = Phrase("API server", "API 服务器")
 
+    static func client(of exchange: Exchange) -> Phrase {
+        let (program, host) = (exchange.program, exchange.host)
+        return host == Visit.host
+            ? Phrase("\(program), from outside", "外部的 \(program)")
+            : Phrase("\(program) on \(host)", "\(host) 上的 \(program)")
+    }
+
     func requestScene() throws(SceneRefusal) -> Scene {
         guard let exchange = exchanges.last(where: { $0.request != nil }),
             let request = exchange.request
@@ -17,8 +24,7 @@ extension SceneMaker {
                     "no request has reached the API server yet; send one first: kubectl get nodes",
                     "还没有请求到达 API 服务器；请先发送一个：kubectl get nodes"))
         }
-        let client = Phrase(
-            "\(exchange.program) on \(exchange.host)", "\(exchange.host) 上的 \(exchange.program)")
+        let client = Self.client(of: exchange)
         let way = request.effect.proxy.map {
             Phrase(
                 "through kubectl proxy on \($0), which adds its credentials",

@@ -95,8 +95,10 @@ extension SceneMaker {
             title: Phrase("The versions of \(subject)", "\(subject) 的各个版本"), figures: figures)
     }
 
-    private static func writer(at terminal: String) -> Phrase {
-        terminal.isEmpty
+    private static func writer(of exchange: Exchange?) -> Phrase {
+        if let exchange, exchange.host == Visit.host { return client(of: exchange) }
+        let terminal = exchange?.terminal ?? ""
+        return terminal.isEmpty
             ? Phrase("first terminal", "第一个终端") : Phrase("terminal \(terminal)", "终端 \(terminal)")
     }
 
@@ -108,7 +110,7 @@ extension SceneMaker {
         if case .command(let id)? = entry.cause {
             let own = exchanges.filter { $0.command == id }
             (writer, caption) = (
-                Self.writer(at: own.first?.terminal ?? ""), typed(id, limit: Self.captionMax)
+                Self.writer(of: own.first), typed(id, limit: Self.captionMax)
             )
             request = own.flatMap(\.requests).first { $0.isWrite && $0.historyMark > entry.id }
         }
@@ -155,7 +157,7 @@ extension SceneMaker {
             Self.subject(of: $0.effect) == subject && $0.historyMark > writes.first?.id ?? 0
         }
         let (writer, caption) = (
-            Self.writer(at: exchange.terminal), typed(exchange.command, limit: Self.captionMax)
+            Self.writer(of: exchange), typed(exchange.command, limit: Self.captionMax)
         )
         if let read = requests.last, !exchange.requests.contains(where: \.isWrite),
             read.effect.status == 200,

@@ -110,7 +110,12 @@ package struct SceneMaker {
 
     /// The first line of the command with this id, as a caption.
     func typed(_ command: Int, limit: Int = 140) -> Phrase {
-        guard case .command(let line)? = reader.history[command]?.action else { return "" }
+        let line: String
+        switch reader.history[command]?.action {
+        case .command(let typed)?: line = typed
+        case .visit(let client)?: line = String(client.prefix { $0 != " " })
+        case .write?, .reconcile?, nil: return ""
+        }
         return Phrase("$ " + TextWidth.shortened(line, to: limit))
     }
 

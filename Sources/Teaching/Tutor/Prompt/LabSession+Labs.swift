@@ -76,6 +76,7 @@ extension LabSession {
             state.plan.release = Session.Defaults.release
         }
         if attempt.hasLearnersSeed { noteLearnersSeed() }
+        session.endOutsideCalls()
         resumeWorkspace(remembering: attempt.mirror)
         guard let lab = progress.lab, let attempts = store?.attempts(at: lab) else { return }
         let others = attempts.numbers.compactMap { number in
@@ -139,6 +140,10 @@ extension LabSession {
         if lab.isExam {
             save()
             lines = [examDesk?.afterTask]
+        } else if isOnRealCluster {
+            lines = [
+                texts.realHasNoProof, lab.optionalPart.map { texts.offerOptional($0.steps.count) },
+            ]
         } else if let drill = lab.drill {
             lines = [texts.offerDrill(after: drill.name), aside.map { _ in texts.exitBringsBack }]
         } else {

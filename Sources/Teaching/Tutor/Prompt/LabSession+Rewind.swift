@@ -44,9 +44,13 @@ extension LabSession {
         let first = state.labStart?.index ?? 0
         let commands = state.follower.marks.filter { !$0.isOwn && $0.index >= first }
         // Looks change nothing; they go with the command before them.
-        guard var last = commands.last(where: \.mayHaveChanged) else {
-            return say("## \(texts.nothingToUndo)\n")
+        let typed = commands.last(where: \.mayHaveChanged)
+        if let change = outsideChange(after: typed?.index) {
+            return rewind(
+                to: change.entry, change.instant, saying: texts.fromOutside(change.text),
+                isUndo: true)
         }
+        guard var last = typed else { return say("## \(texts.nothingToUndo)\n") }
         let isOver = session.existingTerminal(last.terminal)?.reader != .shellElsewhere
         if !last.isAtHost, isOver, last.terminal == session.control.terminal,
             let opener = commands.last(where: { $0.isAtHost && $0.terminal == last.terminal })

@@ -15,6 +15,7 @@ extension LabSession {
         if progress.lab?.isExam == true, ["hint", "solution"].contains(argument ?? request.word) {
             return say("## \(texts.noHelpInExam)\n")
         }
+        if let refusal = refusalOnRealCluster(of: request) { return say("## \(refusal)\n") }
         switch (request.word, argument) {
         case ("help", nil): say(OwnLines.wrappedHelp(texts.help, to: columns()))
         case ("labs", nil): say(labList)

@@ -32,6 +32,10 @@ package final class LabSession {
     var kept = Kept()
     /// Set if the learner sits in a class.
     var seat: ClassSeat?
+    /// Set if clients outside can come in.
+    var doorway: Doorway?
+    /// Whether the last of `takeOutsideNews` was bad news.
+    var hasSaidTrouble = false
     private(set) var learnersSeed: UInt64?
     package let texts: Texts
     package let workspace: Workspace?
@@ -236,6 +240,7 @@ package final class LabSession {
         else { return feed(input, to: terminal) }
         onShown(.echo(prompt + line + "\n", isPlayed: false))
         listener(for: terminal)(Array((prompt + line + "\n").utf8), true)
+        if let refusal = refusalOnRealCluster(of: request) { return say("## \(refusal)\n") }
         switch request.word {
         case PromptCommands.submit: submit(request.arguments.first)
         case PromptCommands.drill: drill(request.arguments)
@@ -286,7 +291,8 @@ package final class LabSession {
             if let request = PromptCommands.request(in: line, for: .shellElsewhere) {
                 grant(request, after: "")
             }
-        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language: break
+        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language, .knock:
+            break
         }
         for miss in progress.takeMisses() { stumble(.answer, over: [miss.text], at: miss.place) }
     }
@@ -332,6 +338,7 @@ package final class LabSession {
         let old = state.stepStart
         if old?.lab != now.lab || old?.step != now.step || state.labStart?.index == now.index {
             state.stepStart = now
+            doorway?.forgetReads()
         }
     }
 
@@ -352,11 +359,14 @@ package final class LabSession {
         guard let terminal = session.existingTerminal(name) else { return }
         let (command, result, shown) = state.follower.take(at: terminal)
         state.outputs.append(shown)
+        state.toldKnocks = session.calls.knocks
         let console = SessionConsole(session)
         let (written, step) = (takeWritten(), progress.stepIndex)
         let news = progress.active.take(
             command, result, texts, files: { terminal.text(ofFile: $0) }, written: written,
             in: console)
+        noteNetwork(of: result.record)
+        say(takeOutsideNews() ?? "")
         sayWithStamp(news)
         if progress.stepIndex != step { passOverSetUp() }
         onTold?(Told(command: command, result: result, written: written, step: step))
@@ -392,10 +402,13 @@ package final class LabSession {
     }
 
     /// Whether the open step waits only for states, and the terminal in front for a line.
-    var mayPeek: Bool {
-        guard progress.active.waitsForStates,
-            let terminal = session.existingTerminal(session.control.terminal)
-        else { return false }
+    var mayPeek: Bool { progress.active.waitsForStates && isAtRest }
+
+    /// Whether the terminal in front waits for a line, and its last command has been told.
+    var isAtRest: Bool {
+        guard let terminal = session.existingTerminal(session.control.terminal) else {
+            return false
+        }
         return terminal.isWaiting && !state.follower.isDue(at: terminal)
     }
 
@@ -405,8 +418,8 @@ package final class LabSession {
         save()
     }
 
-    /// What the learner has written since the last command was told: in an editor, or in a file of
-    /// the workspace that a program has now read.
+    /// What the learner has written since the last command was told: in an editor, in a request from
+    /// outside, or in a file of the workspace that a program has now read.
     private func takeWritten() -> [String] {
         let entries = session.inputLog[min(state.toldEntries, session.inputLog.count)...]
         state.toldEntries = session.inputLog.count
@@ -417,6 +430,12 @@ package final class LabSession {
             case .editor(let saved):
                 edits.append(FileEdit(from: opened.popLast()?.contents ?? [], to: saved ?? []))
             case .file(_, let bytes): edits.append(FileEdit(from: [], to: bytes ?? []))
+            // An update sends back what the client has read.
+            case .knock(let knock):
+                guard case .request(let asked) = knock.input,
+                    ["POST", "PATCH"].contains(asked.method)
+                else { break }
+                edits.append(FileEdit(from: [], to: asked.body))
             default: break
             }
         }

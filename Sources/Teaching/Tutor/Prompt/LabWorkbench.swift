@@ -55,10 +55,12 @@ package struct LabWorkbench: Sendable {
     }
 
     /// The session in which `lab` starts, without the lab's files.
-    package func session(for lab: Lab) throws(ClusterError) -> FreshSession {
+    package func session(for lab: Lab, storage: ClusterStorage = .memory) throws(ClusterError)
+        -> FreshSession
+    {
         var workbench = lab.profile == nil ? self : fitting(lab.start)
         workbench.topology.etcdMembers = lab.etcdMembers
-        return try workbench.session(seed: lab.seed, pace: .instant)
+        return try workbench.session(seed: lab.seed, pace: .instant, storage: storage)
     }
 
     /// The console of `lab` in an unused `session`.

@@ -19,6 +19,8 @@ struct SessionState {
     var outputs: [[UInt8]] = []
     /// How many entries of the recording the lab has been told about.
     var toldEntries = 0
+    /// How many knocks of clients outside were among them.
+    var toldKnocks = 0
     /// Where the open lab and the open step began.
     var labStart: Start?
     var stepStart: Start?

@@ -29,6 +29,10 @@ struct Stamper {
             isBroken = true
             return "## \(texts.noStampAfterUpdate(lab))\n"
         }
+        if session.calls.knocks > 0 {
+            isBroken = true
+            return "## \(texts.noStampWithClients(lab))\n"
+        }
         let keys = Set(progress.spent)
         let spent = lab.spendable.enumerated().filter { keys.contains($1.key(in: lab)) }.map(
             \.offset)
@@ -60,7 +64,7 @@ struct Stamper {
         case .line(let line):
             return .line(Stamp.Text(Array(line.utf8), isShown: !PromptCommands.isWord(line)))
         case .word(let line): return .word(Stamp.Text(Array(line.utf8), isShown: false))
-        case .outside, .file, .labFile, .editorFile: return nil
+        case .outside, .file, .labFile, .editorFile, .knock: return nil
         case .editor(let saved):
             edits += 1
             return .editor(saved.flatMap { edit(from: editor.openedFiles[edits - 1], to: $0) })

@@ -11,6 +11,8 @@ import Userland
 /// and nothing that it writes reaches the workspace folder.
 struct HiddenScript {
     let text: String
+    /// Whether clients outside can react to it while it runs.
+    var letsClientsIn = false
 
     /// Runs it with `bash -e`. Returns its last line of output if it fails.
     func run(in session: LearnerSession) -> String? {
@@ -30,12 +32,19 @@ struct HiddenScript {
             workingDirectory: folder,
             streams: Process.Streams(input: FixedSource(simulation), output: sink, error: sink),
             on: master)
-        let status = session.home.keepingFromWorkspace {
-            try? simulation.run(limit: Defaults.hiddenScriptLimit) {
-                var status: Int32?
-                await simulation.reconciles.whileOpen { status = try? await process.wait() }
-                return status
+        let wait: @Sendable () async -> Int32? = {
+            var status: Int32?
+            await simulation.reconciles.whileOpen { status = try? await process.wait() }
+            return status
+        }
+        let status: Int32? = session.home.keepingFromWorkspace {
+            guard letsClientsIn else {
+                return try? simulation.run(limit: Defaults.hiddenScriptLimit, wait)
             }
+            let status = Confined<Int32?>(simulation, nil)
+            simulation.spawn("hidden script") { status.value = await wait() }
+            session.advanceWithClients(limit: Defaults.hiddenScriptLimit) { status.value != nil }
+            return status.value
         }
         guard let status else {
             process.signal(.kill)

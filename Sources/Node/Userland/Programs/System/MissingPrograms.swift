@@ -20,7 +20,10 @@ enum MissingPrograms {
         ("dos2unix", "use sed -i 's/\\r$//' FILE"),
         ("kubectx", "use kubectl config use-context NAME"),
         ("kubens", "use kubectl config set-context --current --namespace NAME"),
-        ("k9s", "use watch kubectl get pods"), ("stern", "use kubectl logs -f -l LABEL"),
+        (
+            "k9s",
+            "run it on your own machine beside kubarium --kubeconfig FILE, or use watch kubectl get pods"
+        ), ("stern", "use kubectl logs -f -l LABEL"),
         ("docker-compose buildah skopeo", "use docker build, push and run"),
         (
             "istioctl linkerd argocd flux velero calicoctl cilium",

@@ -1,0 +1,85 @@
+package import Cluster
+import Labs
+import Session
+import Simulation
+
+/// Clients outside that come into the session, and a real cluster that the session goes out to.
+extension LabSession {
+    /// An outside write that follows a change sooner is a part of it for `undo`: the rest of one `kubectl
+    /// apply`, or a controller's reaction.
+    private static let reactionTime = Duration.seconds(3)
+
+    // MARK: - Clients outside
+
+    /// Lets clients in through `door`, to whichever cluster is open.
+    package func open(_ door: any Door) { doorway = Doorway(door) }
+
+    package var hasDoor: Bool { doorway != nil }
+
+    /// Whether a client outside is at work.
+    package var hasClients: Bool { doorway?.isConnected == true }
+
+    /// Carries out what clients have sent.
+    package func serveClients() { doorway?.serve(session) }
+
+    /// Whether the lab should be told of requests from outside now.
+    package var hasUntoldRequests: Bool {
+        session.calls.knocks > state.toldKnocks && isAtRest
+    }
+
+    /// The change from outside at which `undo` begins; nil if that is the typed command at entry `typed`.
+    func outsideChange(after typed: Int?) -> OutsideCalls.Change? {
+        let first = typed ?? state.labStart?.index ?? 0
+        var changes = session.calls.changes.filter { $0.entry >= first }.sorted {
+            $0.entry < $1.entry
+        }
+        while let last = changes.popLast() {
+            let before = changes.last?.instant ?? typed.map { session.inputLog[$0].instant }
+            guard let before, before.duration(to: last.instant) < Self.reactionTime else {
+                return last
+            }
+        }
+        return nil
+    }
+
+    // MARK: - A real cluster
+
+    package var isOnRealCluster: Bool { session.cluster.real != nil }
+
+    /// Why a word of Kubarium's cannot work on a real cluster; nil if it can, or the cluster is simulated.
+    func refusalOnRealCluster(of request: PromptRequest) -> String? {
+        guard isOnRealCluster else { return nil }
+        switch request.word {
+        case "undo", "reset": return texts.realCannotGoBack
+        case "save", PromptCommands.submit: return texts.realHasNoProof
+        case "images": return texts.realHasOwnImages
+        case "lab" where !request.arguments.isEmpty: return texts.realHasOneLab
+        case "next", "start", "tutorial", PromptCommands.drill, PromptCommands.exam:
+            return texts.realHasOneLab
+        default: return nil
+        }
+    }
+
+    /// Says so if a command has tried to reach a real cluster's network from the master.
+    func noteNetwork(of record: CommandRecord) {
+        let hasTried = record.ownEffects.contains { effect in
+            switch effect.action {
+            case .connection(let to, _): !to.hasPrefix("127.")
+            case .lookup(_, let outcome): outcome != .ok
+            case .run, .request, .etcd, .change: false
+            }
+        }
+        if isOnRealCluster, hasTried { say("## \(texts.masterHasNoNetwork)\n") }
+    }
+
+    /// The line about what has changed since the last call: a lost or regained connection, a full recording.
+    package func takeOutsideNews() -> String? {
+        var trouble = doorway?.hasRefused == true ? texts.doorIsFull : nil
+        if let real = session.cluster.real, let reason = real.lostBecause {
+            trouble = texts.lostConnection(to: real.cluster, because: reason)
+        }
+        guard exchange(&hasSaidTrouble, with: trouble != nil) != hasSaidTrouble else { return nil }
+        return (trouble ?? session.cluster.real.map { texts.connectedAgain(to: $0.cluster) })
+            .map { OwnLines.wrapped("## \($0)\n", to: columns()) }
+    }
+}

@@ -1,0 +1,133 @@
+import API
+import Encoding
+import Simulation
+
+/// Joins a shell in a real container, which has a tty, to a session's terminal, which reads whole lines.
+///
+/// The unfinished last line of the output is taken for the prompt. The container's echo of a typed line is
+/// dropped, since the terminal has shown the line already.
+struct RemoteShell {
+    private enum Event: Sendable {
+        case output([UInt8])
+        /// What to send, and the line that will be echoed.
+        case typed([UInt8], echo: String?)
+    }
+
+    private let simulation: Simulation
+    private let remote: RemoteSession
+    private let terminal: any Terminal
+    private let events: Mailbox<Event>
+    /// The output since the last end of a line.
+    private var unfinished: [UInt8] = []
+    /// What is still to come of the echo, without blanks; the container may break it into several lines.
+    private var echo: Substring?
+
+    /// How long the output must rest before a line is read: behind a shell's prompt, and behind anything else.
+    private static let (promptPause, programPause) = (
+        Duration.milliseconds(100), Duration.seconds(2)
+    )
+    /// **Unit**: bytes; more without an end of line is no prompt.
+    private static let longestPrompt = 4096
+    private static let (interrupt, endOfFile): (UInt8, UInt8) = (3, 4)
+
+    /// `command`, with its tty joined to `terminal` when it starts.
+    static func joining(
+        _ command: RemoteCommandRequest, to terminal: any Terminal, _ simulation: Simulation
+    ) -> RemoteCommandRequest {
+        RemoteCommandRequest(
+            stdin: command.stdin, stdout: command.stdout, stderr: command.stderr, tty: command.tty
+        ) { () async throws(Status) in
+            let remote = try await command.start()
+            let local = RemoteSession(simulation, terminal: terminal)
+            simulation.spawn("remote shell") {
+                var shell = RemoteShell(simulation, remote, terminal)
+                await shell.run()
+                local.finish((try? await remote.wait()) ?? .exited(code: 130))
+            }
+            simulation.spawn("remote shell's caller") {
+                try? await local.waitForDeparture()
+                remote.abandon()
+            }
+            return local
+        }
+    }
+
+    private init(_ simulation: Simulation, _ remote: RemoteSession, _ terminal: any Terminal) {
+        (self.simulation, self.remote, self.terminal) = (simulation, remote, terminal)
+        events = Mailbox(simulation)
+    }
+
+    private mutating func run() async {
+        let (events, remote) = (events, remote)
+        let token = terminal.interrupts.push { events.send(.typed([Self.interrupt], echo: nil)) }
+        defer { terminal.interrupts.remove(token) }
+        simulation.spawn("remote output") {
+            while let bytes = try? await remote.standardOutput.read() {
+                events.send(.output(bytes))
+            }
+            events.finish()
+        }
+        var reader = read()
+        while let event = try? await events.next() {
+            reader.cancel()
+            await reader.value
+            switch event {
+            case .output(let bytes): take(bytes)
+            case .typed(let keys, let line):
+                (unfinished, echo) = ([], line.map { $0.filter { !$0.isWhitespace }[...] })
+                try? await remote.standardInput.write(keys)
+            }
+            reader = read()
+        }
+        reader.cancel()
+        await reader.value
+        terminal.show(Array(Self.plain(unfinished).utf8))
+    }
+
+    /// Reads a line once the output rests.
+    private func read() -> Task<Void, Never> {
+        let prompt = Self.plain(unfinished)
+        let isShell = ["# ", "$ ", "> "].contains(where: prompt.hasSuffix)
+        return simulation.spawn("remote input") { [simulation, terminal, events] in
+            let pause = isShell ? Self.promptPause : Self.programPause
+            guard (try? await simulation.sleep(for: pause)) != nil else { return }
+            do throws(TerminalReadError) {
+                let line =
+                    isShell
+                    ? try await terminal.readLine(atRemotePrompt: prompt)
+                    : try await terminal.readLine(prompt: prompt)
+                events.send(
+                    .typed(line.map { Array($0.utf8) + [10] } ?? [Self.endOfFile], echo: line))
+            } catch {
+                if error == .interrupted { events.send(.typed([Self.interrupt], echo: nil)) }
+            }
+        }
+    }
+
+    private mutating func take(_ bytes: [UInt8]) {
+        if bytes.contains("\u{1b}[?1049h".utf8) {
+            terminal.show(Array(Self.noFullScreen.utf8))
+        }
+        var lines = (unfinished + bytes).split(separator: 10, omittingEmptySubsequences: false)
+        unfinished = Array(lines.removeLast())
+        for line in lines.map(Self.plain) {
+            let visible = line.filter { !$0.isWhitespace }
+            if let rest = echo.take(), rest.hasPrefix(visible) {
+                if rest.count > visible.count { echo = rest.dropFirst(visible.count) }
+            } else {
+                terminal.show(Array(line.utf8) + [10])
+            }
+        }
+        if unfinished.count > Self.longestPrompt { terminal.show(exchange(&unfinished, with: [])) }
+    }
+
+    private static let noFullScreen =
+        "Kubarium cannot show a full-screen program of a real container. Leave it (vi: :q!), "
+        + "and use your own kubectl for it.\n"
+
+    /// Without carriage returns, and the sequences that set colours or ask the terminal something.
+    private static func plain(_ bytes: some Collection<UInt8>) -> String {
+        String(decoding: bytes.filter { $0 != 13 }, as: UTF8.self)
+            .replacing(/\x{1b}(\[[0-9;?]*[A-Za-z]|\][^\x{07}]*\x{07})/, with: "")
+    }
+}

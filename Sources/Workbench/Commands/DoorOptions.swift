@@ -1,0 +1,37 @@
+import ArgumentParser
+package import Cluster
+import Foundation
+
+/// The option that lets the learner's own tools into a session's cluster.
+struct DoorOptions: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "Serve this session's cluster on 127.0.0.1 to your own tools, and add it to this kubeconfig.",
+            valueName: "file"))
+    var kubeconfig: String?
+
+    /// Nil without the option. **Order**: before the command reads input or changes anything.
+    func open() throws(Failure) -> OpenDoor? {
+        guard let kubeconfig else { return nil }
+        guard isatty(STDIN_FILENO) == 1 else {
+            throw Failure("--kubeconfig needs a terminal; without one, use: kubarium serve")
+        }
+        return try ServerProgram.require().openDoor(kubeconfig: kubeconfig)
+    }
+}
+
+/// A door on a real socket.
+package struct OpenDoor {
+    let door: any Door
+    let server: String
+    let file: String
+    let context: String
+    let close: () -> Void
+
+    package init(
+        _ door: any Door, server: String, file: String, context: String, close: @escaping () -> Void
+    ) {
+        (self.door, self.server, self.file) = (door, server, file)
+        (self.context, self.close) = (context, close)
+    }
+}

@@ -1,0 +1,89 @@
+import ArgumentParser
+package import Cluster
+import Foundation
+import Labs
+import REPL
+import Session
+
+/// Somebody's real cluster, as a kubeconfig names it. Nothing is sent to it before `enter`.
+package protocol RealClusterAccess: Sendable {
+    var server: String { get }
+    var context: String { get }
+    /// Creates a namespace for the lab called `lab`. `others` are those of other runs.
+    func enter(for lab: String) throws(ClusterError) -> (cluster: RealCluster, others: [String])
+    /// Deletes that namespace, if there is one, from any thread; returns it, and why that has failed.
+    func leave() -> (cluster: RealCluster, problem: String?)?
+}
+
+/// The options that put a lab on real Kubernetes.
+struct RealClusterOptions: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "Use the real cluster of this kubeconfig, in a new namespace that is deleted at the end.",
+            valueName: "kubeconfig"))
+    var cluster: String?
+    @Option(help: "The context in that file; without it, the file's current one.")
+    var context: String?
+    @Flag(help: "Do not ask before using that cluster.")
+    var yes = false
+
+    func validate() throws {
+        if cluster == nil, context != nil || yes {
+            throw ValidationError("--context and --yes need --cluster")
+        }
+    }
+
+    /// Runs `body` with `lab` as it is done on the real cluster, and a namespace there. That is deleted
+    /// afterwards, and also if a signal ends the process. `takesInterrupt` if Ctrl-C does so.
+    func withNamespace(
+        for lab: Lab, of library: LabLibrary, _ texts: Texts, takesInterrupt: Bool,
+        _ body: (Lab, RealCluster) throws -> Void
+    ) throws {
+        guard lab.isForRealClusters else {
+            let offered = library.readableLabs().labs.filter(\.isForRealClusters).map(\.label)
+            throw Failure(texts.notForRealClusters(lab, offered: offered))
+        }
+        let access = try ServerProgram.require().realCluster(
+            kubeconfig: cluster ?? "", context: context)
+        try ask(about: access, texts)
+        let leave: @Sendable () -> Void = {
+            guard let (real, problem) = access.leave() else { return }
+            let line = problem.map { texts.notDeleted(real, because: $0) } ?? texts.deleted(real)
+            try? FileHandle.standardError.write(contentsOf: Data("## \(line)\n".utf8))
+        }
+        signal(SIGPIPE, SIG_IGN)
+        let signals = ([SIGHUP, SIGTERM] + (takesInterrupt ? [SIGINT] : [])).map { number in
+            signal(number, SIG_IGN)
+            let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
+            source.setEventHandler { @Sendable in
+                leave()
+                _exit(128 + number)
+            }
+            source.resume()
+            return source
+        }
+        defer { withExtendedLifetime(signals, leave) }
+        let entered: (cluster: RealCluster, others: [String])
+        do { entered = try access.enter(for: lab.name) } catch {
+            throw Failure(error.description, code: 1)
+        }
+        StandardError.write("## \(texts.worksIn(entered.cluster))\n")
+        if !entered.others.isEmpty {
+            StandardError.write("## \(texts.otherNamespaces(entered.others))\n")
+        }
+        try body(lab.onRealCluster(texts), entered.cluster)
+    }
+
+    private func ask(about access: any RealClusterAccess, _ texts: Texts) throws {
+        if yes { return }
+        guard isatty(STDIN_FILENO) == 1 else {
+            throw Failure(
+                "without a terminal, Kubarium cannot ask whether it may use \(access.server) "
+                    + "(context \(access.context)); if it may, add --yes")
+        }
+        guard Question.isYes(texts.mayUse(access.server, context: access.context), byDefault: false)
+        else {
+            throw ExitCode(1)
+        }
+    }
+}

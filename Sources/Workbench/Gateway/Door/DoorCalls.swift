@@ -1,0 +1,115 @@
+import API
+import Cluster
+import Encoding
+import Simulation
+import Synchronization
+
+/// Turns the gateway's requests into knocks, and a session's output into the gateway's answers.
+final class DoorCalls: Door {
+    private let simulation: Simulation
+    private let driver: RealTimeDriver
+    /// DER of the only certificate that is let in. TLS has proved that its sender holds the key.
+    private let admitted: [UInt8]
+    private let knocks = Mutex<ArraySlice<Knock>>([])
+    /// What the session's thread has asked for, in order.
+    private let orders = Mutex<[@Sendable () -> Void]>([])
+    private let calls: Confined<(last: Int, open: [Int: DoorCall])>
+
+    init(_ simulation: Simulation, _ driver: RealTimeDriver, admitting admitted: [UInt8]) {
+        (self.simulation, self.driver, self.admitted) = (simulation, driver, admitted)
+        calls = Confined(simulation, (0, [:]))
+    }
+
+    // MARK: - On the session's thread
+
+    func nextKnock() -> Knock? { knocks.withLock { $0.popFirst() } }
+
+    func send(_ output: CallOutput, to call: Int) {
+        order { [calls] in calls.value.open[call]?.take(output) }
+    }
+
+    func endCalls(upTo last: Int, with status: Status) {
+        order { [calls] in
+            for (number, call) in calls.value.open where number <= last {
+                call.take(.event(WatchEvent(type: .error, object: status.value.withKindFirst)))
+                call.take(.end)
+            }
+        }
+    }
+
+    private func order(_ work: @escaping @Sendable () -> Void) {
+        let isFirst = orders.withLock { orders in
+            orders.append(work)
+            return orders.count == 1
+        }
+        guard isFirst else { return }
+        driver.inject { [self] in
+            for work in orders.withLock({ exchange(&$0, with: []) }) { work() }
+        }
+    }
+
+    // MARK: - In the door's own simulation
+
+    @Sendable func answer(_ request: APIRequest) async -> APIResponse {
+        guard request.peer.certificateChain.first == admitted else {
+            return Self.response(Status(code: 401, reason: .unauthorized, message: "Unauthorized"))
+        }
+        let asked = OutsideRequest(request)
+        let call = begin(asked)
+        guard case .answer(let status, let headers, let body)? = await call.next() else {
+            return Self.response(
+                .serviceUnavailable("the session has gone to another cluster; try again"))
+        }
+        let carried: APIResponse.Body
+        switch body {
+        case .bytes(let bytes): carried = .bytes(bytes)
+        case .watch: carried = .watch(call.watch())
+        case .stream: carried = .stream(call)
+        case .command(let stdin, let stdout, let stderr, let tty):
+            call.leave(unlessStartedWithin: Defaults.commandStartLimit)
+            carried = .upgrade(
+                .command(
+                    RemoteCommandRequest(stdin: stdin, stdout: stdout, stderr: stderr, tty: tty) {
+                        () async throws(Status) in try await call.start(hasInput: stdin)
+                    }))
+        case .ports:
+            call.leave()
+            carried = .upgrade(.ports(Ports(calls: self, request: asked)))
+        }
+        return APIResponse(status: status, headers: headers, body: carried)
+    }
+
+    private func begin(_ request: OutsideRequest) -> DoorCall {
+        calls.value.last += 1
+        let number = calls.value.last
+        let call = DoorCall(simulation) { [self] input in
+            knocks.withLock { $0.append(Knock(call: number, input)) }
+        } onEnd: { [calls] in
+            calls.value.open[number] = nil
+        }
+        calls.value.open[number] = call
+        call.knock(.request(request))
+        return call
+    }
+
+    private static func response(_ status: Status) -> APIResponse {
+        APIResponse(status: status.code, body: .value(status.value.withKindFirst))
+    }
+
+    /// Each connection is a call of its own, since a tunnel does not tell when it ends.
+    private struct Ports: PodPorts {
+        let calls: DoorCalls
+        let request: OutsideRequest
+
+        func connect(to port: Int) async throws(PortForwardFailure) -> any ByteChannel {
+            let call = calls.begin(request)
+            guard case .answer(_, _, .ports)? = await call.next() else {
+                throw PortForwardFailure("lost connection to pod")
+            }
+            do { try await call.begin(.connect(port: port)) } catch {
+                throw PortForwardFailure(error.message)
+            }
+            return call
+        }
+    }
+}

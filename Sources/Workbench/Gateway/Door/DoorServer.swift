@@ -1,0 +1,70 @@
+package import Cluster
+import Foundation
+import PKI
+import Simulation
+
+/// A session's `Door` on a real socket: `--kubeconfig` of the prompt and of `run`.
+///
+/// ```
+///   sockets ─▶ GatewayListener ─▶ DoorCalls ── knocks ──▶ the session's thread
+///              a simulation of its own, at the wall's pace
+/// ```
+/// The gateway waits for clients and follows their pace. It does so in an empty simulation, so that the
+/// session's own depends on nothing but the knocks.
+package struct DoorServer {
+    package let door: any Door
+    /// `https://127.0.0.1:PORT`.
+    package let server: String
+    /// The name of its context in the kubeconfig.
+    package let context: String
+    private let listener: GatewayListener
+
+    /// Listens on a free port of 127.0.0.1, and adds credentials that no other run has to the kubeconfig at `path`.
+    ///
+    /// **Throws** a sentence if the file is no kubeconfig, or cannot be written.
+    package init(kubeconfig path: String) throws(GatewayError) {
+        let file = KubeconfigFile(path: path)
+        try file.check()
+        signal(SIGPIPE, SIG_IGN)
+        let simulation = Simulation(seed: 0, start: RealTimeDriver.wallClock)
+        let (authority, identity, admin): (SocketAuthority, Identity, Identity)
+        do throws(PKIError) {
+            authority = try SocketAuthority(
+                beside: CertificateAuthority(
+                    commonName: "kubernetes", simulation: simulation, birth: simulation),
+                clientsNow: simulation.now, isSeeded: false)
+            identity = try authority.issue(
+                commonName: "kube-apiserver", names: ["localhost"], addresses: ["127.0.0.1"],
+                for: .server)
+            admin = try authority.issue(commonName: "kubarium", for: .client)
+        } catch { throw GatewayError(error.description) }
+        let driver = RealTimeDriver(simulation)
+        let calls = DoorCalls(simulation, driver, admitting: admin.chain[0])
+        listener = try GatewayListener(
+            simulation: simulation, driver: driver, identity: identity, port: 0,
+            authorities: ClientAuthorities(named: [authority.certificate])
+        ) { calls.answer }
+        (door, server) = (calls, "https://127.0.0.1:\(listener.port)")
+        do {
+            context =
+                try file.add(
+                    KubeconfigFile.Entry(
+                        port: listener.port, hasFixedPort: false, authority: authority,
+                        admin: admin,
+                        isOfSession: true)) ?? ""
+        } catch {
+            listener.close()
+            throw error
+        }
+        Thread.detachNewThread { driver.run() }
+    }
+
+    /// Ends the watches in order, and closes the socket.
+    package func close() {
+        let isOver = DispatchSemaphore(value: 0)
+        listener.endStreams { isOver.signal() }
+        _ = isOver.wait(timeout: .now() + .milliseconds(Defaults.farewellMillis))
+        listener.close()
+        listener.driver.stop()
+    }
+}

@@ -1,0 +1,123 @@
+import API
+package import Cluster
+import Encoding
+import Foundation
+
+/// One context of a kubeconfig on the learner's machine.
+package struct RealKubeconfig: Sendable {
+    let context: String
+    let server: String
+    let isSecure: Bool
+    let host: String
+    let port: Int
+    /// What stands before `/api` in each path; a proxy such as Rancher's has one.
+    let prefix: String
+    /// PEM; nil for the system's authorities.
+    let authority: [UInt8]?
+    let skipsVerification: Bool
+    let serverName: String?
+    let source: Credentials.Source
+
+    /// They change who is asked, or as whom, so they must not be passed over.
+    private static let unsupported = [
+        "proxy-url", "auth-provider", "username", "password", "as", "as-uid", "as-groups",
+        "as-user-extra",
+    ]
+    /// **Unit**: bytes of the kubeconfig, and of each file that it names.
+    private static let largestFile = 16 << 20
+
+    /// Reads the context called `context`, or else the file's current one. The environment has no say.
+    ///
+    /// **Throws** a sentence that names what is missing or not supported.
+    package init(path: String, context wanted: String?) throws(ClusterError) {
+        let file = try Self.document(at: path)
+        func entry(_ kind: String, _ name: String) throws(ClusterError) -> Value {
+            let all = file.list(kind + "s")
+            guard let found = all.first(where: { $0["name"].string == name }) else {
+                let names = all.map { $0.text("name") }.joined(separator: ", ")
+                throw ClusterError("\(path) has no \(kind) \(name); it has: \(names)")
+            }
+            return found[kind] ?? [:]
+        }
+        context = wanted ?? file.text("current-context")
+        guard !context.isEmpty else {
+            throw ClusterError("\(path) has no current context; name one with --context")
+        }
+        let names = try entry("context", context)
+        let cluster = try entry("cluster", names.text("cluster"))
+        let user = names.text("user").isEmpty ? [:] : try entry("user", names.text("user"))
+        if let field = Self.unsupported.first(where: { (cluster[$0] ?? user[$0])?.isNull == false })
+        {
+            throw ClusterError(
+                "\(path): `\(field)` is not supported by Kubarium; use a context with a certificate, a token "
+                    + "or an exec plugin, or one whose server is the address of `kubectl proxy`")
+        }
+        server = cluster.text("server")
+        guard let url = URLComponents(string: server), ["https", "http"].contains(url.scheme),
+            let name = url.host, !name.isEmpty, url.user == nil,
+            (1...65_535).contains(url.port ?? 1)
+        else {
+            throw ClusterError(
+                "\(path): the server of \(context) is no URL such as https://host:6443")
+        }
+        isSecure = url.scheme == "https"
+        host = name.filter { $0 != "[" && $0 != "]" }
+        port = url.port ?? (isSecure ? 443 : 80)
+        prefix = String(url.percentEncodedPath.dropLast(url.path.hasSuffix("/") ? 1 : 0))
+        let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
+        authority = try Self.contents("certificate-authority", of: cluster, in: folder)
+        skipsVerification = cluster["insecure-skip-tls-verify"] == true
+        serverName = cluster["tls-server-name"].string
+        source = Credentials.Source(
+            certificate: try Self.contents("client-certificate", of: user, in: folder),
+            key: try Self.contents("client-key", of: user, in: folder), token: user["token"].string,
+            tokenFile: user["tokenFile"].string.map {
+                URL(fileURLWithPath: $0, relativeTo: folder).path
+            },
+            plugin: try user["exec"].flatMap { $0.isNull ? nil : $0 }.map {
+                exec throws(ClusterError) in
+                try ExecPlugin(exec, cluster: cluster, in: folder)
+            })
+    }
+
+    private static func document(at path: String) throws(ClusterError) -> Value {
+        let text = SavedText.decode(try read(path)) ?? ""
+        // A parser's message may quote a line with a key.
+        guard let file = (try? Manifest.documents(text))?.first, file["contexts"].array != nil
+        else {
+            throw ClusterError(
+                "\(path) is no kubeconfig with a context; check it with: kubectl config view --kubeconfig \(path)"
+            )
+        }
+        return file
+    }
+
+    /// What `FIELD-data` holds, or else the file that `FIELD` names.
+    private static func contents(_ field: String, of entry: Value, in folder: URL)
+        throws(ClusterError) -> [UInt8]?
+    {
+        if let text = entry[field + "-data"].string, !text.isEmpty {
+            guard let bytes = Base64.decode(text.filter { !$0.isWhitespace }) else {
+                throw ClusterError("the kubeconfig's \(field)-data is not base64")
+            }
+            return bytes
+        }
+        guard let name = entry[field].string, !name.isEmpty else { return nil }
+        return try read(URL(fileURLWithPath: name, relativeTo: folder).path)
+    }
+
+    static func read(_ path: String) throws(ClusterError) -> [UInt8] {
+        guard let file = FileHandle(forReadingAtPath: path) else {
+            throw ClusterError(
+                "cannot read \(path): \(String(cString: strerror(errno)).lowercased())")
+        }
+        let data: Data
+        do { data = try file.read(upToCount: largestFile + 1) ?? Data() } catch {
+            throw ClusterError("cannot read \(path): it is no file")
+        }
+        guard data.count <= largestFile else {
+            throw ClusterError("\(path) is larger than \(largestFile >> 20) MB")
+        }
+        return Array(data)
+    }
+}

@@ -1,0 +1,83 @@
+import API
+import APIServer
+import Encoding
+import NIOHTTP1
+import Simulation
+
+/// Sends a simulation's requests to a real server, and gives the answers the forms that the simulated one has.
+struct RealTransport: APITransport {
+    let server: RealServer
+    let simulation: Simulation
+
+    /// How long the server may take to begin its answer: to a command, and to a look at a goal, for which the
+    /// prompt waits.
+    private static let (commandLimit, peekLimit) = (Duration.seconds(30), Duration.seconds(6))
+
+    func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {
+        var request = request
+        let accepted = (request.headers["Accept"] ?? "*/*").parts(between: ",")
+        let offered = accepted.filter { !$0.contains(MediaType.valueTree) }
+        request.headers["Accept"] =
+            offered.isEmpty ? MediaType.json : offered.joined(separator: ",")
+        let info = RequestInfo(request)
+        let subresource = info.resource == "pods" ? info.subresource : ""
+        if subresource == "portforward" {
+            return APIResponse(
+                status: 101, body: .upgrade(.ports(RealPorts(transport: self, request: request))))
+        }
+        let isCommand = ["exec", "attach"].contains(subresource)
+        let exchange = begin(request, subprotocols: isCommand ? RealCommand.subprotocols : [])
+        let head = try await exchange.head()
+        let (status, headers) = (
+            Int(head.status.code), Encoding.HTTPHeaders(head.headers.map { ($0, $1) })
+        )
+        let body: APIResponse.Body
+        if status == 101 {
+            let command = RealCommand(
+                simulation: simulation, exchange: exchange,
+                subprotocol: headers["Sec-WebSocket-Protocol"])
+            body = .upgrade(.command(command.offer(for: request)))
+        } else if status == 200, info.verb == "watch" {
+            body = .watch(events(of: exchange))
+        } else if status == 200, subresource == "log" {
+            body = .stream(exchange)
+        } else {
+            guard let bytes = try? await exchange.readAll() else { throw .cancelled }
+            if let failure = exchange.failure { throw .unreachable(failure) }
+            let wantsTree = offered.count < accepted.count
+            body =
+                (wantsTree ? try? JSONParser.parse(bytes) : nil).map { .value($0) } ?? .bytes(bytes)
+        }
+        return APIResponse(status: status, headers: headers, body: body)
+    }
+
+    func begin(_ request: APIRequest, subprotocols: [String]) -> RealExchange {
+        RealExchange(
+            request, subprotocols: subprotocols, to: server,
+            limit: Peek.isActive ? Self.peekLimit : Self.commandLimit, simulation)
+    }
+
+    private func events(of exchange: RealExchange) -> WatchStream {
+        let stream = WatchStream(simulation, onStop: exchange.closeReading)
+        simulation.spawn("real watch") {
+            var unfinished: [UInt8] = []
+            while let bytes = await exchange.nextBytes() {
+                var lines = (unfinished + bytes).split(
+                    separator: 10, omittingEmptySubsequences: false)
+                unfinished = Array(lines.removeLast())
+                for line in lines {
+                    guard let event = try? JSONParser.parse(Array(line)),
+                        let type = WatchEvent.Kind(rawValue: event.text("type"))
+                    else { continue }
+                    stream.send(WatchEvent(type: type, object: event["object"] ?? [:]))
+                }
+            }
+            if let failure = exchange.failure {
+                stream.send(
+                    WatchEvent(type: .error, object: Status.serviceUnavailable(failure).value))
+            }
+            stream.end()
+        }
+        return stream
+    }
+}

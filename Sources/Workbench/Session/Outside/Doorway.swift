@@ -1,0 +1,114 @@
+import Encoding
+import API
+import APIServer
+package import Cluster
+import Simulation
+
+/// Lets what comes through a `Door` into whichever session is open, and decides what is recorded.
+///
+/// | knock | what happens |
+/// | --- | --- |
+/// | a read that its connection has sent before | a `Peek`: k9s may poll for hours, and the proof does not grow |
+/// | a version from a cluster that is gone | 410 Gone, once, so that the client lists again |
+/// | anything else | an entry of the recording, until that is full |
+package final class Doorway {
+    /// Who follows which collection.
+    private struct Follower: Hashable {
+        let userAgent: String
+        let path: String
+    }
+
+    private let door: any Door
+    private weak var session: LearnerSession?
+    private var lastCall = 0
+    private var lastKnock: SimulatedInstant?
+    private var reads: Set<OutsideRequest> = []
+    /// Those that have watched the present cluster, and an earlier one.
+    private var (followers, outdated) = (Set<Follower>(), Set<Follower>())
+    /// Whether a client was refused because the recording is full.
+    package private(set) var hasRefused = false
+
+    private static let gone = Status.expired(
+        "the session has gone to another cluster or an earlier state; list again")
+    private static let full = Status.serviceUnavailable(
+        "the session's recording has no room for more requests from outside; at the prompt, "
+            + "type: reset lab, or: reset cluster")
+
+    package init(_ door: any Door) { self.door = door }
+
+    /// Whether a client has a call open, or has sent something lately.
+    package var isConnected: Bool {
+        guard let session else { return false }
+        let pause = lastKnock?.duration(to: session.simulation.now)
+        return !session.calls.open.isEmpty || pause.map { $0 < Defaults.clientPause } == true
+    }
+
+    /// Records the next of each read again: a step has opened, whose goals may ask for it.
+    package func forgetReads() { reads = [] }
+
+    /// Gives `session` what has come, and lets it answer. Takes nothing once `isDone`.
+    package func serve(_ session: LearnerSession, until isDone: () -> Bool = { false }) {
+        if self.session !== session { change(to: session) }
+        var hasTaken = false
+        for _ in 0..<Defaults.knocksAtOnce {
+            session.simulation.settle()
+            guard !isDone(), let knock = door.nextKnock() else { break }
+            (lastCall, lastKnock, hasTaken) = (
+                max(lastCall, knock.call), session.simulation.now, true
+            )
+            take(knock, session)
+        }
+        // An answer takes milliseconds of the cluster's time, which need not follow the wall.
+        guard hasTaken || session.calls.isAnswering && session.control.pace != .real else { return }
+        session.simulation.advance(to: session.simulation.now.advanced(by: Defaults.answerTime)) {
+            isDone() || !session.calls.isAnswering
+        }
+        session.simulation.settle()
+    }
+
+    private func change(to session: LearnerSession) {
+        self.session?.doorway = nil
+        door.endCalls(upTo: lastCall, with: Self.gone)
+        session.endOutsideCalls()
+        session.calls.answer(through: door)
+        (self.session, session.doorway, reads, hasRefused) = (session, self, [], false)
+        lastKnock = lastKnock.map { _ in session.simulation.now }
+        outdated.formUnion(exchange(&followers, with: []))
+    }
+
+    private func take(_ knock: Knock, _ session: LearnerSession) {
+        guard case .request(let asked) = knock.input else {
+            guard session.calls.isOpen(knock.call) else { return }
+            guard session.calls.isFull else { return session.feed(.knock(knock), to: "") }
+            session.feed(.knock(Knock(call: knock.call, .leave)), to: "")
+            if knock.input != .leave { refuse(knock.call, .outcome(.failed(Self.full))) }
+            return
+        }
+        let (request, info) = (asked.request, RequestInfo(asked.request))
+        let follower = Follower(userAgent: request.headers["User-Agent"] ?? "", path: request.path)
+        if asked.method == "GET", outdated.remove(follower) != nil,
+            !["", "0"].contains(request.parameter("resourceVersion") ?? "")
+        {
+            door.send(.refusal(Self.gone), to: knock.call)
+            return door.send(.end, to: knock.call)
+        }
+        if info.verb == "watch" { followers.insert(follower) }
+        // A watch and a stream stay in the cluster, and a pod may notice a request that is passed on to it.
+        let onlyLooks =
+            asked.method == "GET" && ["get", "list"].contains(info.verb)
+            && ["", "status", "scale"].contains(info.subresource)
+        if onlyLooks, session.calls.isFull || !reads.insert(asked).inserted {
+            session.calls.peek(asked, in: knock.call)
+        } else if session.calls.isFull {
+            refuse(knock.call, .refusal(Self.full))
+        } else {
+            session.feed(.knock(knock), to: "")
+        }
+    }
+
+    private func refuse(_ call: Int, _ output: CallOutput) {
+        hasRefused = true
+        door.send(output, to: call)
+        door.send(.end, to: call)
+    }
+}

@@ -1,0 +1,152 @@
+import Client
+import Encoding
+import API
+import Cluster
+package import Simulation
+
+/// Carries out in a session's cluster what clients outside have sent, live and in a replay.
+///
+/// They act as Kubarium's own administrator, from the master's network. All output is taken at once, whether
+/// anybody listens or not.
+package final class OutsideCalls: Sendable {
+    /// A request that has changed something.
+    package struct Change: Sendable {
+        /// Its place in the recording.
+        package let entry: Int
+        package let instant: SimulatedInstant
+        /// `POST /api/v1/namespaces/default/pods`.
+        package let text: String
+    }
+
+    private struct Call {
+        let inputs: Mailbox<CallInput>
+        let task: Task<Void, Never>
+    }
+
+    private struct State {
+        var calls: [Int: Call] = [:]
+        /// The latest visit of each connection, and when its last request came.
+        var visits: [Int: (visit: Visit, last: SimulatedInstant)] = [:]
+        var changes: [Change] = []
+        var unanswered = 0
+        var recorded = (knocks: 0, bytes: 0)
+        var door: (any Door)?
+    }
+
+    private let cluster: Cluster
+    private let state: Confined<State>
+    private var simulation: Simulation { cluster.simulation }
+
+    init(_ cluster: Cluster) {
+        (self.cluster, state) = (cluster, Confined(cluster.simulation, State()))
+    }
+
+    /// **Order**: as they were answered.
+    package var changes: [Change] { state.value.changes }
+
+    /// How many knocks the recording has.
+    package var knocks: Int { state.value.recorded.knocks }
+
+    /// Whether the recording has no room for more.
+    var isFull: Bool {
+        knocks >= Defaults.outsideKnocks || state.value.recorded.bytes >= Defaults.outsideBytes
+    }
+
+    /// **Order**: ascending.
+    var open: [Int] { state.value.calls.keys.sorted() }
+
+    func isOpen(_ call: Int) -> Bool { state.value.calls[call] != nil }
+
+    /// Whether a request waits for the head of its answer.
+    var isAnswering: Bool { state.value.unanswered > 0 }
+
+    /// Sends the output of all calls there from now on.
+    func answer(through door: any Door) { state.value.door = door }
+
+    /// Takes a knock of the recording. `entry` is its place there; nil if `undo` cannot go back to it.
+    func take(_ knock: Knock, entry: Int?) {
+        state.value.recorded.knocks += 1
+        switch knock.input {
+        case .request(let asked):
+            state.value.recorded.bytes +=
+                asked.body.count + asked.target.utf8.count + asked.headers.joined().utf8.count
+            state.value.calls[knock.call]?.task.cancel()
+            let (inputs, visit) = (Mailbox<CallInput>(simulation), visit(for: asked))
+            let change = entry.map {
+                Change(
+                    entry: $0, instant: simulation.now,
+                    text: "\(asked.method) \(asked.request.path)")
+            }
+            state.value.unanswered += 1
+            let task = simulation.spawn("outside call") { [self] in
+                let stream = OutsideStream(simulation: simulation, inputs: inputs) { [self] in
+                    if state.value.calls[knock.call]?.inputs === inputs { send($0, to: knock.call) }
+                }
+                await visit.run {
+                    let before = simulation.history.nextID
+                    let response = await answer(asked)
+                    if let change, mayHaveChanged(response, in: visit, since: before) {
+                        state.value.changes.append(change)
+                    }
+                    await stream.carry(response)
+                }
+                if state.value.calls[knock.call]?.inputs === inputs {
+                    state.value.calls[knock.call] = nil
+                }
+            }
+            state.value.calls[knock.call] = Call(inputs: inputs, task: task)
+        case .leave: state.value.calls.removeValue(forKey: knock.call)?.task.cancel()
+        case .bytes(let bytes):
+            state.value.recorded.bytes += bytes.count
+            fallthrough
+        case .start, .connect, .endOfBytes, .resize:
+            state.value.calls[knock.call]?.inputs.send(knock.input)
+        }
+    }
+
+    /// Answers a read that the recording does not get, as a `Peek`.
+    func peek(_ asked: OutsideRequest, in call: Int) {
+        state.value.unanswered += 1
+        simulation.spawn("outside look") { [self] in
+            await Peek.$current.withValue(.unrecorded) {
+                await OutsideStream(simulation: simulation, inputs: Mailbox(simulation)) { [self] in
+                    send($0, to: call)
+                }.carry(await answer(asked))
+            }
+        }
+    }
+
+    private func send(_ output: CallOutput, to call: Int) {
+        if !simulation.isShutDown { state.value.door?.send(output, to: call) }
+    }
+
+    private func answer(_ asked: OutsideRequest) async -> Result<APIResponse, TransportError> {
+        defer { state.value.unanswered -= 1 }
+        do { return .success(try await cluster.admin.transport.send(asked.request)) } catch {
+            return .failure(error)
+        }
+    }
+
+    /// One start of kubectl is one visit, and so is one pass of a controller.
+    private func visit(for asked: OutsideRequest) -> Visit {
+        let now = simulation.now
+        state.value.visits = state.value.visits.filter {
+            $0.value.last.duration(to: now) < Defaults.visitPause
+        }
+        let visit =
+            state.value.visits[asked.connection]?.visit
+            ?? Visit(by: asked.request.headers["User-Agent"] ?? "", to: simulation)
+        state.value.visits[asked.connection] = (visit, now)
+        return visit
+    }
+
+    private func mayHaveChanged(
+        _ response: Result<APIResponse, TransportError>, in visit: Visit, since first: Int
+    ) -> Bool {
+        if case .upgrade(.command)? = try? response.get().body { return true }
+        let history = simulation.history
+        return (first..<history.nextID).contains {
+            history[$0]?.write != nil && history[$0]?.cause == .command(visit.id)
+        }
+    }
+}
