@@ -37,4 +37,25 @@ struct RealTimeDriverTests {
         let answer = try #require(answered.withLock { $0 })
         #expect(start.duration(to: answer) < .minutes(2))
     }
+
+    @Test("a cluster that is slower than the wall answers requests, and the driver says so")
+    func busyCluster() {
+        let (simulation, wall) = (Simulation(seed: 1), Wall())
+        let driver = RealTimeDriver(simulation) { wall.now }
+        let answered = Mutex<Int?>(nil)
+        let ticks = Confined(simulation, 0)
+        simulation.spawn("busy") {
+            while (try? await simulation.sleep(for: .microseconds(1))) != nil {
+                ticks.value += 1
+                if ticks.value == 1 {
+                    wall.sleep(for: .seconds(20))
+                    driver.inject { answered.withLock { $0 = ticks.value } }
+                }
+                wall.sleep(for: .microseconds(100))
+            }
+        }
+        var isSlow = false
+        driver.run(until: { answered.withLock { $0 != nil } && isSlow }, onSlow: { isSlow = true })
+        #expect(answered.withLock { $0 ?? .max } < 10_000_000)
+    }
 }

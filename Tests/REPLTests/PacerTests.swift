@@ -23,4 +23,21 @@ struct PacerTests {
         pacer.wake()
         #expect(minutes(after: 1) == 51 && !pacer.isResting)
     }
+
+    @Test(
+        "a cluster that is too busy is told once and owes no time; one that catches up is not told")
+    func busy() {
+        for (speed, sleep, told) in [(0.5, 0, 1), (20.0, 100, 0)] {
+            var (wall, reached) = (ContinuousClock.now, SimulatedInstant(nanosecondsSinceEpoch: 0))
+            var pacer = Pacer(from: reached) { wall }
+            wall = wall.advanced(by: .seconds(sleep))
+            let news = (0..<600).count { _ in
+                wall = wall.advanced(by: .milliseconds(100))
+                reached = min(pacer.now, reached.advanced(by: .milliseconds(100) * speed))
+                return pacer.noteReached(reached)
+            }
+            #expect(news == told)
+            #expect(reached.duration(to: pacer.now) <= .seconds(1))
+        }
+    }
 }

@@ -61,6 +61,43 @@ struct IdleTimeTests {
         #expect(difference == nil)
     }
 
+    /// What never comes to rest.
+    private static let active = [
+        #"kubectl create sa own; kubectl run typo --image=ngimx --overrides='{"spec":{"serviceAccountName":"own"}}'"#,
+        "kubectl create deployment crash --image=busybox -- sh -c 'date; sleep 7; false'; kubectl expose deployment crash --port=80",
+        "kubectl run tick --image=busybox -- sh -c 'while sleep 41; do date; done'",
+        "kubectl run hog --image=busybox -- sh -c 'while :; do :; done'",
+        #"kubectl run web --image=nginx --overrides='{"spec":{"containers":[{"name":"c","image":"nginx","readinessProbe":{"httpGet":{"port":80},"periodSeconds":20}}]}}'"#,
+    ]
+
+    @Test(
+        "turns are skipped beside a pod or an add-on that is active, with the same bytes",
+        arguments: [
+            active,
+            [
+                "addons metrics-server prometheus; sed -i 's/_interval: [0-9]*s/_interval: 2m/' prometheus.yaml",
+                "kubectl apply -f metrics-server.yaml -f prometheus.yaml",
+            ],
+            // It reads heartbeats, and later fills the disk, for which it is evicted.
+            [
+                "kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default",
+                "kubectl run tick --image=bitnami/kubectl --command -- sh -c 'for i in 1 2 3; do kubectl get leases -A -o yaml; sleep 290; done; sleep 9999'",
+                "kubectl run greedy --image=busybox -- sh -c 'for i in $(seq 30); do sleep 60; done; fallocate -l 85G /big; sleep 9999'",
+            ],
+        ])
+    func besideActive(lines: [String]) throws {
+        let series =
+            "curl -s localhost:30090/api/v1/query --data-urlencode 'query=sum by (job) (sum_over_time(scrape_samples_scraped[1h]))'"
+        let looks =
+            ["kubectl get pods,events,endpointslices -o yaml", "kubectl logs tick", series]
+            + Self.looks
+        let short = try play(lines + ["clock advance 50m"] + looks)
+        let long = try play(lines + ["clock advance 50m"] + looks, skips: false)
+        #expect(short.skipped > 2000)
+        #expect(short.output.count == long.output.count)
+        #expect(zip(short.output, long.output).first { $0 != $1 } == nil)
+    }
+
     @Test(
         "a watcher of leases gets every renewal",
         arguments: [

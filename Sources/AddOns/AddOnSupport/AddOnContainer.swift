@@ -58,13 +58,18 @@ package struct AddOnContainer: Sendable {
     }
 
     /// Runs `body` now and then once in each `period`, until the task is cancelled.
+    ///
+    /// It is `SideWork`, so `body` must use no heartbeat and write no object.
     package func every(_ period: Duration, _ body: () async -> Void) async throws(CancellationError)
     {
-        while true {
-            let next = simulation.now.advanced(by: max(period, .seconds(1)))
-            await body()
-            try await simulation.sleep(until: max(next, simulation.now))
+        await SideWork.declared.run {
+            var next = simulation.now
+            repeat {
+                next = simulation.now.advanced(by: max(period, .seconds(1)))
+                await body()
+            } while (try? await simulation.sleep(until: max(next, simulation.now))) != nil
         }
+        throw CancellationError()
     }
 }
 

@@ -272,6 +272,7 @@ package final class APIServerProcess: APITransport {
         context.record(
             "authorization",
             decision.reason.isEmpty ? "allowed" : decision.reason)
+        if context.info.concernsRoutines, SideWork.current != .declared { simulation.stir() }
         if let rival = disturbances.takeRival(of: context.info) { await rival() }
         if let response = try await aggregator.respond(context) { return response }
         guard context.info.isResourceRequest else { return try await paths.handle(context) }

@@ -6,6 +6,8 @@ package enum ReconcileResult: Sendable {
     case done
     /// Look again after this time, for a deadline that no event announces.
     case requeue(after: Duration)
+    /// The same for a controller that always looks again, which is `SideWork`.
+    case poll(every: Duration)
 }
 
 /// Brings the actual state in line with one object's desired state; called until they match.
@@ -71,8 +73,16 @@ package struct Controller: Sendable {
         do throws(Status) {
             let result = try await reconciler.reconcile(name)
             queue.forget(name)
-            guard case .requeue(let delay) = result else { return }
-            queue.add(name, after: delay)
+            let delay: Duration
+            switch result {
+            case .done: return
+            case .requeue(let after):
+                delay = after
+                queue.add(name, after: delay)
+            case .poll(let period):
+                delay = period
+                SideWork.$current.withValue(.watched) { queue.add(name, after: delay) }
+            }
             simulation.history.waits(for: "its timer of \(Int(delay.inSeconds.rounded(.up))) s")
         } catch {
             simulation.note(self.name, "\(name): \(error.message)")

@@ -18,6 +18,8 @@ package protocol ByteSink: Sendable {
     func write(_ bytes: [UInt8]) async throws(WriteError)
     /// Says that nothing will follow.
     func closeWriting()
+    /// Whether what is written has no effect at all: `/dev/null`.
+    var discards: Bool { get }
 }
 
 /// Why bytes could not be written.
@@ -42,6 +44,7 @@ extension ByteSource {
 }
 
 extension ByteSink {
+    package var discards: Bool { false }
     package func closeWriting() {}
 
     package func write(_ text: String) async throws(WriteError) {

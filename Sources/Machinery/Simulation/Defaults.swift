@@ -40,6 +40,13 @@ package enum Defaults {
     /// etcd keeps old revisions for up to ten minutes, and none of those may be a skipped one.
     static let heartbeatLead = Duration.seconds(605)
 
+    /// The longest pause of `SideWork`; it covers a kubelet's longest back-off.
+    static let sidePause = Duration.seconds(310)
+    /// How long other components may react to side work and still count as such.
+    static let sideEcho = Duration.seconds(60)
+    /// How long nothing must have stirred before watched work counts as side work: about two longest pauses.
+    static let calmTime = Duration.seconds(600)
+
     /// **Unit**: entries of the `History`; starting a pod takes about twenty.
     static let historyEntries = 12_000
 

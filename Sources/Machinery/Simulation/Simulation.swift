@@ -43,6 +43,11 @@ package final class Simulation: Sendable {
         var jobsSinceCheckpoint = 0
         /// When the last ordinary timer fired, or the driver last had the chance to change something.
         var idleSince = SimulatedInstant.distantFuture
+        /// From when on `watched` work counts as side work.
+        var calmFrom = SimulatedInstant(nanosecondsSinceEpoch: .min)
+        /// Set while only side timers have caused the present jobs: the end of their echo.
+        var echoUntil: SimulatedInstant?
+        var lastSkippedHeartbeat: SimulatedInstant?
         var skipsIdleTurns = true
         var skippedTurns = 0
         var examined = 0
@@ -110,8 +115,34 @@ package final class Simulation: Sendable {
 
     /// Suspends the calling task until `instant`.
     package func sleep(until instant: SimulatedInstant) async throws(CancellationError) {
-        try await sleep(until: instant, Routine.turn == nil ? .ordinary : .housekeeping)
+        try await sleep(until: instant, purposeOfSleep(until: instant))
     }
+
+    /// What the current task's timer means for an idle cluster.
+    func purposeOfSleep(until end: SimulatedInstant) -> Timer.Purpose {
+        if let side = SideWork.current, side == .declared || now >= state.value.calmFrom,
+            end <= now.advanced(by: Defaults.sidePause), TypedWork.current == nil
+        {
+            return .side(echoUntil: end.advanced(by: Defaults.sideEcho))
+        }
+        if Routine.turn != nil { return .housekeeping }
+        guard let echo = state.value.echoUntil, end <= echo, TypedWork.current == nil else {
+            return .ordinary
+        }
+        return .side(echoUntil: echo)
+    }
+
+    /// Says that the current task reads a heartbeat, or changes what a `Routine` does; see `SideWork`.
+    package func stir() {
+        guard Routine.turn == nil else { return }
+        beginIdleSpan()
+        state.value.calmFrom = now.advanced(by: Defaults.calmTime)
+    }
+
+    /// When the latest skipped heartbeat would have ended.
+    package var lastSkippedHeartbeat: SimulatedInstant? { state.value.lastSkippedHeartbeat }
+
+    private func beginIdleSpan() { (state.value.idleSince, state.value.echoUntil) = (now, nil) }
 
     /// Like `sleep`, for housekeeping: the cluster still counts as idle when the task wakes.
     ///
@@ -194,7 +225,7 @@ package final class Simulation: Sendable {
             }
         }
         let end = now.advanced(by: limit)
-        state.value.idleSince = now
+        beginIdleSpan()
         try executor.drive {
             defer { checkpoint() }
             while outcome.value == nil {
@@ -240,7 +271,7 @@ package final class Simulation: Sendable {
         executor.drive {
             defer { checkpoint() }
             if !admittingOnce { executor.admitArrivals() }
-            state.value.idleSince = now
+            beginIdleSpan()
             while true {
                 // An answer for which time stands still comes from outside, too.
                 runInstant(admitting: !admittingOnce || isTimeHeld, until: isDone)
@@ -401,6 +432,10 @@ package final class Simulation: Sendable {
         for routine in routines {
             guard let skipped = routine.applySkipped() else { continue }
             state.value.skippedTurns += skipped.count
+            if routine.kind == .heartbeat {
+                state.value.lastSkippedHeartbeat = max(
+                    lastSkippedHeartbeat ?? skipped.end, skipped.end)
+            }
             state.value.freshFrom = max(
                 state.value.freshFrom, skipped.end.advanced(byNanoseconds: routine.leadNanoseconds))
         }
@@ -409,10 +444,13 @@ package final class Simulation: Sendable {
     private func fireTimers(of instant: SimulatedInstant) {
         if state.value.jobsSinceCheckpoint >= Defaults.jobsPerCheckpoint { checkpoint() }
         if instant > now { move(to: instant) }
+        var (echo, isOrdinary) = (SimulatedInstant?.none, false)
         while let timer = state.value.timers.popDue(at: instant) {
-            if timer.isOrdinary { state.value.idleSince = now }
+            if case .side(let end) = timer.purpose { echo = max(echo ?? end, end) }
+            isOrdinary = isOrdinary || timer.isOrdinary
             timer.end(fired: true)
         }
+        if isOrdinary { beginIdleSpan() } else { state.value.echoUntil = echo }
     }
 }
 

@@ -80,6 +80,8 @@ final class Timer: @unchecked Sendable {
         case ordinary
         /// The task neither reads heartbeats nor changes what routines do.
         case housekeeping
+        /// The same for `SideWork`, and for what it causes until then.
+        case side(echoUntil: SimulatedInstant)
         /// The task takes a turn of the routine.
         case routine(Routine)
     }

@@ -44,7 +44,9 @@ package final class WaitQueue: Sendable {
         let alarm = simulation.spawn("wait limit") { [simulation] in
             let end = simulation.now.advanced(by: duration)
             do {
-                try await simulation.sleep(until: end, routine.map { .routine($0) } ?? .ordinary)
+                try await simulation.sleep(
+                    until: end,
+                    routine.map { .routine($0) } ?? simulation.purposeOfSleep(until: end))
             } catch { return }
             expired.value = true
             turn.end(fired: false)

@@ -14,6 +14,10 @@ enum Defaults {
     static let stepBytes = 16
     /// What a container uses while it only waits.
     static let restingCPUs = 0.0005
+    /// What computed work gets at least, and from what on it counts against other containers. **Unit**: CPUs.
+    static let (leastCPUs, noticedCPUs) = (0.001, 0.01)
+    /// The span within which a container may use its share at once. Source: CFS, `cpu.cfs_period_us`.
+    static let quotaPeriod: Duration = .milliseconds(100)
 
     /// How many changes may wait for the first use of a file system; each restart of a container adds two.
     static let postponedChangesMax = 64

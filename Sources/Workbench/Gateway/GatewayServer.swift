@@ -24,7 +24,7 @@ package struct GatewayServer: Sendable {
     /// Serves the booted cluster until SIGINT or SIGTERM, on this thread; gives the exit code. A
     /// second signal ends the process at once.
     ///
-    /// `announce` is told, in one line without a newline, when clients can come. A kubeconfig for
+    /// `announce` is told, in one line without a newline, when clients can come, and when the clock slows. A kubeconfig for
     /// an administrator is added to the file `kubeconfigPath`, readable by its owner only.
     ///
     /// **Throws** `GatewayError` if the port is busy or the file cannot be written.
@@ -72,7 +72,11 @@ package struct GatewayServer: Sendable {
             for number in [SIGINT, SIGTERM] { signal(number, SIG_DFL) }
         }
         announce(line)
-        driver.run()
+        driver.run(onSlow: {
+            announce(
+                "kubarium: the cluster is too busy for this machine, so its clock runs slower than yours; it catches up once you delete the pods that never wait"
+            )
+        })
         return 0
     }
 

@@ -12,7 +12,7 @@ import Synchronization
 /// ```
 /// Between what is due the thread sleeps; a request from another thread wakes it at once. When the
 /// simulation was moved otherwise (a prompt at another pace), the next `run` sets a new anchor.
-/// After the machine has slept, the cluster catches up in steps, with requests in between.
+/// After the machine has slept, the cluster catches up in steps, with requests in between. So does one that is too busy.
 package final class RealTimeDriver: Sendable {
     private let simulation: Simulation
     private let alarm = DispatchSemaphore(value: 0)
@@ -39,8 +39,10 @@ package final class RealTimeDriver: Sendable {
 
     /// Drives until `stop` is called, or until `isDone` says so.
     ///
-    /// `isDone` is asked on this thread, after every step of the simulation.
-    package func run(until isDone: () -> Bool = { false }) {
+    /// `isDone` is asked on this thread, after every step of the simulation. `onSlow` is called when the cluster has
+    /// become too busy for the wall's pace.
+    package func run(until isDone: () -> Bool = { false }, onSlow: () -> Void = {}) {
+        var lag = LagWatch()
         let anchor = (wall: clock(), cluster: simulation.now)
         func present() -> SimulatedInstant {
             anchor.cluster.advanced(by: anchor.wall.duration(to: clock()))
@@ -51,9 +53,21 @@ package final class RealTimeDriver: Sendable {
         while !isOver() {
             let now = present()
             let target = min(now, simulation.now.advanced(by: Defaults.catchUpStep))
-            simulation.advance(to: target, admittingOnce: true, until: isOver)
+            let end = ContinuousClock.now.advanced(by: LagWatch.slice)
+            var isCut = false
+            simulation.advance(to: target, admittingOnce: true) {
+                isCut = simulation.now < target && .now >= end
+                return isCut || isOver()
+            }
+            // Requests do not wait until a busy cluster has caught up.
+            if isCut { simulation.advance(to: simulation.now, admittingOnce: true, until: isOver) }
             if isOver() { return }
-            if target < now { continue }
+            if lag.take(
+                lag: simulation.now.duration(to: present()), at: anchor.wall.duration(to: clock()))
+            {
+                onSlow()
+            }
+            if isCut || target < now { continue }
             let next = simulation.nextTimer ?? now.advanced(by: .hours(1))
             sleep(for: present().duration(to: next))
         }

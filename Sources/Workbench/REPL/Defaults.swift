@@ -2,12 +2,9 @@
 package enum Defaults {
     /// A line that is typed when a command has run for longer gets advice.
     static let heldPrompt: Duration = .seconds(2)
-    /// How long the cluster may catch up at once while a line is typed. **Unit**: real time.
-    package static let catchUpSlice: Duration = .milliseconds(50)
-    /// How much processor time a command may take that comes from a pipe, where nobody can press
-    /// Ctrl-C: a million turns of a loop. `sleep` and `kubectl wait` take none.
-    package static let commandWork: Duration = .seconds(30)
-    /// How much such a command may show: twice the largest file. **Unit**: bytes.
+    /// How often readline lets the cluster go on. **Unit**: real time.
+    static let idlePoll: Duration = .milliseconds(100)
+    /// How much a command from a pipe may show: twice the largest file. **Unit**: bytes.
     package static let commandOutputBytes = 128 << 20
     /// The largest text that is paged; the rest is left out. **Unit**: bytes.
     package static let pagedBytes = 32 << 20

@@ -11,13 +11,15 @@ struct Pacer {
     private var start: SimulatedInstant
     /// Seconds of the cluster for each of the wall; 0 while the page has paused it. **Order**: `restart` after a change.
     var speed = 1.0
+    private var lag = LagWatch()
+    private let wallOrigin: ContinuousClock.Instant
 
     init(
         from start: SimulatedInstant, wallClock: @escaping () -> ContinuousClock.Instant = { .now }
     ) {
         (self.start, self.wallClock) = (start, wallClock)
         wallStart = wallClock()
-        lastInput = wallStart
+        (lastInput, wallOrigin) = (wallStart, wallStart)
     }
 
     /// What the cluster's clock should show now.
@@ -32,6 +34,15 @@ struct Pacer {
     mutating func restart(at instant: SimulatedInstant) {
         wallStart = wallClock()
         start = instant
+    }
+
+    /// Takes how far the cluster has come; returns true if it has just become too busy for the wall's pace. Its clock
+    /// then runs slower, and does not make the time up later.
+    mutating func noteReached(_ instant: SimulatedInstant) -> Bool {
+        let isNews = lag.take(
+            lag: instant.duration(to: now), at: wallOrigin.duration(to: wallClock()))
+        if lag.isSlow { restart(at: min(now, instant.advanced(by: LagWatch.tolerated))) }
+        return isNews
     }
 
     /// Notes input. A clock that rests goes on from where it stands.

@@ -25,7 +25,7 @@ package final class PipedSession {
 
     /// What one command may use up.
     package struct Limits: Sendable {
-        package var work = Defaults.commandWork
+        package var work = Session.Defaults.commandWork
         /// **Unit**: bytes.
         package var output = Defaults.commandOutputBytes
 

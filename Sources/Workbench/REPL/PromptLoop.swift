@@ -190,11 +190,12 @@ package final class PromptLoop {
         serveClients()
         guard session.control.pace == .real else { return labSession.hasDoor ? announce() : () }
         followJump()
-        let clock = ContinuousClock()
-        let end = clock.now.advanced(by: Defaults.catchUpSlice)
-        session.simulation.advance(
-            to: max(pacer.now, session.control.skipsUntil ?? pacer.now), until: { clock.now >= end }
-        )
+        let isThere = runSlice(to: max(pacer.now, session.control.skipsUntil ?? pacer.now)) {
+            false
+        }
+        // Readline's usual pause would leave a busy cluster a third of the time.
+        editor?.callIdle(
+            every: labSession.hasDoor || !isThere ? Session.Defaults.doorPoll : Defaults.idlePoll)
         // A program in a real container may show its prompt late, or end by itself.
         if labSession.isOnRealCluster, change == nil, let reading,
             session.existingTerminal(reading)?.prompt != standing
@@ -202,6 +203,18 @@ package final class PromptLoop {
             change = {}
         }
         announce()
+    }
+
+    /// Runs the cluster towards `instant` for one slice of real time; returns false if that was too short.
+    private func runSlice(to instant: SimulatedInstant, until isOver: () -> Bool) -> Bool {
+        let (simulation, end) = (
+            session.simulation, ContinuousClock.now.advanced(by: LagWatch.slice)
+        )
+        simulation.advance(to: instant) { isOver() || .now >= end }
+        if pacer.noteReached(simulation.now) {
+            editor?.showAbove { Screen.show(appearance.paint("## \(texts.clockIsSlow)\n")) }
+        }
+        return simulation.now >= instant
     }
 
     private func serveClients() {
@@ -331,8 +344,9 @@ package final class PromptLoop {
             Screen.erase()
             pacer.restart(at: simulation.now)
         } else if session.control.pace == .real {
-            simulation.advance(to: pacer.now, until: isOver)
-            if !isOver() { usleep(pacer.isResting ? 100_000 : 4000) }
+            if runSlice(to: pacer.now, until: isOver), !isOver() {
+                usleep(pacer.isResting ? 100_000 : 4000)
+            }
         } else {
             simulation.advance(to: simulation.now.advanced(by: .seconds(30)), until: isOver)
         }

@@ -1,3 +1,4 @@
+import Session
 import Phrases
 import Labs
 
@@ -23,6 +24,12 @@ struct PromptTexts: Sendable {
             "\(minutes) 分钟没有输入，集群时钟已暂停；按回车继续")
     }
 
+    var clockIsSlow: String {
+        choose(
+            "the cluster is too busy for this machine, so its clock runs slower than yours; to speed it up, delete the pods or jobs that never wait",
+            "集群对这台机器来说太忙，它的时钟走得比你的慢；要恢复速度，请删除从不等待的 pod 或后台任务")
+    }
+
     var promptIsHeld: String {
         choose(
             "this line waits: a command still runs. Ctrl-C ends it; with & it runs in the background",
@@ -40,8 +47,8 @@ struct PromptTexts: Sendable {
     var workedTooMuch: String {
         choose(
             "the command did not end: it worked without a pause for "
-                + "\(Defaults.commandWork.components.seconds) seconds; Ctrl-C ended it",
-            "命令没有结束：它不停地运算了 \(Defaults.commandWork.components.seconds) 秒，已用 Ctrl-C 结束")
+                + "\(Session.Defaults.commandWork.components.seconds) seconds; Ctrl-C ended it",
+            "命令没有结束：它不停地运算了 \(Session.Defaults.commandWork.components.seconds) 秒，已用 Ctrl-C 结束")
     }
 
     var showedTooMuch: String {

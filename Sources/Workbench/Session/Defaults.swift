@@ -9,6 +9,9 @@ package enum Defaults {
     /// How many steps the simulation may take for one replayed command: a loop without end takes
     /// many in each moment of the cluster's time.
     package static let commandSteps = 1_000_000
+    /// How much processor time a command may take where nobody can press Ctrl-C: a million turns of a loop.
+    /// `sleep` and `kubectl wait` take none.
+    package static let commandWork: Duration = .seconds(30)
     /// How much a replayed command may show. **Unit**: bytes.
     package static let commandOutputBytes = 16 << 20
     /// How long a command may take to end after Ctrl-C.
@@ -53,8 +56,9 @@ package enum Defaults {
     /// The seed of a session where nothing else is said: the first pod lands on server6-node2.
     package static let seed: UInt64 = 3
 
-    /// How much a recording takes from clients outside: knocks, and their bytes.
-    static let (outsideKnocks, outsideBytes) = (40_000, 8 << 20)
+    /// How much a recording takes from clients outside: knocks, and their bytes. Its text stays below
+    /// the 16 MiB that a judge reads.
+    static let (outsideKnocks, outsideBytes) = (30_000, 6 << 20)
     /// Requests of one connection with shorter pauses are one `Visit`.
     static let visitPause: Duration = .milliseconds(500)
     /// How long a client without an open call counts as connected.

@@ -100,6 +100,7 @@ package final class SessionConsole: Console {
         until isDone: () -> Bool, _ terminal: SessionTerminal, limit: Duration
     ) -> CommandLimit? {
         var steps = 0
+        let work = session.simulation.workTime + Defaults.commandWork
         var reached: CommandLimit?
         session.advance(
             until: {
@@ -107,7 +108,7 @@ package final class SessionConsole: Console {
                 onStep()
                 // `clock advance 30d` is a long way, and no work of the command's.
                 if session.control.skipsUntil == nil { steps += 1 }
-                if steps > self.steps { reached = .work }
+                if steps > self.steps || session.simulation.workTime > work { reached = .work }
                 if terminal.outputSize > output { reached = .output }
                 return reached != nil
             }, limit: limit)

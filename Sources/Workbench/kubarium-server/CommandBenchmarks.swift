@@ -12,7 +12,57 @@ struct CommandBenchmarks {
         let verify = Benchmark("verify --all", aim: "5 s", runs: 5, note: "with lab 2") {
             try run(["verify", "--all"])
         }
-        return [verify, grade("console texts", areProofs: false), grade("proofs", areProofs: true)]
+        return busy + [
+            verify, grade("console texts", areProofs: false), grade("proofs", areProofs: true),
+        ]
+    }
+
+    /// What time costs beside something that keeps working or failing.
+    private var busy: [Benchmark] {
+        func pod(_ rest: String) -> String { "kubectl run p \(rest)\nsleep 5\n" }
+        let (start, idleDay) = (
+            Unit(name: "starts", typed: nil), Unit(name: "idle days", typed: "clock advance 24h\n")
+        )
+        return [
+            cost(
+                of: "a minute with dd", 3, start,
+                after: pod("--image=busybox -- dd if=/dev/zero of=/dev/null"), "1m"),
+            cost(
+                of: "a minute with a shell's loop", 3, start,
+                after: pod("--image=busybox -- sh -c 'while true; do :; done'"), "1m"),
+            cost(of: "a day in ImagePullBackOff", 5, idleDay, after: pod("--image=ngimx"), "24h"),
+            cost(
+                of: "a day in CrashLoopBackOff", 5, idleDay, after: pod("--image=busybox -- false"),
+                "24h"),
+            cost(
+                of: "an hour of lab 29's monitoring", 2, idleDay, in: ["run", "29"],
+                after: String(repeating: "skip\n", count: 9), "1h"),
+        ]
+    }
+
+    /// What a cost is compared with: a start, or what `typed` adds to it.
+    private struct Unit {
+        let name: String
+        let typed: String?
+    }
+
+    /// What `span` of the cluster's time adds to a session in which `setUp` was typed.
+    private func cost(
+        of name: String, _ aim: Int, _ unit: Unit, in command: [String] = ["prompt"],
+        after setUp: String, _ span: String
+    ) -> Benchmark {
+        @Sendable func time(_ command: [String], _ input: String) throws -> Duration {
+            try Benchmark("", runs: 3, note: "") { try run(command + ["--no-state"], input: input) }
+                .measure().median
+        }
+        return Benchmark("busy: " + name, aim: "\(aim) \(unit.name)") {
+            let start = try time(["prompt"], "")
+            let one = try unit.typed.map { try time(["prompt"], $0) - start } ?? start
+            let cost = max(
+                .zero, try time(command, setUp + "clock advance \(span)\n") - time(command, setUp))
+            return Measurement(
+                median: cost, note: "\((cost / one * 10).rounded() / 10) \(unit.name)")
+        }
     }
 
     /// Each learner types another first command, so that no answer of one replay serves the next.

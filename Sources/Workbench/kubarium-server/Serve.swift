@@ -51,11 +51,12 @@ extension ServeCommand {
                 try ServedEtcd(cluster, keys, port: $0, folder: etcdFolder)
             }
             defer { served?.close() }
+            var announcement = served?.announcement
             let code = try GatewayServer(cluster: cluster).run(
                 port: port, kubeconfigPath: kubeconfig, keys: keys
             ) { line in
                 print(line)
-                if let served { print(served.announcement) }
+                if let announcement = announcement.take() { print(announcement) }
                 fflush(nil)
             }
             if let problem = cluster.saveDisks() { throw Failure(problem, code: 1) }

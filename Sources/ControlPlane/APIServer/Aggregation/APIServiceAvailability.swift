@@ -49,7 +49,9 @@ final class APIServiceAvailability: ServerController {
     func run() async {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { [self] in
-                await follower.run { () async throws(Status) in try await self.reconcile() }
+                await SideWork.declared.run {
+                    await follower.run { () async throws(Status) in try await self.reconcile() }
+                }
             }
             group.addTask { [self] in
                 await Routine(registry.simulation, every: Self.recheck).run {

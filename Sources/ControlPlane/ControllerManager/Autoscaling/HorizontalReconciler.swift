@@ -57,7 +57,7 @@ struct HorizontalReconciler: Reconciler {
                 if error.reason != .notFound, error.reason != .conflict { throw error }
             }
         }
-        return .requeue(after: Defaults.autoscalerSyncPeriod)
+        return .poll(every: Defaults.autoscalerSyncPeriod)
     }
 
     // MARK: - One look

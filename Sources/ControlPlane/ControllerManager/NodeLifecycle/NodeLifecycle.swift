@@ -51,6 +51,8 @@ final class NodeLifecycle: Sendable {
 
     private func run() async {
         await Routine(simulation, every: self.options.nodeMonitorPeriod).run(startingNow: true) {
+            // In an idle cluster every node either renews its lease or is marked already.
+            if let skipped = simulation.lastSkippedHeartbeat { restartGracePeriods(at: skipped) }
             var nodes = informers.nodes.list()
             for index in nodes.indices {
                 do throws(Status) { try await look(at: &nodes[index]) } catch {
@@ -58,7 +60,6 @@ final class NodeLifecycle: Sendable {
                 }
             }
             forgetGone()
-            // In an idle cluster every node either renews its lease or is marked already.
             Routine.turn?.onSkip { [self] in restartGracePeriods(at: $0.end) }
             // `NoSchedule` taints come first: they follow the conditions at once.
             do { try await simulation.sleep(for: Defaults.nodeEvictionPeriod) } catch { return }
@@ -67,7 +68,9 @@ final class NodeLifecycle: Sendable {
     }
 
     private func restartGracePeriods(at instant: SimulatedInstant) {
-        for index in health.value.values.indices { health.value.values[index].lastSign = instant }
+        for index in health.value.values.indices {
+            health.value.values[index].lastSign = max(health.value.values[index].lastSign, instant)
+        }
     }
 
     private func forgetGone() {

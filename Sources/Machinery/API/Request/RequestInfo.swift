@@ -123,3 +123,16 @@ package struct RequestInfo: Hashable, Sendable {
         }
     }
 }
+
+extension RequestInfo {
+    /// Whether it may read a heartbeat, or change what a periodic loop of the cluster does (`SideWork`). What
+    /// a pod's restart or probe causes does neither: events, statuses, endpoints and reviews.
+    package var concernsRoutines: Bool {
+        guard isResourceRequest else { return false }
+        if resource == "leases" || resource == "nodes" { return subresource != "proxy" }
+        if verb == "get" || verb == "list" || verb == "watch" { return false }
+        if resource == "endpoints" || resource == "endpointslices" { return name == "kubernetes" }
+        return subresource != "status" && subresource != "token" && resource != "events"
+            && !resource.hasSuffix("reviews")
+    }
+}

@@ -23,6 +23,8 @@ package final class ContainerLog: Sendable {
         var bytes = 0
         var partial: [Stream: Entry] = [:]
         var isClosed = false
+        /// The first `written` entries as a file.
+        var (file, written) = ([UInt8](), 0)
     }
     private let simulation: Simulation
     private let state: Confined<State>
@@ -43,6 +45,20 @@ package final class ContainerLog: Sendable {
     /// The entries from number `start` on that are still kept.
     package func entries(from start: Int = 0) -> ArraySlice<Entry> {
         state.value.entries[min(max(start - state.value.dropped, 0), state.value.entries.count)...]
+    }
+
+    /// In the CRI's format: time, stream, `F` for a full line or `P` for a part, and the text. A collector reads
+    /// it again and again, so each line is written once.
+    var file: [UInt8] {
+        for entry in state.value.entries[state.value.written...] {
+            let isFull = entry.bytes.last == UInt8(ascii: "\n")
+            let head =
+                "\(CivilTime(entry.time).rfc3339(fractionDigits: 9)) \(entry.stream.rawValue) \(isFull ? "F" : "P") "
+            state.value.file +=
+                Array(head.utf8) + entry.bytes + (isFull ? [] : [UInt8(ascii: "\n")])
+        }
+        state.value.written = state.value.entries.count
+        return state.value.file
     }
 
     /// Waits until there is something after `end`, or nothing can follow.
@@ -79,6 +95,7 @@ package final class ContainerLog: Sendable {
         for old in state.value.entries.prefix(half) { state.value.bytes -= old.bytes.count }
         state.value.entries.removeFirst(half)
         state.value.dropped += half
+        (state.value.file, state.value.written) = ([], 0)
     }
 
     func close() {

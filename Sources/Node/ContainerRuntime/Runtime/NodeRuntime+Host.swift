@@ -36,15 +36,16 @@ extension NodeRuntime {
 
     /// Shows the containers' logs in `/var/log/pods`, with links in `/var/log/containers`.
     package func showLogs(in host: FileSystem) throws(FileError) {
-        try host.addView("/var/log/pods") { [self] files in
+        try host.addView("/var/log/pods", version: { self.containersVersion }) { [self] files in
             for container in containers(ofPod: nil) {
                 try files.makeDirectory(logDirectory(of: container), withParents: true)
                 try? files.addGenerated(logPath(of: container), mode: 0o640) {
-                    self.logFile(container.id)
+                    self.log(container.id)?.file ?? []
                 }
             }
         }
-        try host.addView("/var/log/containers") { [self] files in
+        try host.addView("/var/log/containers", version: { self.containersVersion }) {
+            [self] files in
             for container in containers(ofPod: nil) {
                 guard let pod = pod(of: container) else { continue }
                 try? files.link(
@@ -56,15 +57,5 @@ extension NodeRuntime {
 
     private func logDirectory(of container: CRI.ContainerStatus) -> String {
         pod(of: container).map { "/\($0.namespace)_\($0.name)_\($0.uid)/\(container.name)" } ?? ""
-    }
-
-    /// In the CRI's format: time, stream, `F` for a full line or `P` for a part, and the text.
-    private func logFile(_ id: String) -> [UInt8] {
-        (log(id)?.entries() ?? []).flatMap { entry in
-            let isFull = entry.bytes.last == UInt8(ascii: "\n")
-            let head =
-                "\(CivilTime(entry.time).rfc3339(fractionDigits: 9)) \(entry.stream.rawValue) \(isFull ? "F" : "P") "
-            return Array(head.utf8) + entry.bytes + (isFull ? [] : [UInt8(ascii: "\n")])
-        }
     }
 }

@@ -55,10 +55,7 @@ extension NodeRuntime {
             let limit = containerStatus(id)?.resources.memoryLimit ?? 0
             return limit == 0 ? hardware.memoryBytes : limit
         }
-        let cpu = CPUGroup(simulation) { [self] in
-            let limit = Double(containerStatus(id)?.resources.cpuLimitMilli ?? 0) / 1000
-            return min(limit > 0 ? limit : .infinity, Double(hardware.cpus))
-        }
+        let cpu = CPUGroup(simulation, on: processors, container.status.resources.cpu)
         container.machine = SimulatedMachine(
             simulation: simulation, files: files, network: network,
             hostname: sandbox.status.config.hostname, programs: configuration.programs, user: user,
@@ -196,4 +193,8 @@ struct DeviceFiles: Sendable {
             return Array(each.joined(separator: "\n").utf8)
         }
     }
+}
+
+extension CRI.Resources {
+    var cpu: CPUGroup.Resources { (cpuRequestMilli, cpuLimitMilli) }
 }

@@ -79,6 +79,8 @@ package final class NodeRuntime: RuntimeService, ImageStore {
     private struct State {
         var sandboxes = NameTable<Sandbox>()
         var containers = NameTable<Container>()
+        /// How often a container was added or removed.
+        var containersVersion = 0
         var pods: [String: PodIndex] = [:]
         var images: [ImageReference: Image] = [:] {
             didSet { (imageList, imageChangeCount) = (nil, imageChangeCount + 1) }
@@ -93,6 +95,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
     /// What it was made with.
     package let configuration: Configuration
     let deviceFiles: DeviceFiles
+    let processors: Processors
     package let events: Mailbox<CRI.ContainerEvent>
     private let state: Confined<State>
     private let random: RandomStream
@@ -100,6 +103,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
     package init(_ simulation: Simulation, _ configuration: Configuration) {
         (self.simulation, self.configuration) = (simulation, configuration)
         deviceFiles = DeviceFiles(simulation, configuration.hardware)
+        processors = Processors(simulation, count: configuration.hardware.cpus)
         events = Mailbox(simulation)
         state = Confined(simulation, State())
         random = simulation.random("containerd \(configuration.host.name)")
@@ -155,6 +159,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         state.value.pods[uid, default: PodIndex()].sandboxes.append(sandbox.status.id)
         for container in containers {
             state.value.containers[container.status.id] = container
+            state.value.containersVersion += 1
             state.value.pods[uid]?.containers.append(container.status.id)
         }
     }
@@ -236,6 +241,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
                 hasTerminal: config.hasTerminal))
         try prepare(container, in: sandbox)
         state.value.containers[id] = container
+        state.value.containersVersion += 1
         state.value.pods[container.status.podUID]?.containers.append(id)
         announce(.created, id)
         return id
@@ -348,11 +354,13 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         container.main?.signal(.kill)
         announce(.deleted, id)
         state.value.containers[id] = nil
+        state.value.containersVersion += 1
         state.value.pods[container.status.podUID]?.containers.removeAll { $0 == id }
     }
 
     package func updateContainerResources(_ id: String, _ resources: CRI.Resources) {
         state.value.containers[id]?.status.resources = resources
+        state.value.containers[id]?.machine?.cpu?.resize(resources.cpu)
     }
 
     package func containers(ofPod uid: String?) -> [CRI.ContainerStatus] {
@@ -372,6 +380,8 @@ package final class NodeRuntime: RuntimeService, ImageStore {
     package var memoryInUse: Int {
         state.value.containers.values.reduce(0) { $0 + ($1.main == nil ? 0 : $1.restingMemory) }
     }
+
+    var containersVersion: Int { state.value.containersVersion }
 
     func container(_ id: String) -> Container? { state.value.containers[id] }
 

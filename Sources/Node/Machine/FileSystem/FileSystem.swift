@@ -238,13 +238,22 @@ package final class FileSystem: Sendable {
         try add(path, .generated(make), mode: mode)
     }
 
-    /// A read-only directory that `fill` builds whenever a path leads into it.
-    package func addView(_ path: String, _ fill: @escaping @Sendable (FileSystem) throws -> Void)
-        throws(FileError)
-    {
+    /// A read-only directory that `fill` builds whenever a path leads into it; with a `version`, only once for each
+    /// instant and version.
+    package func addView(
+        _ path: String, version: (@Sendable () -> Int)? = nil,
+        _ fill: @escaping @Sendable (FileSystem) throws -> Void
+    ) throws(FileError) {
+        let last = Confined<(instant: SimulatedInstant, version: Int, root: FileNode)?>(
+            simulation, nil)
         let make: @Sendable () -> FileNode = { [simulation] in
+            let version = version?()
+            if let last = last.value, last.instant == simulation.now, last.version == version {
+                return last.root
+            }
             let files = FileSystem(simulation)
             try? TypedWork.apart { try fill(files) }
+            last.value = version.map { (simulation.now, $0, files.rootNode) }
             return files.rootNode
         }
         try add(path, .view(make), mode: 0o755)

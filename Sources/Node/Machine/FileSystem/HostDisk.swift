@@ -13,8 +13,12 @@ package final class HostDisk: Sendable {
     /// The file systems that have had large files.
     private let users: Confined<[FileSystem]>
 
+    private let simulation: Simulation
+
     /// A disk with only the system on it.
-    package init(_ simulation: Simulation) { users = Confined(simulation, []) }
+    package init(_ simulation: Simulation) {
+        (self.simulation, users) = (simulation, Confined(simulation, []))
+    }
 
     /// The free space.
     package var available: Int {
@@ -28,6 +32,8 @@ package final class HostDisk: Sendable {
 
     /// Makes `path` a file of `count` zeros. **Throws** `.noSpace` after taking all that was free.
     package func allocate(_ count: Int, at path: String, in files: FileSystem) throws(FileError) {
+        // The kubelet looks at the free space in a routine.
+        simulation.stir()
         try files.write(path, [])
         let free = available
         let owner = try files.fill(path, zeros: min(count, free))

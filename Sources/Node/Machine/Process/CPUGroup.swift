@@ -1,52 +1,132 @@
 package import Simulation
 
-/// Counts the processor time of a container's processes, like a CPU cgroup.
+/// Counts and limits the processor time of a container's processes, like a CPU cgroup.
 ///
-/// Differs: containers do not compete for their node's processors, and a CPU limit slows only programs
-/// that declare their computing (`stress`, `hpa-example`). Components of the cluster count as idle.
+/// A *spinning* thread only counts: nothing is computed for it. All other work is computed, and waits as long as
+/// the container's share of its node's `Processors` demands.
 package final class CPUGroup: Sendable {
+    /// **Unit**: thousandths of a CPU; a limit of 0 is none.
+    package typealias Resources = (request: Int, limit: Int)
+
     private struct State {
+        var resources: Resources
         /// **Unit**: seconds, up to `since`.
         var used = 0.0
         var since: SimulatedInstant
-        /// Threads that compute all the time.
         var spinning = 0
-        /// When the computing that was asked for so far is done.
-        var busyUntil: SimulatedInstant
+        /// What the spinning threads get. **Unit**: CPUs.
+        var spinRate = 0.0
+        /// What computed work has lately asked for. **Unit**: CPUs.
+        var computing = 0.0
+        /// Computed work since `computing` was last measured.
+        var recent = Duration.zero
+        var isMeasured = false
+        /// When the computed work so far is paid for.
+        var busyUntil = SimulatedInstant(secondsSinceEpoch: 0)
+        /// What computed work may use, in CPUs, as of a generation of the processors.
+        var allowance = (cpus: 0.0, generation: -1)
     }
 
     private let simulation: Simulation
-    private let limit: @Sendable () -> Double
+    private let processors: Processors
     private let state: Confined<State>
 
-    /// `limit` is in CPUs, and is asked each time: a container can be resized.
-    package init(_ simulation: Simulation, limit: @escaping @Sendable () -> Double) {
-        (self.simulation, self.limit) = (simulation, limit)
-        state = Confined(simulation, State(since: simulation.now, busyUntil: simulation.now))
+    package init(_ simulation: Simulation, on processors: Processors, _ resources: Resources) {
+        (self.simulation, self.processors) = (simulation, processors)
+        state = Confined(simulation, State(resources: resources, since: simulation.now))
     }
 
     /// The processor time used so far. **Unit**: seconds.
     package var used: Double {
-        let load = min(max(Double(state.value.spinning), Defaults.restingCPUs), limit())
+        let load = max(state.value.spinRate, Defaults.restingCPUs)
         return state.value.used + load * state.value.since.duration(to: simulation.now).inSeconds
     }
 
-    /// Counts time that has passed; at most the limit's share of it was spent computing.
-    func charge(_ duration: Duration) { state.value.used += duration.inSeconds * min(1, limit()) }
-
-    /// Starts `threads` that compute all the time; a negative number ends them.
-    package func spin(_ threads: Int) {
-        let used = used
-        state.value.used = used
-        state.value.since = simulation.now
-        state.value.spinning += threads
+    package func resize(_ resources: Resources) {
+        state.value.resources = resources
+        processors.reshare(for: self)
     }
 
-    /// Computes for `duration` on one CPU, which takes longer if the limit is reached.
+    /// Computes for `duration` on one CPU, which takes longer if the container's share is used up.
     package func compute(_ duration: Duration) async throws(CancellationError) {
-        let end = max(simulation.now, state.value.busyUntil).advanced(by: duration / limit())
-        state.value.busyUntil = end
-        try await simulation.sleep(until: max(end, simulation.now.advanced(by: duration)))
+        try await simulation.sleep(for: reserve(duration, burst: .zero))
         state.value.used += duration.inSeconds
+    }
+
+    // MARK: - For `Work`
+
+    /// Starts `threads` that spin; a negative number ends them.
+    func spin(_ threads: Int) {
+        state.value.spinning += threads
+        processors.reshare(for: self)
+    }
+
+    /// Counts `duration` of computing; returns how long it takes. As in the kernel, a short command is not slowed.
+    func charge(_ duration: Duration) -> Duration {
+        state.value.used += duration.inSeconds
+        return reserve(duration, burst: Defaults.quotaPeriod)
+    }
+
+    // MARK: - For `Processors`
+
+    var claim: Processors.Claim {
+        // Upstream: kubernetes pkg/kubelet/cm/helpers_linux.go MilliCPUToShares.
+        let shares = min(max(Double(state.value.resources.request) * 1.024, 2), 262_144)
+        return (min(threads, limit), shares)
+    }
+
+    /// Gives the container `share` CPUs from now on.
+    func grant(_ share: Double) {
+        (state.value.used, state.value.since) = (used, simulation.now)
+        state.value.spinRate = share > 0 ? share * Double(state.value.spinning) / threads : 0
+    }
+
+    // MARK: - Computed work
+
+    private var threads: Double { Double(state.value.spinning) + state.value.computing }
+
+    /// **Unit**: CPUs.
+    private var limit: Double {
+        let milli = state.value.resources.limit
+        return milli > 0 ? min(Double(milli) / 1000, processors.count) : processors.count
+    }
+
+    private var allowance: Double {
+        if state.value.allowance.generation != processors.generation {
+            let share = processors.share(of: self, claiming: (limit, claim.weight))
+            state.value.allowance = (
+                max(share / Double(state.value.spinning + 1), Defaults.leastCPUs),
+                processors.generation
+            )
+        }
+        return state.value.allowance.cpus
+    }
+
+    private func reserve(_ duration: Duration, burst: Duration) -> Duration {
+        let now = simulation.now
+        let end = max(now.advanced(by: .zero - burst), state.value.busyUntil).advanced(
+            by: duration / allowance)
+        state.value.busyUntil = end
+        state.value.recent += duration
+        if !state.value.isMeasured, state.value.recent >= Defaults.quotaPeriod {
+            state.value.isMeasured = true
+            simulation.spawn("cpu demand", measureDemand)
+        }
+        return max(duration, now.duration(to: end))
+    }
+
+    /// Tells the processors each second what computed work asks for, until that is next to nothing.
+    @Sendable private func measureDemand() async {
+        repeat {
+            state.value.recent = .zero
+            try? await simulation.rest(for: .seconds(1))
+            let cpus = state.value.recent.inSeconds
+            // Work that waits for its share would use a whole CPU.
+            let isHeldBack = state.value.busyUntil > simulation.now
+            state.value.computing =
+                isHeldBack ? max(1, cpus) : cpus < Defaults.noticedCPUs ? 0 : cpus
+            processors.reshare(for: self)
+        } while state.value.computing > 0 && !Task.isCancelled
+        (state.value.isMeasured, state.value.recent) = (false, .zero)
     }
 }

@@ -5,7 +5,8 @@ import Simulation
 /// The clock stands still while code runs. A program that never waits, such as `cat /dev/zero`,
 /// would freeze the cluster and never receive Ctrl-C. Therefore all output of a process goes
 /// through `WorkingSink`, and long computations call `count` themselves. After each slice of work a
-/// little time passes, and a process that was killed meanwhile ends there.
+/// little time passes, and a process that was killed meanwhile ends there. A program that can tell
+/// that its work has no effect does not compute it, but calls `spin`.
 package final class Work: Sendable {
     private let simulation: Simulation
     private let cpu: CPUGroup?
@@ -16,10 +17,12 @@ package final class Work: Sendable {
     /// Set while the process is stopped.
     private let resumption: Confined<WaitQueue?>
 
+    private let spinning: Confined<Int>
+
     init(_ simulation: Simulation, isInBackground: Bool, cpu: CPUGroup?) {
         self.cpu = cpu
         (self.simulation, self.isInBackground) = (simulation, isInBackground)
-        pending = Confined(simulation, 0)
+        (pending, spinning) = (Confined(simulation, 0), Confined(simulation, 0))
         resumption = Confined(simulation, nil)
     }
 
@@ -29,6 +32,9 @@ package final class Work: Sendable {
     package var isStopped: Bool { resumption.value != nil }
 
     func setStopped(_ isStopped: Bool) {
+        if isStopped != self.isStopped, spinning.value > 0 {
+            cpu?.spin(isStopped ? -spinning.value : spinning.value)
+        }
         resumption.value?.wakeAll()
         resumption.value = isStopped ? WaitQueue(simulation) : nil
     }
@@ -39,13 +45,59 @@ package final class Work: Sendable {
 
     /// Lets time pass at once.
     package func pass(_ duration: Duration) async throws(CancellationError) {
-        cpu?.charge(duration)
+        let duration = cpu?.charge(duration) ?? duration
         if isInBackground {
             try await simulation.sleep(for: duration)
         } else {
             try await simulation.work(for: duration)
         }
         try await waitWhileStopped()
+    }
+
+    /// Counts as `threads` that compute all the time, for as long as `wait` takes.
+    package func spin<Failure>(threads: Int = 1, while wait: () async throws(Failure) -> Void)
+        async throws(Failure)
+    {
+        func count(_ threads: Int) {
+            spinning.value += threads
+            if !isStopped { cpu?.spin(threads) }
+        }
+        count(threads)
+        defer { count(-threads) }
+        try await wait()
+    }
+
+    /// Spins in place of a loop without end or effect, until `wait` returns.
+    ///
+    /// Somebody who waits for it sees the same `Simulation.workTime` as if it were computed.
+    package func spinInVain(until wait: () async throws(CancellationError) -> Void)
+        async throws(CancellationError)
+    {
+        let meter =
+            isInBackground
+            ? nil
+            : simulation.spawn("spin") { [self] in
+                while (try? await simulation.work(for: Defaults.quotaPeriod)) != nil {
+                    try? await waitWhileStopped()
+                }
+            }
+        defer { meter?.cancel() }
+        try await spin(while: wait)
+    }
+
+    /// The same until the process is killed.
+    package func spinForever() async throws(CancellationError) -> Never {
+        try await spinInVain(until: simulation.waitUntilCancelled)
+        throw CancellationError()
+    }
+
+    /// Lets the time pass that moving `bytes` would take.
+    package func pass(bytes: Int) async throws(CancellationError) {
+        var rest = Defaults.workSlice * (Double(bytes) / Double(Defaults.workSliceBytes))
+        while rest > .zero {
+            try await pass(min(rest, Defaults.quotaPeriod))
+            rest -= Defaults.quotaPeriod
+        }
     }
 
     /// Counts bytes that were moved; time passes once they make up a slice.
@@ -84,4 +136,6 @@ struct WorkingSink: ByteSink {
     }
 
     func closeWriting() { sink.closeWriting() }
+
+    var discards: Bool { sink.discards }
 }

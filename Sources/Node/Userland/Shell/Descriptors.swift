@@ -95,6 +95,8 @@ struct FileSink: ByteSink {
     let files: FileSystem
     let path: String
 
+    var discards: Bool { path == "/dev/null" }
+
     func write(_ bytes: [UInt8]) async throws(WriteError) {
         do { try files.append(path, bytes) } catch {
             throw error == .noSpace ? .noSpace : .broken

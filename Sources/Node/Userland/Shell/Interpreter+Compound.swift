@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// Compound commands: conditions, loops, choices.
@@ -140,7 +141,9 @@ extension Interpreter {
         var status: Int32 = 0
         state.loopDepth += 1
         defer { state.loopDepth -= 1 }
+        var turns = 0
         while true {
+            try await spin(after: &turns) { $0.isConstant(condition) && $0.isSilent(body) }
             var isOver = false
             let goesOn = try await turn {
                 if try await holds(condition, io) == isUntil {
@@ -165,10 +168,27 @@ extension Interpreter {
         defer { state.loopDepth -= 1 }
         _ = try await holds(start)
         state.lastStatus = 0
+        var turns = 0
         while try await holds(condition), try await turn({ try await run(body, io) }) {
             _ = try await holds(step)
+            try await spin(after: &turns) {
+                BusyLoop.isConstant(condition) && $0.isSilent(counting: step) && $0.isSilent(body)
+            }
         }
         return state.lastStatus
+    }
+
+    /// Counts a turn. Now and then, a loop that `isBusy` spins until a signal comes.
+    private func spin(after turns: inout Int, if isBusy: (BusyLoop) -> Bool) async throws {
+        turns += 1
+        guard turns.isMultiple(of: ShellLimits.turnsBeforeSpin), let loop = BusyLoop(state),
+            isBusy(loop)
+        else { return }
+        do {
+            try await process.work.spinInVain { () async throws(CancellationError) in
+                while pendingSignals.value.isEmpty { try await changes.wait() }
+            }
+        } catch { throw Unwind.cancelled }
     }
 
     /// One turn of a loop; false if the loop is left.

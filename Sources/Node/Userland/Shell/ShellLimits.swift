@@ -7,6 +7,8 @@ enum ShellLimits {
     static let programStart: Duration = .microseconds(500)
     /// What a builtin or one turn of a loop costs.
     static let builtin: Duration = .microseconds(20)
+    /// After so many turns, the shell looks whether a loop is a `BusyLoop`.
+    static let turnsBeforeSpin = 256
     /// Nesting of commands, substitutions and quotes that the parser follows.
     static let parserDepth = 60
     /// Functions that call functions, `eval` and `.` included; and scripts that end in a script.

@@ -72,6 +72,11 @@ struct DiskDumpProgram: Applet {
         try settings.check()
         let source = try call.open(settings.input)
         let (sink, rest) = try open(settings, call)
+        if source is EndlessSource, sink.discards {
+            if overflows || settings.count == .max { try await call.process.work.spinForever() }
+            try await call.process.work.pass(bytes: size)
+            return try await finish(settings, full: settings.count, partial: 0, call)
+        }
         for _ in 0..<settings.skip { _ = try await block(of: settings.blockSize, from: source) }
         var (full, partial, written) = (0, 0, 0)
         while full + partial < settings.count {

@@ -46,6 +46,7 @@ enum BasicPrograms {
             SmallProgram { call in
                 let line =
                     (call.arguments.isEmpty ? "y" : call.arguments.joined(separator: " ")) + "\n"
+                if call.process.output.discards { try await call.process.work.spinForever() }
                 let block = Array(repeating: line.bytes, count: 256).flatMap { $0 }
                 while true {
                     try await call.process.output.write(block)

@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `cat`: files one after another.
@@ -12,6 +13,9 @@ struct CatProgram: Applet {
         var printer = LinePrinter(options)
         return try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) { name in
             let source = try call.open(name)
+            if source is EndlessSource, call.process.output.discards {
+                try await call.process.work.spinForever()
+            }
             while let bytes = try await source.read(upTo: 65_536) {
                 try await call.write(options.given.isEmpty ? bytes : printer.render(bytes))
                 // What comes from a terminal or a pipe is shown as it comes.

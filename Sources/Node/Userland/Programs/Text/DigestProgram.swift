@@ -1,3 +1,4 @@
+import Machine
 import Encoding
 import Simulation
 
@@ -16,6 +17,9 @@ struct DigestProgram: Applet {
             throw AppletFailure(
                 "the --\(option) option is meaningful only when verifying checksums",
                 showsUsage: true)
+        }
+        if (try? call.open(options.operands.first ?? "-")) is EndlessSource {
+            try await call.process.work.spinForever()
         }
         return try await call.forEachFile(options.operands) { name, content in
             try await call.print(

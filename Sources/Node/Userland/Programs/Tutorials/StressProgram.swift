@@ -18,10 +18,11 @@ struct StressProgram: Applet {
         let bytes = try HeadProgram.count(flags["vm-bytes"] ?? "256M")
         for _ in 0..<min(vm, 1024) { try call.process.allocate(bytes) }
         let threads = min(max(cpu, 0), 1024)
-        call.process.machine.cpu?.spin(threads)
-        defer { call.process.machine.cpu?.spin(-threads) }
+
         let timeout = flags["timeout"].flatMap { GoDuration.parse($0) }
-        try await call.sleep(timeout ?? .hours(24 * 365))
+        try await call.process.work.spin(threads: threads) {
+            try await call.sleep(timeout ?? .hours(24 * 365))
+        }
         try await call.print(
             "stress: info: [\(call.process.id)] successful run completed in "
                 + "\(timeout?.components.seconds ?? 0)s")

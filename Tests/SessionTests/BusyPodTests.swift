@@ -1,0 +1,83 @@
+import Cluster
+import Simulation
+import Testing
+
+@testable import Session
+
+@Suite("Busy pods")
+struct BusyPodTests {
+    private func console(addOns: [String] = []) throws -> SessionConsole {
+        var topology = Topology(nodeCount: 2)
+        topology.addOns = addOns
+        return SessionConsole(
+            try LearnerSession(.init(simulation: Simulation(seed: 1), topology: topology)))
+    }
+
+    private func pod(_ name: String, _ script: String, resources: String = "{}") -> String {
+        let container =
+            #"{"name":"c","image":"busybox","command":["sh","-c","\#(script)"],"resources":\#(resources)}"#
+        return
+            #"kubectl run \#(name) --image=busybox --overrides='{"spec":{"containers":[\#(container)]}}'"#
+    }
+
+    /// What `kubectl top` shows after a while, in thousandths of a CPU, to the nearest ten.
+    private func top(_ console: SessionConsole) -> [Int] {
+        console.type("sleep 50; kubectl top pods --no-headers").map {
+            ((Int($0.split(separator: " ")[1].dropLast()) ?? -99) + 5) / 10 * 10
+        }
+    }
+
+    @Test(
+        "load shows in top, is held to its limit, shares the node by requests, and is not computed")
+    func accounted() throws {
+        let console = try console(addOns: ["metrics-server"])
+        console.type(
+            pod("a", "dd if=/dev/zero of=/dev/null", resources: #"{"limits":{"cpu":"300m"}}"#))
+        console.type(pod("b", "while true; do :; done"))
+        console.type(pod("c", "i=0; until false; do i=$((i+1)); echo $i > /dev/null; done"))
+        console.type(pod("d", "sha1sum /dev/zero"))
+        #expect(top(console) == [300, 1000, 1000, 1000])
+        console.type("kubectl delete pod b c d --now")
+        let three = "yes > /dev/null & cat /dev/urandom > /dev/null & yes > /dev/null & wait"
+        console.type(pod("e", three, resources: #"{"requests":{"cpu":"300m"}}"#))
+        console.type(pod("f", three, resources: #"{"requests":{"cpu":"200m"}}"#))
+        #expect(top(console) == [300, 2220, 1480])
+        console.type(
+            #"kubectl patch pod a --subresource resize -p '{"spec":{"containers":[{"name":"c","resources":{"requests":{"cpu":"100m"},"limits":{"cpu":"100m"}}}]}}'"#
+        )
+        #expect(top(console) == [100, 2340, 1560])
+        var steps = 0
+        console.onStep = { steps += 1 }
+        console.type("sleep 10")
+        #expect(steps < 10_000)
+    }
+
+    @Test("the autoscaler adds pods to a Deployment that spins")
+    func autoscaler() throws {
+        let console = try console(addOns: ["metrics-server"])
+        console.type("kubectl create deployment hog --image=busybox -- sh -c 'while :; do :; done'")
+        console.type("kubectl set resources deployment hog --requests=cpu=100m --limits=cpu=200m")
+        console.type("kubectl autoscale deployment hog --cpu=50% --max=3; sleep 120")
+        #expect(console.type("kubectl get deployment hog -o jsonpath={.spec.replicas}") == ["3"])
+    }
+
+    @Test("a loop that can end, print or be asked for its count is computed")
+    func computed() throws {
+        let console = try console()
+        for (script, shown) in [
+            ("i=0; while [ $i -lt 600 ]; do i=$((i+1)); done; echo $i", "600"),
+            ("while true; do i=$((i+1)); [ $i = 600 ] && break; done; echo $i", "600"),
+            ("for ((i=0; i<600; i++)); do :; done; echo $i", "600"),
+            ("true() { i=$((i+1)); [ $i -lt 600 ]; }; while true; do :; done; echo $i", "600"),
+            ("(sleep .1; touch f) & until [ -f f ]; do :; done; echo seen", "seen"),
+            ("trap \"echo bye; exit\" TERM; (sleep 1; kill $$) & while :; do :; done", "bye"),
+            (
+                "trap \"[ \\$i -gt 999 ] && echo many; exit\" TERM; (sleep .1; kill $$) & while :; do i=$((i+1)); done",
+                "many"
+            ),
+            ("dd if=/dev/zero of=/dev/null bs=1M count=2000 2>&1 | head -1; echo $SECONDS", "10"),
+        ] {
+            #expect(console.type("bash -c '\(script)'").last == shown, "\(script)")
+        }
+    }
+}
