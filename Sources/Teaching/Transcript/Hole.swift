@@ -117,7 +117,8 @@ package enum HoleType: String, Hashable, Sendable, CaseIterable {
         let shapes = [
             "dddd-dd-ddTdd:dd:ddZ", "dddd-dd-ddTdd:dd:dd+dd:dd", "aaa dd dd:dd", "aaa  d dd:dd",
             "dd:dd:dd", "dddd-dd-dd dd:dd:dd", "dddd-dd-ddTdd:dd:dd.ddddddZ",
-            "dddd-dd-ddTdd:dd:dd.ddddddddd+dd:dd", "aaa, dd aaa dddd dd:dd:dd +dddd",
+            "dddd-dd-ddTdd:dd:dd.ddddddddd+dd:dd", "dddd-dd-ddTdd:dd:dd.dddddddddZ",
+            "aaa, dd aaa dddd dd:dd:dd +dddd",
             "aaa, dd aaa dddd dd:dd:dd GMT", "aaa aaa dd dd:dd:dd aaa dddd",
         ]
         let bytes = Array(text.utf8)
