@@ -131,7 +131,8 @@ private struct HonestSession {
 @Suite("Forgeries of the real labs")
 struct ForgeryTests {
     @Test(
-        "any one line changed, dropped, doubled or invented is rejected", arguments: RealLab.chosen)
+        "any one line changed, dropped, doubled or invented is rejected",
+        arguments: RealLab.chosen.filter { (try? RealLab.lab($0).needsStamps) != true })
     func oneLine(_ name: String) throws {
         let session = try HonestSession(name)
         var accepted: [String] = []
@@ -237,4 +238,9 @@ struct ForgeryTests {
         var judge = Judge(session.lab, on: session.recording, texts: Texts(.english))
         #expect(judge.judge(text) != nil)
     }
+}
+
+extension Lab {
+    /// Whether a screen without stamps cannot be judged, because `check` runs a trial.
+    var needsStamps: Bool { steps.contains { $0.isJudgedOnRequest } }
 }

@@ -69,7 +69,7 @@ struct SlowLearnerTests {
     func solution(_ name: String) throws {
         let lab = try RealLab.lab(name)
         let (screen, proof) = try session(of: lab)
-        #expect(try judge(screen, lab) == nil)
+        if !lab.needsStamps { #expect(try judge(screen, lab) == nil) }
         let workbench = LabWorkbench(library: nil, texts: Self.texts)
         for text in [proof, screen] {
             let judgement = try #require(try ProofJudge(lab, workbench).judgeIfExact(text))
