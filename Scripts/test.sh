@@ -35,7 +35,7 @@ if [[ ${KUBARIUM_TESTS:-EtcdGRPCTests} == *EtcdGRPCTests* ]]; then
     "$swift" test --skip-build --no-parallel --filter EtcdGRPCTests
 fi
 if [ -z "${ONLY:-}" ]; then
-    for folder in Manual Courses Tools; do
-        KUBARIUM=$PWD/.build/debug/kubarium python3 -B -m unittest discover -s Tests/$folder
-    done
+    # Two at a time: each keeps one core busy at most, and Outside mostly waits for the wall clock.
+    printf 'Tests/%s\n' Outside Courses Manual Tools |
+        KUBARIUM=$PWD/.build/debug/kubarium xargs -n 1 -P 2 python3 -B -m unittest discover -s
 fi

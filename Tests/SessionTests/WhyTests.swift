@@ -139,6 +139,7 @@ private struct Witness {
         for entry in entries {
             let parent = chain.parent(of: entry)
             switch entry.action {
+            case .visit: Issue.record("no client is outside")
             case .command(let line): #expect(typed.contains(line))
             case .reconcile: #expect(parent.map { $0.id < entry.id } == true, "\(entry)")
             case .write(let write):

@@ -10,12 +10,18 @@ struct DoorOptions: ParsableArguments {
             valueName: "file"))
     var kubeconfig: String?
 
-    /// Nil without the option. **Order**: before the command reads input or changes anything.
-    func open() throws(Failure) -> OpenDoor? {
-        guard let kubeconfig else { return nil }
+    /// **Throws** if no door can be opened. **Order**: before the command reads input or changes anything.
+    func check() throws(Failure) {
+        guard kubeconfig != nil else { return }
         guard isatty(STDIN_FILENO) == 1 else {
             throw Failure("--kubeconfig needs a terminal; without one, use: kubarium serve")
         }
+        _ = try ServerProgram.require()
+    }
+
+    /// Nil without the option.
+    func open() throws(Failure) -> OpenDoor? {
+        guard let kubeconfig else { return nil }
         return try ServerProgram.require().openDoor(kubeconfig: kubeconfig)
     }
 }

@@ -49,8 +49,7 @@ struct SessionRunner {
         let proof = kept.proof.map { OutputFile(path: $0, kind: .proof, texts: language.texts) }
         // A refusal at the end would cost the whole session.
         try proof?.checkPlace()
-        let door = try door?.open()
-        defer { door?.close() }
+        try door?.check()
         let page = try picture.feed(in: language.texts.language)
         if let warning = kept.state.store?.load().warning {
             StandardError.write("kubarium: \(warning)\n")
@@ -60,12 +59,13 @@ struct SessionRunner {
         let attempt = try first.flatMap { lab throws(Failure) in try self.attempt(at: lab, start) }
         let labSession = try open(attempt?.recording ?? recording(for: first))
         labSession.wallClock = StateOptions.now
+        let door = try door?.open()
+        defer { door?.close() }
         if let door {
-            labSession.open(door.door)
-            print(
-                "## "
-                    + language.texts.doorIsOpen(door.server, file: door.file, context: door.context)
-            )
+            labSession.open(
+                door.door,
+                saying: language.texts.doorIsOpen(
+                    door.server, file: door.file, context: door.context))
         }
         if isTerminal, lab == nil { print(language.texts.welcome) }
         if isTerminal, attempt != nil {

@@ -104,6 +104,7 @@ final class RealServer: Sendable {
         }
         guard !subprotocols.isEmpty else { return head }
         head.method = .GET
+        head.headers.replaceOrAdd(name: "Accept", value: "*/*")
         head.headers.add(contentsOf: [
             ("Connection", "Upgrade"), ("Upgrade", "websocket"), ("Sec-WebSocket-Version", "13"),
             ("Sec-WebSocket-Key", Base64.encode((0..<16).map { _ in .random(in: 0...255) })),

@@ -26,7 +26,8 @@ package final class Disturbances: Sendable {
 
     /// Ends the watches of `resource` with 410 Gone, as if they had fallen too far behind; returns how many.
     package func expireWatches(of resource: APIResource) -> Int {
-        registry.store(resource.groupVersionResource)?.cache.expireWatches() ?? 0
+        registry.store(resource.groupVersionResource)?.cache.expireWatches(
+            at: registry.feed.revision) ?? 0
     }
 
     /// Runs `rival` once, before the next update or patch of the object.

@@ -192,8 +192,9 @@ final class WatchCache: Sendable {
         }
     }
 
-    /// Ends every watch with 410 Gone; returns how many there were.
-    func expireWatches() -> Int {
+    /// Forgets the changes up to `revision`, and ends every watch with 410 Gone; returns how many there were.
+    func expireWatches(at revision: Int64) -> Int {
+        state.value.window = EventWindow(after: revision)
         let watchers = state.value.watchers
         let gone = Status.expired("The resourceVersion for the provided watch is too old.")
         for watcher in watchers {

@@ -83,7 +83,11 @@ package struct HistoryText {
                     paragraphs.append(Self.row(time, write.user) + rows)
                     continue
                 }
-                if depth != .findings || write.verb == .deleted { paragraphs[place] += rows }
+                // A visit's own line does not tell what it has done.
+                let isVisit = if case .visit = parent.action { true } else { false }
+                if depth != .findings || write.verb == .deleted || isVisit {
+                    paragraphs[place] += rows
+                }
             }
         }
         return paragraphs

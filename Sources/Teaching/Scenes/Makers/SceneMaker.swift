@@ -110,13 +110,12 @@ package struct SceneMaker {
 
     /// The first line of the command with this id, as a caption.
     func typed(_ command: Int, limit: Int = 140) -> Phrase {
-        let line: String
         switch reader.history[command]?.action {
-        case .command(let typed)?: line = typed
-        case .visit(let client)?: line = String(client.prefix { $0 != " " })
-        case .write?, .reconcile?, nil: return ""
+        case .command(let line)?: Phrase("$ " + TextWidth.shortened(line, to: limit))
+        case .visit(let client)?:
+            Phrase(TextWidth.shortened(String(client.prefix { $0 != " " }), to: limit))
+        case .write?, .reconcile?, nil: ""
         }
-        return Phrase("$ " + TextWidth.shortened(line, to: limit))
     }
 
     /// A pod in one line: its name and its state.

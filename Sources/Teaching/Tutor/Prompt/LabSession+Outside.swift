@@ -12,7 +12,10 @@ extension LabSession {
     // MARK: - Clients outside
 
     /// Lets clients in through `door`, to whichever cluster is open.
-    package func open(_ door: any Door) { doorway = Doorway(door) }
+    package func open(_ door: any Door, saying line: String) {
+        doorway = Doorway(door)
+        say("## \(line)\n")
+    }
 
     package var hasDoor: Bool { doorway != nil }
 

@@ -110,7 +110,7 @@ struct RemoteShell {
         }
         var lines = (unfinished + bytes).split(separator: 10, omittingEmptySubsequences: false)
         unfinished = Array(lines.removeLast())
-        for line in lines.map(Self.plain) {
+        for line in lines.map({ Self.plain(Array($0)) }) {
             let visible = line.filter { !$0.isWhitespace }
             if let rest = echo.take(), rest.hasPrefix(visible) {
                 if rest.count > visible.count { echo = rest.dropFirst(visible.count) }
@@ -125,9 +125,9 @@ struct RemoteShell {
         "Kubarium cannot show a full-screen program of a real container. Leave it (vi: :q!), "
         + "and use your own kubectl for it.\n"
 
-    /// Without carriage returns, and the sequences that set colours or ask the terminal something.
-    private static func plain(_ bytes: some Collection<UInt8>) -> String {
-        String(decoding: bytes.filter { $0 != 13 }, as: UTF8.self)
+    /// What was drawn last in the line, without the sequences that set colours or ask the terminal something.
+    private static func plain(_ bytes: [UInt8]) -> String {
+        String(decoding: bytes.split(separator: 13).last.map(Array.init) ?? [], as: UTF8.self)
             .replacing(/\x{1b}(\[[0-9;?]*[A-Za-z]|\][^\x{07}]*\x{07})/, with: "")
     }
 }

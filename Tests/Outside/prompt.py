@@ -1,0 +1,124 @@
+"""The built program at a terminal, in a temporary folder with a state of its own."""
+
+import fcntl
+import os
+import pty
+import re
+import select
+import shutil
+import struct
+import subprocess
+import tempfile
+import termios
+import time
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/debug/kubarium"))
+# Only a test that fails waits so long.
+PATIENCE = 120
+
+
+def until(condition):
+    """The first true value of condition()."""
+    end = time.monotonic() + PATIENCE
+    while not (value := condition()):
+        if time.monotonic() > end:
+            raise AssertionError("it has not come true")
+        time.sleep(0.1)
+    return value
+
+
+class Prompt:
+    def __init__(self, words, folder, variables):
+        self.keyboard, screen = pty.openpty()
+        fcntl.ioctl(screen, termios.TIOCSWINSZ, struct.pack("HHHH", 50, 400, 0, 0))
+        self.process = subprocess.Popen(
+            ["setsid", "--ctty", KUBARIUM, *words],
+            stdin=screen,
+            stdout=screen,
+            stderr=screen,
+            cwd=folder,
+            env=variables,
+        )
+        os.close(screen)
+        self.unread = ""
+
+    def expect(self, pattern):
+        """All that is shown up to the end of the pattern."""
+        end = time.monotonic() + PATIENCE
+        while not (found := re.search(pattern, self.unread)):
+            try:
+                if not select.select([self.keyboard], [], [], max(0, end - time.monotonic()))[0]:
+                    raise OSError
+                shown = os.read(self.keyboard, 65536).decode(errors="replace")
+            except OSError:
+                raise AssertionError(f"no {pattern!r} in:\n{self.unread}") from None
+            self.unread += re.sub(r"\x1b\[[0-9;?]*[A-Za-z]|\r", "", shown)
+        shown, self.unread = self.unread[: found.end()], self.unread[found.end() :]
+        return shown
+
+    def press(self, keys):
+        os.write(self.keyboard, keys.encode())
+
+    def type(self, line, until=r"\]\$ "):
+        """What the line shows, up to the next prompt."""
+        self.press(line + "\n")
+        self.expect(re.escape(line) + "\n")
+        return self.expect(until)
+
+    def leave(self):
+        self.type("exit", until="logout")
+        self.process.wait(PATIENCE)
+
+
+class InFolder(unittest.TestCase):
+    def setUp(self):
+        if not shutil.which("kubectl"):
+            self.skipTest("kubectl is not installed")
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        self.variables = {"PATH": os.environ["PATH"], "LANG": "C.UTF-8", "TERM": "xterm", "HOME": folder.name}
+        self.variables |= {"KUBARIUM_HOME": str(ROOT), "KUBARIUM_STATE": f"{folder.name}/state"}
+        self.variables["KUBECONFIG"] = f"{folder.name}/config"
+
+    def ended_with_test(self, process):
+        self.addCleanup(process.communicate)
+        self.addCleanup(process.kill)
+        return process
+
+    def prompt(self, *words):
+        prompt = Prompt(words, self.folder, self.variables)
+        self.addCleanup(os.close, prompt.keyboard)
+        self.ended_with_test(prompt.process)
+        return prompt
+
+    def start(self, *words):
+        """A program that goes on beside the test."""
+        return self.ended_with_test(
+            subprocess.Popen(
+                words, cwd=self.folder, env=self.variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+            )
+        )
+
+    def run_program(self, *words, typed="", code=0):
+        """Its standard output and error as one text."""
+        result = subprocess.run(
+            words,
+            input=typed,
+            cwd=self.folder,
+            env=self.variables,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            timeout=3 * PATIENCE,
+            check=False,
+        )
+        if code is not None:
+            self.assertEqual(result.returncode, code, result.stdout)
+        return result.stdout
+
+    def kubectl(self, line, **options):
+        return self.run_program("kubectl", *line.split(), **options)

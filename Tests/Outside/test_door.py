@@ -1,0 +1,88 @@
+"""`--kubeconfig`: stock kubectl and the Python client work in a session's cluster."""
+
+import json
+import re
+import subprocess
+import urllib.request
+
+from prompt import KUBARIUM, ROOT, InFolder
+
+# Debian's own Python sees the modules of Debian's packages.
+PYTHON = "/usr/bin/python3"
+OTHER = "{apiVersion: v1, kind: Config, contexts: [{name: school, context: {cluster: school}}]}"
+
+
+class DoorTests(InFolder):
+    def open(self, *words):
+        prompt = self.prompt(*words, "--kubeconfig", "config")
+        prompt.expect(r"\]\$ ")
+        return prompt
+
+    def test_a_lab_solved_with_kubectl_and_the_python_client_gives_a_proof_that_verifies(self):
+        if subprocess.run([PYTHON, "-c", "import kubernetes"], capture_output=True, check=False).returncode:
+            self.skipTest("python3-kubernetes is not installed")
+        prompt = self.open("run", "37", "--proof", "proof")
+        lab = ROOT / "labs/37-own-controller"
+        self.kubectl(f"apply -f {lab}/crd.yaml")
+        self.kubectl("wait --for=condition=Established crd/websites.example.com")
+        self.kubectl(f"apply -f {lab}/hello.yaml")
+        prompt.expect("step define done")
+        controller = self.start(PYTHON, "-u", str(ROOT / "Tests/Outside/controller.py"))
+        self.assertEqual(controller.stdout.readline(), "created hello\n")
+        for step in ["run", "conflict", "watch", "child"]:
+            self.assertIn(f"step {step} done", prompt.type("check"))
+        controller.kill()
+        self.assertRegex(controller.stdout.read(), r"(?s)409 Conflict.*410")
+        self.kubectl("delete website hello")
+        prompt.expect("24/24 points")
+        prompt.leave()
+        self.assertIn("passed (24 points)", self.run_program(KUBARIUM, "verify", "37", "proof"))
+        lines = (self.folder / "proof").read_text().splitlines(keepends=True)
+        (self.folder / "forged").write_text("".join(line for line in lines if " PUT " not in line))
+        self.assertIn("failed", self.run_program(KUBARIUM, "verify", "37", "forged", code=1))
+
+    def test_requests_streams_and_undo(self):
+        prompt = self.open("run", "0", "--proof", "proof")
+        self.kubectl("run hello --image=nginx")
+        prompt.expect("step run done")
+        self.assertIn("POST /api/v1/namespaces/default/pods  ->  201", prompt.type("trace"))
+        self.assertIn("from outside: kubectl", prompt.type("why pod/hello --all"))
+        self.assertRegex(prompt.type("draw request"), "kubectl.*, from outside")
+        self.assertIn("start worker processes", self.kubectl("logs hello"))
+        self.assertEqual(self.kubectl("exec -i hello -- tee /tmp/a", typed="tea\n"), "tea\n")
+        self.assertIn("exit code 1", self.kubectl("exec hello -- false", code=1))
+        address = re.search(r"127[.0-9:]+", self.start("kubectl", "port-forward", "hello", ":80").stdout.readline())
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{address[0]}") as page:
+            self.assertIn(b"Welcome to nginx!", page.read())
+        self.assertIn("tea", prompt.type("kubectl exec hello -- cat /tmp/a; sleep 4"))
+
+        watch = self.start("kubectl", "get", "--raw", "/api/v1/namespaces/default/configmaps?watch=1")
+        self.assertIn("kube-root-ca.crt", watch.stdout.readline())
+        self.kubectl("create configmap a")
+        self.assertIn("POST /api/v1/namespaces/default/configmaps, from outside", prompt.type("undo"))
+        self.assertEqual(json.loads(watch.stdout.readlines()[-1])["object"]["code"], 410)
+        self.assertIn("NotFound", self.kubectl("get configmap a", code=1))
+        self.assertEqual(self.kubectl("exec hello -- cat /tmp/a"), "tea\n")
+        prompt.type("lab 21")
+        self.assertIn("No resources found", self.kubectl("get pods"))
+        prompt.leave()
+        self.assertIn("the step logs is missing", self.run_program(KUBARIUM, "verify", "0", "proof", code=1))
+
+    def test_only_the_credentials_of_this_run_get_in(self):
+        (self.folder / "config").write_text(OTHER)
+        (self.folder / "work").mkdir()
+        self.open("prompt").leave()
+        earlier = json.loads(self.kubectl("config view --raw -o json"))["users"][0]
+        prompt = self.open("prompt", "--workspace", "work")
+        self.assertEqual(self.kubectl("config get-contexts -o name").split(), ["kubarium", "school"])
+        self.assertEqual(self.kubectl("auth can-i list pods --as bob", code=1), "no\n")
+        prompt.type("kubectl config view --raw -o json > seeded; kubectl create token default > token")
+        seeded = json.loads((self.folder / "work/seeded").read_text())["users"][0]
+        config = json.loads(self.kubectl("config view --raw -o json"))
+        for user in [earlier["user"], seeded["user"], {"token": (self.folder / "work/token").read_text().strip()}]:
+            config["users"][0]["user"] = user
+            (self.folder / "other").write_text(json.dumps(config))
+            self.assertRegex(self.kubectl("--kubeconfig other get --raw /version", code=1), "logged in|Username")
+
+    def test_a_pipe_is_refused(self):
+        self.assertIn("needs a terminal", self.run_program(KUBARIUM, "--kubeconfig", "config", code=2))

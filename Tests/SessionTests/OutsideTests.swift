@@ -1,0 +1,166 @@
+import Encoding
+import API
+import Cluster
+import Simulation
+import Testing
+
+@testable import Session
+
+/// A door without sockets.
+private final class TestDoor: Door {
+    private struct State {
+        var knocks: [Knock] = []
+        var last = 0
+        var outputs: [Int: [CallOutput]] = [:]
+        var endedUpTo = 0
+    }
+    private let state = Locked(State())
+
+    @discardableResult
+    func ask(_ method: String, _ target: String, _ body: String = "", on connection: Int = 1) -> Int
+    {
+        let type = method == "PATCH" ? MediaType.mergePatch : MediaType.json
+        let asked = OutsideRequest(
+            connection: connection, method: method, target: target,
+            headers: ["User-Agent:tool/1.0 (linux)", "Content-Type:\(type)"], body: Array(body.utf8)
+        )
+        let call = state.withLock { exchange(&$0.last, with: $0.last + 1) + 1 }
+        knock(call, .request(asked))
+        return call
+    }
+
+    func knock(_ call: Int, _ input: CallInput) {
+        state.withLock { $0.knocks.append(Knock(call: call, input)) }
+    }
+
+    func status(of call: Int) -> Int? {
+        if case .answer(let status, _, _)? = outputs(of: call).first { status } else { nil }
+    }
+
+    func outputs(of call: Int) -> [CallOutput] { state.withLock { $0.outputs[call] ?? [] } }
+    var endedUpTo: Int { state.withLock { $0.endedUpTo } }
+
+    func nextKnock() -> Knock? {
+        state.withLock { $0.knocks.isEmpty ? nil : $0.knocks.removeFirst() }
+    }
+    func send(_ output: CallOutput, to call: Int) {
+        state.withLock { $0.outputs[call, default: []].append(output) }
+    }
+    func endCalls(upTo last: Int, with status: Status) { state.withLock { $0.endedUpTo = last } }
+}
+
+@Suite("Clients outside")
+struct OutsideTests {
+    private static let (maps, pod) = (
+        "/api/v1/namespaces/default/configmaps", "/api/v1/namespaces/default/pods/web"
+    )
+
+    private func session(seed: UInt64 = 1) throws -> LearnerSession {
+        try LearnerSession(
+            .init(simulation: Simulation(seed: seed), topology: Topology(nodeCount: 2)))
+    }
+
+    @Test(
+        "a replay of random requests, streams and polls leaves the same cluster",
+        arguments: 1...UInt64(2))
+    func replay(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        let (live, door) = (try session(seed: seed), TestDoor())
+        let doorway = Doorway(door)
+        SessionConsole(live).type("kubectl run web --image=nginx; sleep 10")
+        var streams: [Int] = []
+        for turn in 0..<60 {
+            let (name, connection) = ("m\(turn % 4)", Int.random(in: 1...2, using: &random))
+            switch Int.random(in: 0..<9, using: &random) {
+            case 0:
+                door.ask("POST", Self.maps, #"{"metadata":{"generateName":"a-"}}"#, on: connection)
+            case 1:
+                door.ask("POST", Self.maps, #"{"metadata":{"name":"\#(name)"}}"#, on: connection)
+            case 2: door.ask("PATCH", "\(Self.maps)/\(name)", #"{"data":{"a b":"\#(turn)"}}"#)
+            case 3: streams.append(door.ask("GET", Self.maps + "?watch=1&timeoutSeconds=3"))
+            case 4:
+                let call = door.ask("GET", Self.pod + "/exec?command=sh&stdin=true&stdout=true")
+                door.knock(call, .start)
+                door.knock(call, .bytes(Array("date +%s.$RANDOM >> /tmp/log\n".utf8)))
+                streams.append(call)
+            case 5:
+                let call = door.ask("GET", Self.pod + "/portforward")
+                door.knock(call, .connect(port: 80))
+                door.knock(call, .bytes(Array("GET /\(turn) HTTP/1.0\r\n\r\n".utf8)))
+            case 6:
+                if let call = streams.popLast() {
+                    door.knock(call, turn % 2 == 0 ? .leave : .endOfBytes)
+                }
+            default: door.ask("GET", [Self.maps, "/version", Self.pod][turn % 3], on: connection)
+            }
+            doorway.serve(live)
+            live.advance(
+                until: { false }, limit: .microseconds(Int.random(in: 0...400_000, using: &random)))
+        }
+        let text = RecordingText(SessionRecording(seed: seed, entries: live.inputLog)).rendered
+        let replayed = try session(seed: seed)
+        replayed.replay(try RecordingText.parse(text).entries, until: live.simulation.now)
+        #expect(replayed.inputLog == live.inputLog)
+        let look =
+            "trace; kubectl get cm -o yaml; kubectl exec web -- cat /tmp/log; kubectl logs web; "
+            + "kubectl get --raw /metrics; etcdctl endpoint hashkv"
+        let shown = SessionConsole(live).type(look)
+        #expect(
+            shown.contains { $0.hasPrefix("16789") } && shown.contains { $0.contains("HTTP/1.0") })
+        #expect(SessionConsole(replayed).type(look) == shown)
+    }
+
+    @Test("polls are answered but recorded once, and another cluster makes a watcher list again")
+    func pollsAndChanges() throws {
+        let (first, door) = (try session(), TestDoor())
+        let doorway = Doorway(door)
+        func status(_ target: String, in session: LearnerSession) -> Int? {
+            let call = door.ask("GET", target)
+            doorway.serve(session)
+            return door.status(of: call)
+        }
+        #expect(
+            (0..<5).map { _ in status(Self.maps, in: first) } == Array(repeating: 200, count: 5))
+        #expect(first.calls.knocks == 1)
+        doorway.forgetReads()
+        #expect(status(Self.maps, in: first) == 200 && first.calls.knocks == 2)
+        let resumed = Self.maps + "?watch=true&resourceVersion=\(first.origin.revision)"
+        #expect(status(resumed, in: first) == 200 && doorway.isConnected)
+
+        let second = try session()
+        second.replay(first.inputLog)
+        #expect(second.calls.open == [7])
+        #expect(status(resumed, in: second) == 410)
+        #expect(door.endedUpTo == 7 && second.calls.open.isEmpty)
+        #expect(status(resumed, in: second) == 200)
+    }
+
+    @Test("a recording leaves out a request's credentials")
+    func credentials() {
+        var request = APIRequest(method: "GET", path: "/api", query: [("a", "b c")])
+        request.headers = .init([
+            ("Authorization", "Bearer x"), ("Cookie", "y"), ("Impersonate-User", "bob"),
+        ])
+        #expect(OutsideRequest(request).headers == ["Impersonate-User:bob"])
+        #expect(OutsideRequest(request).request.parameter("a") == "b c")
+    }
+
+    @Test("disturb gives one real conflict, and ends watches with 410")
+    func disturb() throws {
+        let console = SessionConsole(try session())
+        console.type(
+            "kubectl create cm a; kubectl get cm a -o yaml > a.yaml; disturb conflict cm/a")
+        #expect(
+            console.type("kubectl replace -f a.yaml").first?.contains(
+                "the object has been modified") == true)
+        #expect(console.type("kubectl get cm a -o yaml | tee a.yaml | grep -c disturbed") == ["1"])
+        #expect(console.type("kubectl replace -f a.yaml") == ["configmap/a replaced"])
+        console.type("kubectl get --raw '\(Self.maps)?watch=1' > log &")
+        console.type("disturb watches configmaps; sleep 1")
+        #expect(console.type("tail -n 1 log | jq .object.code") == ["410"])
+        #expect(
+            console.type("disturb conflict cm/b") == [
+                "disturb: there is no cm/b; see: kubectl get cm -A"
+            ])
+    }
+}
