@@ -30,6 +30,8 @@ class DoorTests(InFolder):
         controller = self.start(PYTHON, "-u", str(ROOT / "Tests/Outside/controller.py"))
         self.assertEqual(controller.stdout.readline(), "created hello\n")
         for step in ["run", "conflict", "watch", "child"]:
+            # The client has then been silent for long, and a cut watch is its only connection.
+            prompt.type("clock advance 1m")
             self.assertIn(f"step {step} done", prompt.type("check"))
         controller.kill()
         self.assertRegex(controller.stdout.read(), r"(?s)409 Conflict.*410")
@@ -49,6 +51,8 @@ class DoorTests(InFolder):
         self.assertIn("from outside: kubectl", prompt.type("why pod/hello --all"))
         self.assertRegex(prompt.type("draw request"), "kubectl.*, from outside")
         self.assertIn("start worker processes", self.kubectl("logs hello"))
+        prompt.type("clock pace instant")
+        self.kubectl("exec hello -- sleep 1")
         self.assertEqual(self.kubectl("exec -i hello -- tee /tmp/a", typed="tea\n"), "tea\n")
         self.assertIn("exit code 1", self.kubectl("exec hello -- false", code=1))
         address = re.search(r"127[.0-9:]+", self.start("kubectl", "port-forward", "hello", ":80").stdout.readline())

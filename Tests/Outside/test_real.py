@@ -77,6 +77,7 @@ class RealClusterTests(InFolder):
             ("save p", "no proof"),
             ("kubectl -n default create cm a", "has not sent"),
             ("kubectl cordon server5-node1", "has not sent"),
+            ("kubectl get pods -n default", "not in `default` here"),
             ("curl -m 1 10.244.0.1", "outside the real cluster's network"),
         ]:
             prompt.type(line, until=said)

@@ -61,6 +61,18 @@ struct BusyPodTests {
         #expect(console.type("kubectl get deployment hog -o jsonpath={.spec.replicas}") == ["3"])
     }
 
+    @Test("tail /dev/zero runs out of memory")
+    func memory() throws {
+        let console = try console()
+        console.type(
+            pod("m", "tail /dev/zero", resources: #"{"limits":{"memory":"100Mi"}}"#)
+                + " --restart=Never")
+        #expect(
+            console.type("sleep 10; kubectl get pod m -o jsonpath={..terminated.reason}") == [
+                "OOMKilled"
+            ])
+    }
+
     @Test("a loop that can end, print or be asked for its count is computed")
     func computed() throws {
         let console = try console()

@@ -78,8 +78,9 @@ struct IdleTimeTests {
                 "addons metrics-server prometheus; sed -i 's/_interval: [0-9]*s/_interval: 2m/' prometheus.yaml",
                 "kubectl apply -f metrics-server.yaml -f prometheus.yaml",
             ],
-            // It reads heartbeats, and later fills the disk, for which it is evicted.
+            // One reads heartbeats, one fills the disk and is evicted, and one pulls an image late.
             [
+                #"kubectl run slow --image=nginx --overrides='{"spec":{"initContainers":[{"name":"i","image":"busybox","command":["sh","-c","for i in $(seq 25); do sleep 60; done"]}]}}'"#,
                 "kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default",
                 "kubectl run tick --image=bitnami/kubectl --command -- sh -c 'for i in 1 2 3; do kubectl get leases -A -o yaml; sleep 290; done; sleep 9999'",
                 "kubectl run greedy --image=busybox -- sh -c 'for i in $(seq 30); do sleep 60; done; fallocate -l 85G /big; sleep 9999'",
@@ -93,7 +94,7 @@ struct IdleTimeTests {
             + Self.looks
         let short = try play(lines + ["clock advance 50m"] + looks)
         let long = try play(lines + ["clock advance 50m"] + looks, skips: false)
-        #expect(short.skipped > 2000)
+        #expect(short.skipped > 1000)
         #expect(short.output.count == long.output.count)
         #expect(zip(short.output, long.output).first { $0 != $1 } == nil)
     }

@@ -133,6 +133,7 @@ package final class Simulation: Sendable {
     }
 
     /// Says that the current task reads a heartbeat, or changes what a `Routine` does; see `SideWork`.
+    /// The driver may do anything between two runs, so each run begins with it.
     package func stir() {
         guard Routine.turn == nil else { return }
         beginIdleSpan()
@@ -225,7 +226,7 @@ package final class Simulation: Sendable {
             }
         }
         let end = now.advanced(by: limit)
-        beginIdleSpan()
+        stir()
         try executor.drive {
             defer { checkpoint() }
             while outcome.value == nil {
@@ -271,7 +272,7 @@ package final class Simulation: Sendable {
         executor.drive {
             defer { checkpoint() }
             if !admittingOnce { executor.admitArrivals() }
-            beginIdleSpan()
+            stir()
             while true {
                 // An answer for which time stands still comes from outside, too.
                 runInstant(admitting: !admittingOnce || isTimeHeld, until: isDone)

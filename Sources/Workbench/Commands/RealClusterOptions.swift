@@ -34,7 +34,7 @@ struct RealClusterOptions: ParsableArguments {
     }
 
     /// Runs `body` with `lab` as it is done on the real cluster, and a namespace there. That is deleted
-    /// afterwards, and also if a signal ends the process. `takesInterrupt` if Ctrl-C does so.
+    /// afterwards, and also if a signal ends the process. Unless `takesInterrupt`, Ctrl-C is left to `body`.
     func withNamespace(
         for lab: Lab, of library: LabLibrary, _ texts: Texts, takesInterrupt: Bool,
         _ body: (Lab, RealCluster) throws -> Void
@@ -52,7 +52,7 @@ struct RealClusterOptions: ParsableArguments {
             try? FileHandle.standardError.write(contentsOf: Data("## \(line)\n".utf8))
         }
         signal(SIGPIPE, SIG_IGN)
-        let signals = ([SIGHUP, SIGTERM] + (takesInterrupt ? [SIGINT] : [])).map { number in
+        let signals = [SIGINT, SIGHUP, SIGTERM].map { number in
             signal(number, SIG_IGN)
             let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
             source.setEventHandler { @Sendable in
@@ -70,6 +70,10 @@ struct RealClusterOptions: ParsableArguments {
         StandardError.write("## \(texts.worksIn(entered.cluster))\n")
         if !entered.others.isEmpty {
             StandardError.write("## \(texts.otherNamespaces(entered.others))\n")
+        }
+        if !takesInterrupt {
+            signals[0].cancel()
+            signal(SIGINT, SIG_IGN)
         }
         try body(lab.onRealCluster(texts), entered.cluster)
     }

@@ -88,7 +88,8 @@ struct SubmitCommand: ParsableCommand {
         let judge: HandIn.Judge = { FileJudge($1, workbench).verdict(ofProof: $0) }
         guard let chosen = seed ?? seeds.first else {
             throw Failure(
-                "no step of lab \(lab) was done here yet; start with: kubarium run \(lab)", code: 1)
+                "no step of lab \(lab) was done here yet with a proof, which work with --cluster, --data-dir or --store does not give; start with: kubarium run \(lab)",
+                code: 1)
         }
         try output.checkPlace()
         guard var (best, loss) = attempts.best(of: found, seed: chosen, judge: judge) else {

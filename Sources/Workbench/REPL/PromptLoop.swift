@@ -188,8 +188,8 @@ package final class PromptLoop {
     private func keepUp() {
         servePage()
         serveClients()
-        guard session.control.pace == .real else { return labSession.hasDoor ? announce() : () }
         followJump()
+        guard followsWall else { return labSession.hasDoor ? announce() : () }
         let isThere = runSlice(to: max(pacer.now, session.control.skipsUntil ?? pacer.now)) {
             false
         }
@@ -285,10 +285,15 @@ package final class PromptLoop {
         editor?.showAbove { labSession.glance() }
     }
 
+    /// Whether time passes between commands. A client outside waits by the wall's clock, whatever the prompt does.
+    private var followsWall: Bool {
+        session.control.pace == .real || session.control.pace == .instant && labSession.hasClients
+    }
+
     /// A cluster that is ahead of the wall's clock, as after `skip`, does not wait for it.
     private func followJump() {
         let now = session.simulation.now
-        if session.control.pace != .real || now > pacer.now { pacer.restart(at: now) }
+        if !followsWall || now > pacer.now { pacer.restart(at: now) }
     }
 
     /// Changes with any input while a command runs: a line that is typed ahead, an editor's text.
@@ -349,6 +354,7 @@ package final class PromptLoop {
             }
         } else {
             simulation.advance(to: simulation.now.advanced(by: .seconds(30)), until: isOver)
+            pacer.restart(at: simulation.now)
         }
     }
 }

@@ -16,7 +16,7 @@ package protocol ClusterView {
     /// Runs a lab's script where the learner does not see it; returns why it has failed, if it has.
     func runHidden(_ script: String) -> String?
 
-    /// The same while clients outside are served, at the wall's pace if one is connected.
+    /// The same while clients outside are served, at the wall's pace if the session has a door.
     func runHiddenWithClients(_ script: String) -> String?
 
     /// Runs the scripts of a scenario's page.

@@ -232,7 +232,7 @@ package final class LearnerSession {
                 simulation.advance(to: min(entry.instant, end), until: isDone)
                 simulation.settle()
                 if !isDone(), simulation.now < end { feed(upcoming.removeFirst().input, to: "") }
-            } else if let doorway, doorway.isConnected {
+            } else if let doorway {
                 usleep(UInt32(Defaults.doorPoll.nanoseconds / 1000))
                 simulation.advance(
                     to: min(simulation.now.advanced(by: Defaults.doorPoll), end), until: isDone)

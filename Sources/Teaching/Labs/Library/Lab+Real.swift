@@ -24,6 +24,7 @@ extension Lab {
     /// keep their points.
     package func onRealCluster(_ texts: Texts) -> Lab {
         var lab = on(route: Self.realRoute)
+        lab.isOnRealCluster = true
         var points = pointsOfSteps[...]
         func fitted(_ block: Block, points: () -> Int?) -> Block {
             guard case .step(var step) = block else { return block }

@@ -40,6 +40,8 @@ package struct Lab: Sendable {
     package var isOptional = false
     /// Whether its head offers it for a real cluster.
     package var isForRealClusters = false
+    /// Whether this is the lab as it is done there.
+    package var isOnRealCluster = false
     package var transcript: Transcript
     /// The lab's manifests by file name: laid into the master's home when the lab starts.
     package var files: [String: [UInt8]]

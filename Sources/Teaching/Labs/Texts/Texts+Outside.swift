@@ -40,8 +40,9 @@ extension Texts {
 
     package func worksIn(_ real: RealCluster) -> String {
         pick(
-            "Kubernetes \(real.version) at \(real.server); the namespace \(real.namespace) stands for `default`",
-            "Kubernetes \(real.version)，位于 \(real.server)；命名空间 \(real.namespace) 代替 `default`")
+            "Kubernetes \(real.version) at \(real.server); the lab works in the namespace \(real.namespace), not in `default`",
+            "Kubernetes \(real.version)，位于 \(real.server)；实验在命名空间 \(real.namespace) 中进行，而不是 `default`"
+        )
     }
 
     package func deleted(_ real: RealCluster) -> String {
@@ -58,8 +59,9 @@ extension Texts {
     package func otherNamespaces(_ names: [String]) -> String {
         let list = names.prefix(5).joined(separator: ", ") + (names.count > 5 ? ", ..." : "")
         return pick(
-            "other runs of Kubarium have namespaces there, which this one leaves alone: \(list)",
-            "Kubarium 的其他运行在那里留有命名空间，本次运行不会改动它们：\(list)")
+            "other runs of Kubarium have namespaces there, which this one leaves alone: \(list). Remove one whose run is over with your own kubectl delete namespace",
+            "Kubarium 的其他运行在那里留有命名空间，本次运行不会改动它们：\(list)。如果某次运行已结束，请用你自己的 kubectl delete namespace 删除"
+        )
     }
 
     package func notForRealClusters(_ lab: Lab, offered: [String]) -> String {
@@ -90,6 +92,13 @@ extension Texts {
 
     package func connectedAgain(to real: RealCluster) -> String {
         pick("\(real.server) answers again", "\(real.server) 已恢复响应")
+    }
+
+    package func notInDefault(_ real: RealCluster) -> String {
+        let command = "kubectl config set-context --current --namespace \(real.namespace)"
+        return pick(
+            "the lab's objects are not in `default` here; leave out -n default, or go back with: \(command)",
+            "在这里，实验的对象不在 `default` 中；请去掉 -n default，或这样切换回去：\(command)")
     }
 
     package var masterHasNoNetwork: String {

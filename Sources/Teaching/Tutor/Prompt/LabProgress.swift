@@ -228,7 +228,7 @@ package final class LabProgress: Sendable {
             let reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
                 $0 != .unreachable
                     || scorecard.step?.setUp == nil && scorecard.step?.checker == nil
-                        && scorecard.lab.prelude == nil
+                        && scorecard.lab.prelude == nil && !scorecard.lab.isOnRealCluster
             }
             return Self.sentences(reasons, texts) + typed
                 + settle(texts, in: view)

@@ -63,16 +63,19 @@ extension LabSession {
         }
     }
 
-    /// Says so if a command has tried to reach a real cluster's network from the master.
-    func noteNetwork(of record: CommandRecord) {
-        let hasTried = record.ownEffects.contains { effect in
+    /// Says so if a command has gone for a real cluster's network, or for its own namespace `default`.
+    func noteDetours(of record: CommandRecord) {
+        guard let real = session.cluster.real?.cluster else { return }
+        let notes = record.ownEffects.compactMap { effect in
             switch effect.action {
-            case .connection(let to, _): !to.hasPrefix("127.")
-            case .lookup(_, let outcome): outcome != .ok
-            case .run, .request, .etcd, .change: false
+            case .connection(let to, _): to.hasPrefix("127.") ? nil : texts.masterHasNoNetwork
+            case .lookup(_, let outcome): outcome == .ok ? nil : texts.masterHasNoNetwork
+            case .request(let request):
+                request.namespace == RealLink.realDefault ? texts.notInDefault(real) : nil
+            case .run, .etcd, .change: nil
             }
         }
-        if isOnRealCluster, hasTried { say("## \(texts.masterHasNoNetwork)\n") }
+        if let note = notes.first { say("## \(note)\n") }
     }
 
     /// The line about what has changed since the last call: a lost or regained connection, a full recording.

@@ -365,8 +365,8 @@ package final class LabSession {
         let news = progress.active.take(
             command, result, texts, files: { terminal.text(ofFile: $0) }, written: written,
             in: console)
-        noteNetwork(of: result.record)
-        say(takeOutsideNews() ?? "")
+        noteDetours(of: result.record)
+        if !terminal.hasEnded { say(takeOutsideNews() ?? "") }
         sayWithStamp(news)
         if progress.stepIndex != step { passOverSetUp() }
         onTold?(Told(command: command, result: result, written: written, step: step))

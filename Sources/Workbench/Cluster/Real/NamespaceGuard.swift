@@ -38,7 +38,7 @@ struct NamespaceGuard {
             code: 403, reason: .forbidden,
             message:
                 "Kubarium has not sent this request: on a real cluster it changes only what is in "
-                + "the namespace \(namespace). Leave out -n, and `namespace:` in the manifest; "
-                + "try kinds without a namespace in a lab without --cluster")
+                + "the namespace \(namespace). Name no other with -n, in a manifest or in the context; "
+                + "for namespaces and other cluster-wide kinds, do the lab without --cluster")
     }
 }

@@ -13,6 +13,9 @@ package final class RealLink: APITransport {
     private let transport: any APITransport
     private let loss: Confined<String?>
 
+    /// What an effect calls the real cluster's own namespace `default`.
+    package static let realDefault = "(default)"
+
     /// How often a server that has not answered is asked again.
     private static let probePeriod = Duration.seconds(2)
 
@@ -64,7 +67,10 @@ package final class RealLink: APITransport {
         guard let work = TypedWork.current else { return }
         let info = RequestInfo(request)
         var effect = Effect.Request(request, info, status: status, of: work)
-        if info.namespace == cluster.namespace { effect.namespace = "default" }
+        // Goals call the lab's namespace `default`, so the real one of that name is none of theirs.
+        effect.namespace =
+            ["default": Self.realDefault, cluster.namespace: "default"][info.namespace]
+            ?? info.namespace
         TypedWork.report(.request(effect))
         guard status < 300, !effect.isDryRun, NamespaceGuard.isWrite(request) else { return }
         let subject = History.Subject(

@@ -21,7 +21,8 @@ package final class Doorway {
     private let door: any Door
     private weak var session: LearnerSession?
     private var lastCall = 0
-    private var lastKnock: SimulatedInstant?
+    /// When a client has last knocked, or had a call open.
+    private var lastSign: SimulatedInstant?
     private var reads: Set<OutsideRequest> = []
     /// Those that have watched the present cluster, and an earlier one.
     private var (followers, outdated) = (Set<Follower>(), Set<Follower>())
@@ -38,9 +39,8 @@ package final class Doorway {
 
     /// Whether a client has a call open, or has sent something lately.
     package var isConnected: Bool {
-        guard let session else { return false }
-        let pause = lastKnock?.duration(to: session.simulation.now)
-        return !session.calls.open.isEmpty || pause.map { $0 < Defaults.clientPause } == true
+        guard let session, let lastSign else { return false }
+        return lastSign.duration(to: session.simulation.now) < Defaults.clientPause
     }
 
     /// Records the next of each read again: a step has opened, whose goals may ask for it.
@@ -49,17 +49,18 @@ package final class Doorway {
     /// Gives `session` what has come, and lets it answer. Takes nothing once `isDone`.
     package func serve(_ session: LearnerSession, until isDone: () -> Bool = { false }) {
         if self.session !== session { change(to: session) }
+        if !session.calls.open.isEmpty { lastSign = session.simulation.now }
         var hasTaken = false
         for _ in 0..<Defaults.knocksAtOnce {
             session.simulation.settle()
             guard !isDone(), let knock = door.nextKnock() else { break }
-            (lastCall, lastKnock, hasTaken) = (
+            (lastCall, lastSign, hasTaken) = (
                 max(lastCall, knock.call), session.simulation.now, true
             )
             take(knock, session)
         }
         // An answer takes milliseconds of the cluster's time, which need not follow the wall.
-        guard hasTaken || session.calls.isAnswering && session.control.pace != .real else { return }
+        guard hasTaken || session.calls.isAnswering && session.control.pace == .step else { return }
         session.simulation.advance(to: session.simulation.now.advanced(by: Defaults.answerTime)) {
             isDone() || !session.calls.isAnswering
         }
@@ -72,7 +73,7 @@ package final class Doorway {
         session.endOutsideCalls()
         session.calls.answer(through: door)
         (self.session, session.doorway, reads, hasRefused) = (session, self, [], false)
-        lastKnock = lastKnock.map { _ in session.simulation.now }
+        lastSign = lastSign.map { _ in session.simulation.now }
         outdated.formUnion(exchange(&followers, with: []))
     }
 

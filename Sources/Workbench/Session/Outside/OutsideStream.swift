@@ -12,7 +12,11 @@ struct OutsideStream: Sendable {
     func carry(_ result: Result<APIResponse, TransportError>) async {
         switch result {
         case .success(let response): await carry(response)
-        case .failure(.unreachable(let reason)): send(.refusal(.serviceUnavailable(reason)))
+        case .failure(.unreachable):
+            send(
+                .refusal(
+                    .serviceUnavailable(
+                        "the session's API server does not answer; at the prompt, type: why")))
         case .failure(.cancelled): break
         }
         send(.end)

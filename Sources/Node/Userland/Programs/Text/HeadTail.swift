@@ -1,3 +1,4 @@
+import Machine
 import Simulation
 
 /// `head`: the first lines or bytes.
@@ -96,6 +97,11 @@ struct TailProgram: Applet {
         let status = try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) {
             name in
             guard word.hasPrefix("+") else {
+                // One line without an end: courses use it to run out of memory.
+                if name == "/dev/zero", unit == "n" {
+                    try call.process.allocate(.max)
+                    throw AppletFailure("memory exhausted")
+                }
                 let content = try await call.content(name)
                 sizes[name] = content.count
                 return try await call.write(
