@@ -39,7 +39,7 @@ struct GradeCommandTests {
     @Test("verify has the bounds of grade: a text without end gets its verdict")
     func endless() throws {
         let prompt = "[root@server4-master ~]$ "
-        let text = prompt + "while true; do :; done\n^C\n" + prompt + "kubectl get po\n"
+        let text = prompt + "while true; do x=$x; done\n^C\n" + prompt + "kubectl get po\n"
         let folder = try folder(["03-ana.txt": Data(text.utf8)])
         defer { try? FileManager.default.removeItem(at: folder) }
         let (output, code) = try run([
