@@ -113,6 +113,11 @@ class RealClusterTests(InFolder):
         self.assertIn("21-optimistic-locking: passed", shown)
         self.assertEqual(self.namespaces(), [])
 
+    def test_verify_refuses_the_options_that_it_would_ignore(self):
+        for option in ["--seconds", "--seed"]:
+            shown = self.run_program(KUBARIUM, "verify", "21", "--cluster", "config", "--yes", option, "5", code=2)
+            self.assertIn("leave out FILE, --all, --seed and --seconds", shown)
+
     def test_nothing_is_made_without_a_yes_and_nothing_stays_after_a_signal(self):
         prompt = self.prompt("run", "21", "--cluster", "config")
         prompt.expect(r"y/N\] ")

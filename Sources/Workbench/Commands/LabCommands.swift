@@ -63,9 +63,12 @@ struct VerifyCommand: ParsableCommand {
 
     func validate() throws {
         if all != (lab == nil) { throw ValidationError("name a lab, or say --all") }
-        if real.cluster != nil, all || file != nil || seed != nil {
+        if real.cluster != nil,
+            all || file != nil || seed != nil || seconds != Grader.secondsPerFile
+        {
             throw ValidationError(
-                "--cluster replays one lab's own transcript: leave out FILE, --all and --seed")
+                "--cluster replays one lab's own transcript: leave out FILE, --all, --seed and --seconds"
+            )
         }
         guard (1...3600).contains(seconds) else {
             throw ValidationError("--seconds is a number from 1 to 3600")
