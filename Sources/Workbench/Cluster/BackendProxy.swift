@@ -66,9 +66,7 @@ struct BackendProxy: Sendable {
     }
 
     private static func message(_ request: APIRequest, _ backend: ProxyBackend) -> HTTPRequest {
-        let query = URLQuery.format(request.query)
-        var message = HTTPRequest(
-            method: request.method, target: request.path + (query.isEmpty ? "" : "?" + query))
+        var message = HTTPRequest(method: request.method, target: request.target)
         message.headers["Host"] = "\(backend.address):\(backend.port)"
         for (name, value) in request.headers.fields { message.headers.append(name, value) }
         message.headers["Connection"] = "close"

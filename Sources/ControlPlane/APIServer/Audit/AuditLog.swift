@@ -61,8 +61,7 @@ package struct AuditLog: Sendable {
         var event: Value = [
             "kind": "Event", "apiVersion": "audit.k8s.io/v1", "level": .string(level.rawValue),
             "auditID": .string(id), "stage": "RequestReceived",
-            "requestURI": .string(
-                request.path + (request.query.isEmpty ? "" : "?" + URLQuery.format(request.query))),
+            "requestURI": .string(request.target),
             "verb": .string(info.verb), "user": described(context.impersonator ?? context.user),
         ]
         if context.impersonator != nil { event["impersonatedUser"] = described(context.user) }

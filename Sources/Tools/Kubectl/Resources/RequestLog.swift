@@ -76,8 +76,7 @@ struct RequestLog {
     }
 
     private func url(of request: APIRequest) throws(KubectlError) -> String {
-        let query = URLQuery.format(request.query)
-        return try invocation.config().server + request.path + (query.isEmpty ? "" : "?") + query
+        try invocation.config().server + request.target
     }
 
     private func log(_ place: String, _ text: String) async throws(KubectlError) {

@@ -85,7 +85,8 @@ package final class Doorway {
             if knock.input != .leave { refuse(knock.call, .outcome(.failed(Self.full))) }
             return
         }
-        let (request, info) = (asked.request, RequestInfo(asked.request))
+        let request = asked.request
+        let info = RequestInfo(request)
         let follower = Follower(userAgent: request.headers["User-Agent"] ?? "", path: request.path)
         if asked.method == "GET", outdated.remove(follower) != nil,
             !["", "0"].contains(request.parameter("resourceVersion") ?? "")
