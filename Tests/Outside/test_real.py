@@ -5,6 +5,7 @@ import json
 import signal
 import socket
 import threading
+import time
 
 from prompt import KUBARIUM, InFolder, until
 
@@ -15,11 +16,11 @@ echo '{"kind": "ExecCredential", "status": {"token": "'$1$TAIL'"}}'
 
 
 class Cable:
-    """Passes connections on to a port of this machine, unless it is cut."""
+    """Passes connections on to a port of this machine, unless it is cut. What comes within `lag` goes on as one."""
 
     def __init__(self, port):
         self.listener = socket.create_server(("127.0.0.1", 0))
-        self.port, self.is_cut = self.listener.getsockname()[1], False
+        self.port, self.is_cut, self.lag = self.listener.getsockname()[1], False, 0
         threading.Thread(target=self.accept, args=(port,), daemon=True).start()
 
     def accept(self, port):
@@ -34,8 +35,9 @@ class Cable:
 
     def carry(self, source, sink):
         with contextlib.suppress(OSError), source:
-            while piece := source.recv(65536):
-                sink.sendall(piece)
+            while source.recv(1, socket.MSG_PEEK):
+                time.sleep(self.lag)
+                sink.sendall(source.recv(65536))
             sink.shutdown(socket.SHUT_WR)
 
 
@@ -59,13 +61,24 @@ class RealClusterTests(InFolder):
         selectors = "-l app.kubernetes.io/managed-by=kubarium --field-selector status.phase=Active"
         return self.kubectl(f"get namespaces -o name {selectors}").split()
 
-    def test_a_lab_at_the_prompt(self):
+    def cable(self):
+        """A cable to the server, and a kubeconfig that leads through it."""
         cable = Cable(int(self.config["clusters"][0]["cluster"]["server"].rsplit(":", 1)[1]))
         self.addCleanup(cable.listener.close)
-        server = f"https://127.0.0.1:{cable.port}"
-        file = self.save({"token": "s3cret-token"}, server=server)
+        return cable, self.save({"token": "s3cret-token"}, server=f"https://127.0.0.1:{cable.port}")
+
+    def test_output_that_arrives_together_with_the_switch_to_a_websocket_is_shown(self):
+        cable, file = self.cable()
+        prompt = self.prompt("run", "21", "--cluster", file, "--yes")
+        prompt.expect(r"\]\$ ")
+        prompt.type("kubectl run web --image=busybox -- sleep 1d; kubectl wait --for=condition=Ready pod/web")
+        cable.lag = 0.3
+        prompt.type("kubectl exec -it web -- sh", until="/ # ")
+
+    def test_a_lab_at_the_prompt(self):
+        cable, file = self.cable()
         prompt = self.prompt("run", "3", "--cluster", file)
-        self.assertIn(server, prompt.expect(r"y/N\] "))
+        self.assertIn(f"https://127.0.0.1:{cable.port}", prompt.expect(r"y/N\] "))
         self.assertEqual(self.namespaces(), [])
         prompt.type("y")
         prompt.type("kubectl create -f dow.yaml", until="step create done")

@@ -91,6 +91,9 @@ private final class MessageHandler: ChannelDuplexHandler {
         case .connectionClose: context.fireChannelRead(wrapInboundOut(.end))
         default: break
         }
+        // `NIOAsyncChannel` keeps events until a read completes. Frames that came together with the 101 get
+        // here after their read, and the next one may never come.
+        context.fireChannelReadComplete()
     }
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
