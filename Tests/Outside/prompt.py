@@ -45,25 +45,41 @@ class Prompt:
         os.close(screen)
         self.unread = ""
 
+    def read(self, patience):
+        """Takes what is shown within so many seconds; false if nothing is."""
+        try:
+            if not select.select([self.keyboard], [], [], max(0, patience))[0]:
+                return False
+            shown = os.read(self.keyboard, 65536).decode(errors="replace")
+        except OSError:
+            return False
+        self.unread += re.sub(r"\x1b\[[0-9;?]*[A-Za-z]|\r", "", shown)
+        return True
+
     def expect(self, pattern):
         """All that is shown up to the end of the pattern."""
         end = time.monotonic() + PATIENCE
         while not (found := re.search(pattern, self.unread)):
-            try:
-                if not select.select([self.keyboard], [], [], max(0, end - time.monotonic()))[0]:
-                    raise OSError
-                shown = os.read(self.keyboard, 65536).decode(errors="replace")
-            except OSError:
-                raise AssertionError(f"no {pattern!r} in:\n{self.unread}") from None
-            self.unread += re.sub(r"\x1b\[[0-9;?]*[A-Za-z]|\r", "", shown)
+            if not self.read(end - time.monotonic()):
+                raise AssertionError(f"no {pattern!r} in:\n{self.unread}")
         shown, self.unread = self.unread[: found.end()], self.unread[found.end() :]
         return shown
 
     def press(self, keys):
         os.write(self.keyboard, keys.encode())
 
+    def wait_for_readline(self):
+        """The terminal would echo a line that is typed ahead, and the prompt before it would be taken for its end."""
+
+        def is_reading():
+            self.read(patience=0)
+            return not termios.tcgetattr(self.keyboard)[3] & termios.ICANON
+
+        until(is_reading)
+
     def type(self, line, until=r"\]\$ "):
         """What the line shows, up to the next prompt."""
+        self.wait_for_readline()
         self.press(line + "\n")
         self.expect(re.escape(line) + "\n")
         return self.expect(until)

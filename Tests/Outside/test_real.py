@@ -80,7 +80,8 @@ class RealClusterTests(InFolder):
         prompt = self.prompt("run", "3", "--cluster", file)
         self.assertIn(f"https://127.0.0.1:{cable.port}", prompt.expect(r"y/N\] "))
         self.assertEqual(self.namespaces(), [])
-        prompt.type("y")
+        prompt.press("y\n")
+        prompt.expect(r"\]\$ ")
         prompt.type("kubectl create -f dow.yaml", until="step create done")
         for line, said in [
             ("undo", "cannot be set back"),
@@ -97,7 +98,9 @@ class RealClusterTests(InFolder):
         self.assertNotIn("s3cret", prompt.type("cat .kube/config; env; kubectl get pods -v=9"))
 
         cable.is_cut = True
-        prompt.type("kubectl get pods", until="does not answer")
+        # A look at a goal may meet the cut before the command does.
+        prompt.press("kubectl get pods\n")
+        prompt.expect(r"(?s)(?=.*does not answer).*Unable to connect to the server")
         cable.is_cut = False
         prompt.expect("answers again")
         prompt.type("kubectl exec downward -- env", until="step environment done")
