@@ -21,6 +21,20 @@ struct LabFormatTests {
         } catch { return "\(error)" }
     }
 
+    @Test(
+        "a step's line for real clusters is refused in a lab that is not offered there",
+        arguments: ["needs: etcd", "real: none"])
+    func linesForRealClusters(line: String) throws {
+        func parse(head: String) throws {
+            _ = try LabParser.parse(
+                "title: T\nformat: 3\n\(head)\n```step one\ndo: It.\ngoal: pod/a is there\n\(line)\n```\n",
+                file: "lab.md", name: "9-t", transcript: Transcript())
+        }
+        try parse(head: "real: yes\n")
+        let error = #expect(throws: LabError.self) { try parse(head: "") }
+        #expect(error?.description.contains("act only with `real: yes`") == true)
+    }
+
     @Test("a check step has points, a ladder of hints with conditions, and a solution")
     func exercise() throws {
         let lab = try parse(

@@ -43,9 +43,19 @@ extension Lab {
         return lab
     }
 
-    /// **Throws** if the lab is offered for real clusters, and has something that cannot work there.
+    /// **Throws** if the lab is offered for real clusters and has something that cannot work there, or is not
+    /// offered and has lines for them.
     func checkForRealClusters() throws(LabError) {
-        guard isForRealClusters else { return }
+        guard isForRealClusters else {
+            guard
+                let step = withOptionalSteps.steps.first(where: {
+                    $0.need != nil || !$0.fallbacks.isEmpty
+                })
+            else { return }
+            throw LabError(
+                "\(file):\(step.line): `needs:` and `real:` in a step act only with `real: yes` in the lab's head"
+            )
+        }
         guard profile == nil, etcdMembers == 1 else {
             throw LabError("\(file):1: a lab with `real: yes` cannot shape its cluster")
         }
