@@ -90,6 +90,13 @@ struct PipedSessionTests {
         #expect(screen.contains("pace instant"))
     }
 
+    @Test(
+        "without labs, a word that needs them names the cause",
+        arguments: ["lab 3", "labs", "drill"])
+    func withoutLabs(line: String) throws {
+        #expect(try run([line]).screen.contains("no labs found: set KUBARIUM_HOME"))
+    }
+
     @Test("a command that never ends is interrupted")
     func endless() throws {
         let (code, screen) = try run(["sleep 1000000"])

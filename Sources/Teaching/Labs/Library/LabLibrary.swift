@@ -55,8 +55,7 @@ package struct LabLibrary: Sendable {
         let places =
             chosen ?? parents(of: workingDirectory).filter { !has(Course.headFile, $0) } + installed
         guard let root = places.first(where: { has("labs", $0) && has("transcripts", $0) }) else {
-            throw LabError(
-                "no labs found: set KUBARIUM_HOME to the folder that holds labs/ and transcripts/")
+            throw LabError(Texts(language).noLabsFound)
         }
         var library = LabLibrary(root: root, language: language)
         library.home = ([root] + installed).first { has("page", $0) && has("labs", $0) } ?? root

@@ -108,6 +108,11 @@ package struct Texts: Sendable {
             "\(name) is redefined here, so later output proves nothing",
             "此处重新定义了 \(name)，之后的输出不能作为依据")
     }
+    package var noLabsFound: String {
+        pick(
+            "no labs found: set KUBARIUM_HOME to the folder that holds labs/ and transcripts/",
+            "找不到实验：请把 KUBARIUM_HOME 设为包含 labs/ 和 transcripts/ 的文件夹")
+    }
     package var noLab: String {
         pick("no lab is open; open one with: lab N", "当前没有打开的实验；用 lab N 打开")
     }

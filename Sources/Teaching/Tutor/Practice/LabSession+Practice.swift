@@ -23,7 +23,7 @@ extension LabSession {
 
     func drill(_ request: DrillDesk.Request) {
         refusing(as: PromptCommands.drill) { () throws(LabError) in
-            guard let library = workbench.library else { throw LabError(texts.noLab) }
+            guard let library = workbench.library else { throw LabError(texts.noLabsFound) }
             if let busy = examDesk?.busy { throw LabError(busy) }
             save()
             let desk = DrillDesk(

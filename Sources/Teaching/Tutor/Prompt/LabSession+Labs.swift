@@ -15,7 +15,7 @@ extension LabSession {
     /// Opens the lab that `word` names. An unfinished attempt at it goes on if the learner says so, or
     /// without a question if the teacher has opened it for all.
     package func open(_ word: String, isForAll: Bool = false) {
-        guard let library = workbench.library else { return say("## \(texts.noLab)\n") }
+        guard let library = workbench.library else { return say("## \(texts.noLabsFound)\n") }
         let lab: Lab
         do throws(LabError) { lab = try library.lab(word) } catch {
             return say("## lab: \(error)\n")

@@ -98,7 +98,8 @@ extension LabSession {
     var readableLabs: [Lab] { isReplaying ? [] : workbench.library?.allLabs().labs ?? [] }
 
     private var labList: String {
-        guard !isReplaying, let all = workbench.library?.allLabs() else { return "" }
+        if isReplaying { return "" }
+        guard let all = workbench.library?.allLabs() else { return "## \(texts.noLabsFound)\n" }
         return LabList.text(all.labs, book: book, width: columns())
             + all.faults.map { "## labs: \($0.error)\n" }.joined()
     }
