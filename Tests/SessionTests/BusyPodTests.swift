@@ -52,6 +52,64 @@ struct BusyPodTests {
         #expect(steps < 10_000)
     }
 
+    @Test(
+        "an endless pipe or awk loop is load that is not computed",
+        arguments: [
+            "yes | md5sum", "dd if=/dev/urandom bs=1M | sha1sum",
+            "cat /dev/zero | gzip -9 > /dev/null",
+            "gzip -c /dev/urandom > /dev/null", "wc -c /dev/zero", "awk 'BEGIN { while (1) {} }'",
+            "awk 'BEGIN { for (;;) for (i = 0; i < 9; i++) x += sqrt(i) / 2 }'",
+        ])
+    func endless(script: String) throws {
+        let console = try console()
+        console.type("kubectl run a --image=busybox -- sh -c \"\(script)\"; sleep 20")
+        var steps = 0
+        console.onStep = { steps += 1 }
+        console.type("sleep 10")
+        #expect(steps < 10_000)
+        #expect(
+            console.type("kubectl exec a -- top -bn1")[4].contains(" R     4404   0%   0  25% "))
+        #expect(console.type("kubectl get pod a -o jsonpath={..restartCount}") == ["0"])
+    }
+
+    @Test("in a session of release 2, an endless pipe and awk loop still end at their limits")
+    func earlierRelease() throws {
+        var topology = Topology(nodeCount: 1)
+        topology.behavior = 2
+        let console = SessionConsole(
+            try LearnerSession(.init(simulation: Simulation(seed: 1), topology: topology)))
+        #expect(console.type("cat /dev/zero | wc -c").first?.contains("out of memory") == true)
+        #expect(console.type("wc -c /dev/zero") == ["4096 /dev/zero"])
+    }
+
+    @Test("cpu.stat, top and uptime show load, and what a limit does to it")
+    func inside() throws {
+        let console = try console()
+        console.type(pod("a", "yes > /dev/null", resources: #"{"limits":{"cpu":"200m"}}"#))
+        console.type(pod("b", "yes > /dev/null", resources: #"{"limits":{"cpu":"2"}}"#))
+        console.type(
+            pod(
+                "c", "i=0; while [ $i != x ]; do i=1; done", resources: #"{"limits":{"cpu":"40m"}}"#
+            ))
+        console.type("sleep 10")
+        /// What ten seconds add: milliseconds used, periods, throttled periods, milliseconds throttled.
+        func added(_ pod: String) -> [Int] {
+            let read = "cut -d' ' -f2 /sys/fs/cgroup/cpu.stat"
+            let numbers = console.type(
+                "kubectl exec \(pod) -- sh -c \"\(read); sleep 10; \(read)\""
+            ).compactMap { Int($0) }
+            return zip([0, 3, 4, 5], [1000, 1, 1, 1000]).map {
+                ((numbers[$0 + 6] - numbers[$0]) / $1 + 25) / 50 * 50
+            }
+        }
+        #expect(added("a") == [2000, 100, 100, 8000])
+        #expect(added("b") == [10_000, 100, 0, 0])
+        #expect(added("c") == [400, 100, 100, 9600])
+        #expect(console.type("kubectl exec a -- top -bn1")[4].hasSuffix("  5% yes"))
+        #expect(console.type("kubectl exec c -- top -bn1")[4].contains("  1% sh"))
+        #expect(console.type("kubectl exec a -- uptime")[0].contains("average: 1.3"))
+    }
+
     @Test("the autoscaler adds pods to a Deployment that spins")
     func autoscaler() throws {
         let console = try console(addOns: ["metrics-server"])

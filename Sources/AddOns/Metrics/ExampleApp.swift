@@ -25,7 +25,7 @@ func runExampleApp(_ container: AddOnContainer) async throws {
             return .text(MetricFamily.page([requests.value, durations.value]))
         }
         let start = simulation.now
-        try? await container.process.machine.cpu?.compute(
+        try? await container.process.work.compute(
             .milliseconds(request.path == "/hash" ? 100 : 1))
         let response =
             request.path == "/err"

@@ -8,6 +8,10 @@ package protocol ByteSource: Sendable {
     func read(upTo limit: Int) async throws(CancellationError) -> [UInt8]?
     /// Says that nobody will read any more.
     func closeReading()
+    /// Whether bytes come without end, as from `/dev/zero`, or from `yes` until that is killed.
+    var isEndless: Bool { get }
+    /// Returns once `isEndless` is false.
+    func waitWhileEndless() async throws(CancellationError)
 }
 
 /// Where bytes go.
@@ -20,6 +24,8 @@ package protocol ByteSink: Sendable {
     func closeWriting()
     /// Whether what is written has no effect at all: `/dev/null`.
     var discards: Bool { get }
+    /// Counts `writers` that will write without end; a negative number withdraws them.
+    func countEndless(writers: Int)
 }
 
 /// Why bytes could not be written.
@@ -34,6 +40,8 @@ package enum WriteError: Error, Sendable {
 
 extension ByteSource {
     package func closeReading() {}
+    package var isEndless: Bool { false }
+    package func waitWhileEndless() async throws(CancellationError) {}
 
     /// Everything up to the end.
     package func readAll() async throws(CancellationError) -> [UInt8] {
@@ -45,6 +53,7 @@ extension ByteSource {
 
 extension ByteSink {
     package var discards: Bool { false }
+    package func countEndless(writers: Int) {}
     package func closeWriting() {}
 
     package func write(_ text: String) async throws(WriteError) {
@@ -60,6 +69,7 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
         var isReaderClosed = false
         /// Whether a writer has sent more than typed text (`TypedWork`).
         var isInformed = false
+        var endlessWriters = 0
     }
     private let capacity: Int
     private let state: Confined<State>
@@ -105,6 +115,17 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
         let head = Array(state.value.buffer.prefix(limit))
         state.value.buffer.removeFirst(limit)
         return head
+    }
+
+    package func countEndless(writers: Int) {
+        state.value.endlessWriters += writers
+        if writers < 0 { readers.wakeAll() }
+    }
+
+    package var isEndless: Bool { state.value.endlessWriters > 0 && !state.value.isWriterClosed }
+
+    package func waitWhileEndless() async throws(CancellationError) {
+        while isEndless { try await readers.wait() }
     }
 
     package func closeWriting() {

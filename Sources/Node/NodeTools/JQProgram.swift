@@ -160,7 +160,7 @@ struct JQProgram: Applet {
                 let skipped = total == 0 && bytes.starts(with: [0xef, 0xbb, 0xbf]) ? 3 : 0
                 total += bytes.count
                 guard total <= WorkBudget.valueBytes else {
-                    throw AppletFailure("out of memory", status: 2)
+                    throw AppletFailure.outOfMemory(limit: WorkBudget.valueBytes, status: 2)
                 }
                 for index in skipped..<bytes.count {
                     for value in try reader.take(bytes[index]) {
@@ -178,7 +178,10 @@ struct JQProgram: Applet {
 
         private mutating func take(_ value: JQValue) async throws {
             guard options.has("s") || filter.takesInputs else { return try await process(value) }
-            guard held.count < 1 << 20 else { throw AppletFailure("out of memory", status: 2) }
+            guard held.count < 1 << 20 else {
+                throw AppletFailure(
+                    "out of memory: Kubarium lets jq hold a million inputs", status: 2)
+            }
             held.append(value)
         }
 

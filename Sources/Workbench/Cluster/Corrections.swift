@@ -1,3 +1,5 @@
+import Machine
+
 /// What a release has corrected so that a replay of an earlier session would take another course.
 ///
 /// A session keeps the behaviour of the release in which it began (docs/reference/releases.md).
@@ -18,6 +20,8 @@ package enum Correction: Sendable {
     case gnuTools
     /// `why` shortens its story to one screen, which may leave out a line that an earlier goal needs.
     case shortStories
+    /// An endless input of `wc`, `gzip` or a digest, and an endless loop of awk, are load; they meet no limit.
+    case endlessLoad
 
     /// The programs that hosts lack without `gnuTools`.
     static let addedPrograms = """
@@ -29,7 +33,7 @@ package enum Correction: Sendable {
     fileprivate var release: Int {
         switch self {
         case .defaultSpreading, .adminGroup, .kubeadmManifests, .proxyRepair, .addOnManifests,
-            .dnsPlugins, .gnuTools, .shortStories:
+            .dnsPlugins, .gnuTools, .shortStories, .endlessLoad:
             3
         }
     }
@@ -38,5 +42,12 @@ package enum Correction: Sendable {
 extension Topology {
     package func has(_ correction: Correction) -> Bool {
         behavior.map { $0 >= correction.release } ?? true
+    }
+}
+
+extension ProgramCatalog {
+    /// Gives the programs the behaviour of the release in which the cluster began.
+    mutating func correct(for topology: Topology) {
+        (hasGNUTools, countsEndlessLoad) = (topology.has(.gnuTools), topology.has(.endlessLoad))
     }
 }

@@ -35,7 +35,7 @@ enum SystemPrograms {
     /// What containers can run: the standard programs and the components of `cluster`.
     static func catalog(of cluster: Cluster) -> ProgramCatalog {
         var catalog = common
-        catalog.hasGNUTools = cluster.topology.has(.gnuTools)
+        catalog.correct(for: cluster.topology)
         for (name, body) in bodies {
             catalog[name] = AddOnProgram(cluster: cluster, body: body)
         }

@@ -8,10 +8,31 @@ import Testing
 struct ShellLimitTests {
     @Test(
         "an input without an end exhausts a program's memory, not the process's",
-        arguments: ["sort", "wc", "tail -n 1", "sh"])
+        arguments: ["sort", "cat | wc", "gzip > /tmp/f", "tail -n 1", "sh"])
     func endlessInput(program: String) throws {
         let printed = try ShellMachine().transcript("yes $(seq -s, 3000) | \(program); echo $?")
-        #expect(printed.contains("out of memory"))
+        #expect(printed.contains("out of memory: Kubarium lets a program hold"))
+    }
+
+    @Test("a pipe whose endless writer is killed gives a result below the limit, and none above")
+    func killedWriter() throws {
+        let machine = try ShellMachine()
+        #expect(try machine.transcript("timeout 1 yes | wc -l").wholeMatch(of: /\d{7}\n/) != nil)
+        let start = machine.simulation.now
+        #expect(try machine.transcript("timeout 60 cat /dev/zero | md5sum").contains("hold 32 MB"))
+        #expect(start.duration(to: machine.simulation.now).components.seconds == 60)
+    }
+
+    @Test(
+        "a loop of awk that can end, print or fail is computed",
+        arguments: [
+            ("while (1) if (++i > 9) break; print i", "10"),
+            ("for (;;) if (i++ == 5) exit 3", "[3]"),
+            ("do { x = 1 / (5 - i++) } while (1)", "Division by zero"),
+            ("while (0) {} print 7", "7"),
+        ])
+    func computedAwk(program: String, shown: String) throws {
+        #expect(try ShellMachine().transcript("awk 'BEGIN {\(program)}'").contains(shown))
     }
 
     @Test("a file grows up to its limit, each time by what is written")

@@ -1,21 +1,37 @@
 import Machine
 import Simulation
 
-/// The files under `/sys/fs/cgroup` in which a container reads its own limits.
+/// The files under `/sys/fs/cgroup` in which a container reads its own limits, and what they have done.
 ///
 /// Upstream: Linux `Documentation/admin-guide/cgroup-v2.rst`; runc's conversion of CPU shares.
 enum ControlGroup {
     /// Generated on each read, since limits can change while a container runs.
     static func files(
-        _ simulation: Simulation, _ resources: @escaping @Sendable () -> CRI.Resources
+        _ simulation: Simulation, cpu: CPUGroup,
+        _ resources: @escaping @Sendable () -> CRI.Resources
     ) throws(FileError) -> FileSystem {
         let files = FileSystem(simulation)
         try files.beforeUse { files throws(FileError) in
             for (name, text) in entries {
                 try files.addGenerated("/" + name) { Array("\(text(resources()))\n".utf8) }
             }
+            try files.addGenerated("/cpu.stat") { Array(statistics(of: cpu).utf8) }
         }
         return files
+    }
+
+    private static func statistics(of cpu: CPUGroup) -> String {
+        func microseconds(_ seconds: Double) -> Int { Int((seconds * 1e6).rounded()) }
+        let (used, throttling) = (microseconds(cpu.used), cpu.throttling)
+        return """
+            usage_usec \(used)
+            user_usec \(used)
+            system_usec 0
+            nr_periods \(microseconds(throttling.busy) / Defaults.quotaPeriod)
+            nr_throttled \(microseconds(throttling.atLimit) / Defaults.quotaPeriod)
+            throttled_usec \(microseconds(throttling.waited))
+
+            """
     }
 
     private static let entries: [(String, @Sendable (CRI.Resources) -> String)] = [

@@ -12,7 +12,10 @@ extension NodeRuntime {
         let config = container.config
         let files = FileSystem(copying: container.image.files)
         let proc = FileSystem(copying: deviceFiles.proc)
-        do { try mount(config, of: sandbox, in: files, proc, id: container.status.id) } catch {
+        let cpu = CPUGroup(simulation, on: processors, container.status.resources.cpu)
+        do {
+            try mount(config, of: sandbox, in: files, proc, cpu: cpu, id: container.status.id)
+        } catch {
             throw CRI.Failure(
                 .unknown, "failed to generate container spec: failed to mount: \(error.text)")
         }
@@ -55,7 +58,7 @@ extension NodeRuntime {
             let limit = containerStatus(id)?.resources.memoryLimit ?? 0
             return limit == 0 ? hardware.memoryBytes : limit
         }
-        let cpu = CPUGroup(simulation, on: processors, container.status.resources.cpu)
+
         container.machine = SimulatedMachine(
             simulation: simulation, files: files, network: network,
             hostname: sandbox.status.config.hostname, programs: configuration.programs, user: user,
@@ -93,8 +96,7 @@ extension NodeRuntime {
 
     private func mount(
         _ config: CRI.ContainerConfig, of sandbox: Sandbox, in files: FileSystem,
-        _ proc: FileSystem,
-        id: String
+        _ proc: FileSystem, cpu: CPUGroup, id: String
     ) throws(FileError) {
         let sysctls = sandbox.status.config.sysctls
         for (name, value) in sysctls.sorted(by: { $0.key < $1.key }) {
@@ -105,7 +107,7 @@ extension NodeRuntime {
             FileSystem(copying: deviceFiles.devices), at: "/dev", device: "tmpfs", type: "tmpfs")
         try files.mount(
             deviceFiles.sys, at: "/sys", device: "sysfs", type: "sysfs", isReadOnly: true)
-        let group = try ControlGroup.files(simulation) { [self] in
+        let group = try ControlGroup.files(simulation, cpu: cpu) { [self] in
             containerStatus(id)?.resources ?? CRI.Resources()
         }
         try files.mount(

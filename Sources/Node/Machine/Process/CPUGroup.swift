@@ -8,12 +8,24 @@ package final class CPUGroup: Sendable {
     /// **Unit**: thousandths of a CPU; a limit of 0 is none.
     package typealias Resources = (request: Int, limit: Int)
 
+    /// What a limit has done. **Unit**: seconds.
+    package struct Throttling: Sendable {
+        /// How long the container was busy under a limit, and for how much of that it reached the limit.
+        package var (busy, atLimit) = (0.0, 0.0)
+        /// How long its threads have waited, summed up.
+        package var waited = 0.0
+    }
+
     private struct State {
         var resources: Resources
         /// **Unit**: seconds, up to `since`.
         var used = 0.0
         var since: SimulatedInstant
+        var throttling = Throttling()
+        /// What a second adds to `throttling`.
+        var throttlingRate = Throttling()
         var spinning = 0
+
         /// What the spinning threads get. **Unit**: CPUs.
         var spinRate = 0.0
         /// What computed work has lately asked for. **Unit**: CPUs.
@@ -42,13 +54,22 @@ package final class CPUGroup: Sendable {
         return state.value.used + load * state.value.since.duration(to: simulation.now).inSeconds
     }
 
+    /// Differs: only load that lasts is counted, not a single command that exceeds the quota of one period.
+    package var throttling: Throttling {
+        let (sum, rate) = (state.value.throttling, state.value.throttlingRate)
+        let seconds = state.value.since.duration(to: simulation.now).inSeconds
+        return Throttling(
+            busy: sum.busy + rate.busy * seconds, atLimit: sum.atLimit + rate.atLimit * seconds,
+            waited: sum.waited + rate.waited * seconds)
+    }
+
     package func resize(_ resources: Resources) {
         state.value.resources = resources
         processors.reshare(for: self)
     }
 
     /// Computes for `duration` on one CPU, which takes longer if the container's share is used up.
-    package func compute(_ duration: Duration) async throws(CancellationError) {
+    func compute(_ duration: Duration) async throws(CancellationError) {
         try await simulation.sleep(for: reserve(duration, burst: .zero))
         state.value.used += duration.inSeconds
     }
@@ -60,6 +81,9 @@ package final class CPUGroup: Sendable {
         state.value.spinning += threads
         processors.reshare(for: self)
     }
+
+    /// What each spinning thread gets. **Unit**: CPUs.
+    var shareOfThread: Double { state.value.spinRate / Double(max(1, state.value.spinning)) }
 
     /// Counts `duration` of computing; returns how long it takes. As in the kernel, a short command is not slowed.
     func charge(_ duration: Duration) -> Duration {
@@ -77,7 +101,16 @@ package final class CPUGroup: Sendable {
 
     /// Gives the container `share` CPUs from now on.
     func grant(_ share: Double) {
-        (state.value.used, state.value.since) = (used, simulation.now)
+        (state.value.used, state.value.throttling, state.value.since) = (
+            used, throttling, simulation.now
+        )
+        let hasLimit = state.value.resources.limit > 0
+        let wanted = min(threads, processors.count)
+        let isAtLimit = hasLimit && wanted > limit && share >= limit
+        state.value.throttlingRate = Throttling(
+            busy: hasLimit && share > 0 ? 1 : 0, atLimit: isAtLimit ? 1 : 0,
+            waited: isAtLimit ? wanted - limit : 0)
+
         state.value.spinRate = share > 0 ? share * Double(state.value.spinning) / threads : 0
     }
 
@@ -122,7 +155,7 @@ package final class CPUGroup: Sendable {
             try? await simulation.rest(for: .seconds(1))
             let cpus = state.value.recent.inSeconds
             // Work that waits for its share would use a whole CPU.
-            let isHeldBack = state.value.busyUntil > simulation.now
+            let isHeldBack = state.value.busyUntil >= simulation.now
             state.value.computing =
                 isHeldBack ? max(1, cpus) : cpus < Defaults.noticedCPUs ? 0 : cpus
             processors.reshare(for: self)

@@ -43,6 +43,12 @@ package final class ProcessTable: Sendable {
         }
     }
 
+    /// What all processes of the host use, those of its containers too. **Unit**: CPUs.
+    package var hostLoad: Double {
+        let table = host ?? self
+        return table.visible.reduce(0) { $0 + (table[$1.id]?.process.work.load ?? 0) }
+    }
+
     /// Starts `program` as a new process of `machine` and returns at once.
     ///
     /// `isInBackground` says that nobody waits for it; it holds for its children, too.

@@ -18,12 +18,16 @@ package final class Work: Sendable {
     private let resumption: Confined<WaitQueue?>
 
     private let spinning: Confined<Int>
+    /// The processor time of computed work in a second of the clock, and in the one before.
+    private let computed: Confined<(second: Int, during: Duration, before: Duration)>
 
     init(_ simulation: Simulation, isInBackground: Bool, cpu: CPUGroup?) {
         self.cpu = cpu
         (self.simulation, self.isInBackground) = (simulation, isInBackground)
         (pending, spinning) = (Confined(simulation, 0), Confined(simulation, 0))
-        resumption = Confined(simulation, nil)
+        (resumption, computed) = (
+            Confined(simulation, nil), Confined(simulation, (0, .zero, .zero))
+        )
     }
 
     /// Whether Ctrl-Z has stopped the process.
@@ -43,8 +47,32 @@ package final class Work: Sendable {
         while let queue = resumption.value { try await queue.wait() }
     }
 
+    /// What the process uses, as `top` shows it. **Unit**: CPUs.
+    package var load: Double {
+        let spun = isStopped ? 0 : Double(spinning.value) * (cpu?.shareOfThread ?? 1)
+        return spun + computedByNow.before.inSeconds
+    }
+
+    private var computedByNow: (second: Int, during: Duration, before: Duration) {
+        let (last, second) = (computed.value, Int(simulation.now.secondsSinceEpoch))
+        return second == last.second
+            ? last : (second, .zero, second == last.second + 1 ? last.during : .zero)
+    }
+
+    private func note(_ duration: Duration) {
+        computed.value = computedByNow
+        computed.value.during += duration
+    }
+
+    /// Computes for `duration` on one CPU of its container.
+    package func compute(_ duration: Duration) async throws(CancellationError) {
+        try await cpu?.compute(duration)
+        note(duration)
+    }
+
     /// Lets time pass at once.
     package func pass(_ duration: Duration) async throws(CancellationError) {
+        note(duration)
         let duration = cpu?.charge(duration) ?? duration
         if isInBackground {
             try await simulation.sleep(for: duration)
@@ -138,4 +166,6 @@ struct WorkingSink: ByteSink {
     func closeWriting() { sink.closeWriting() }
 
     var discards: Bool { sink.discards }
+
+    func countEndless(writers: Int) { sink.countEndless(writers: writers) }
 }

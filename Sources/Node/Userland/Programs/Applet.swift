@@ -75,6 +75,14 @@ package struct AppletFailure: Error {
         return failure
     }
 
+    /// A limit of Kubarium's is reached, which the real program lacks. **Unit** of `limit`: bytes.
+    package static func outOfMemory(limit: Int? = nil, status: Int32 = 1) -> AppletFailure {
+        let megabytes = (limit ?? ShellLimits.inputBytes) >> 20
+        return AppletFailure(
+            "out of memory: Kubarium lets a program hold \(megabytes) MB, so give it less",
+            status: status)
+    }
+
     /// The complaint about `word`, which has its dashes.
     package static func option(_ word: String, lacksValue: Bool = false) -> AppletFailure {
         var failure = AppletFailure(
@@ -181,10 +189,16 @@ package final class Call: Sendable {
 
     /// Everything that `source` has, as far as it fits the memory.
     func all(of source: any ByteSource) async throws -> [UInt8] {
+        guard let all = try await allThatFits(of: source) else { throw AppletFailure.outOfMemory() }
+        return all
+    }
+
+    /// The same; nil if there is more.
+    func allThatFits(of source: any ByteSource) async throws -> [UInt8]? {
         var all: [UInt8] = []
         while let bytes = try await source.read(upTo: .max) {
             all += bytes
-            guard all.count <= ShellLimits.inputBytes else { throw AppletFailure("out of memory") }
+            guard all.count <= ShellLimits.inputBytes else { return nil }
         }
         return all
     }

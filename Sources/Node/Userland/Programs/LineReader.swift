@@ -40,7 +40,7 @@ package struct LineReader {
             buffer.removeFirst(position)
             (position, searched) = (0, buffer.count)
             guard buffer.count <= ShellLimits.inputBytes else {
-                throw AppletFailure("out of memory", status: 2)
+                throw AppletFailure.outOfMemory(status: 2)
             }
             if let more = try await source.read(upTo: chunk) {
                 buffer += more

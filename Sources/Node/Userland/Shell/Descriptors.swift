@@ -106,6 +106,7 @@ struct FileSink: ByteSink {
 
 /// `/dev/zero` and `/dev/urandom`: as many bytes as anyone wants.
 struct EndlessSource: ByteSource {
+    let simulation: Simulation
     let random: RandomStream?
     /// Of the process that has opened it: a program may read for ever without writing.
     let work: Work
@@ -114,6 +115,13 @@ struct EndlessSource: ByteSource {
         let count = min(limit, 4096)
         try await work.count(bytes: count)
         return random?.bytes(count) ?? [UInt8](repeating: 0, count: count)
+    }
+
+    var isEndless: Bool { true }
+
+    func waitWhileEndless() async throws(CancellationError) {
+        await simulation.waitUntilCancelled()
+        throw CancellationError()
     }
 }
 
@@ -124,9 +132,10 @@ extension Process {
         switch path {
         case "/dev/stdin", "/proc/self/fd/0": return input
         case "/dev/null": return FixedSource(simulation)
-        case "/dev/zero": return EndlessSource(random: nil, work: work)
+        case "/dev/zero": return EndlessSource(simulation: simulation, random: nil, work: work)
         case "/dev/urandom", "/dev/random":
-            return EndlessSource(random: simulation.random("urandom"), work: work)
+            return EndlessSource(
+                simulation: simulation, random: simulation.random("urandom"), work: work)
         default: return FixedSource(simulation, try readFile(path))
         }
     }

@@ -196,7 +196,7 @@ extension Interpreter {
                 pending += bytes
                 taken += bytes.count
                 guard taken <= ShellLimits.commandBytes else {
-                    throw AppletFailure("out of memory")
+                    throw AppletFailure.outOfMemory(limit: ShellLimits.commandBytes)
                 }
                 guard bytes.contains(.newline), pending.count >= enough else { continue }
             } else {

@@ -56,7 +56,7 @@ struct HostFactory {
                     "mysql", "mysqldump", "psql", "kubeadm", "kubelet",
                 ] + Self.programs.keys.sorted())
         containerPrograms = SystemPrograms.catalog(of: cluster)
-        hostPrograms.hasGNUTools = cluster.topology.has(.gnuTools)
+        hostPrograms.correct(for: cluster.topology)
         for (name, make) in Self.programs {
             hostPrograms[name] = HostProgram(cluster: cluster, make: make)
         }

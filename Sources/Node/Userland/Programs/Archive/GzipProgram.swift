@@ -17,7 +17,8 @@ struct GzipProgram: Applet {
         for name in options.operands.isEmpty ? ["-"] : options.operands {
             do {
                 if name != "-", !shows { try check(name, expands: expands) }
-                let bytes = try await call.content(name)
+                let isInVain = !expands && (name == "-" || shows) && call.process.output.discards
+                let bytes = try await isInVain ? call.contentToSumUp(name) : call.content(name)
                 let result = try expands ? expand(bytes, name) : Gzip.compress(bytes)
                 if name == "-" || shows {
                     try await call.write(result)

@@ -95,7 +95,7 @@ struct TarProgram: Applet {
             while let more = try await call.process.input.read(upTo: .max) {
                 bytes += more
                 guard bytes.count <= ShellLimits.inputBytes else {
-                    throw AppletFailure("out of memory")
+                    throw AppletFailure.outOfMemory()
                 }
                 while header + 1024 <= bytes.count {
                     if bytes[header..<header + 1024].allSatisfy({ $0 == 0 }) { return bytes }

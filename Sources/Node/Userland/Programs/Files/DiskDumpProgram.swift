@@ -72,19 +72,21 @@ struct DiskDumpProgram: Applet {
         try settings.check()
         let source = try call.open(settings.input)
         let (sink, rest) = try open(settings, call)
-        if source is EndlessSource, sink.discards {
-            if overflows || settings.count == .max { try await call.process.work.spinForever() }
+        let isEndless = source is EndlessSource && (overflows || settings.count == .max)
+        if source is EndlessSource, sink.discards, !isEndless {
             try await call.process.work.pass(bytes: size)
             return try await finish(settings, full: settings.count, partial: 0, call)
         }
-        for _ in 0..<settings.skip { _ = try await block(of: settings.blockSize, from: source) }
         var (full, partial, written) = (0, 0, 0)
-        while full + partial < settings.count {
-            let bytes = try await block(of: settings.blockSize, from: source)
-            if bytes.isEmpty { break }
-            if bytes.count == settings.blockSize { full += 1 } else { partial += 1 }
-            written += bytes.count
-            try await sink.write(bytes)
+        try await call.pour(into: sink, isEndless: isEndless) {
+            for _ in 0..<settings.skip { _ = try await block(of: settings.blockSize, from: source) }
+            while full + partial < settings.count {
+                let bytes = try await block(of: settings.blockSize, from: source)
+                if bytes.isEmpty { break }
+                if bytes.count == settings.blockSize { full += 1 } else { partial += 1 }
+                written += bytes.count
+                try await sink.write(bytes)
+            }
         }
         try await sink.write(Array(rest.dropFirst(written)))
         return try await finish(settings, full: full, partial: partial, call)

@@ -46,12 +46,14 @@ enum BasicPrograms {
             SmallProgram { call in
                 let line =
                     (call.arguments.isEmpty ? "y" : call.arguments.joined(separator: " ")) + "\n"
-                if call.process.output.discards { try await call.process.work.spinForever() }
                 let block = Array(repeating: line.bytes, count: 256).flatMap { $0 }
-                while true {
-                    try await call.process.output.write(block)
-                    try await call.sleep(.microseconds(100))
+                try await call.pour(into: call.process.output, isEndless: true) {
+                    while true {
+                        try await call.process.output.write(block)
+                        try await call.sleep(.microseconds(100))
+                    }
                 }
+                return 0
             }
         ),
         ("test", SmallProgram(test)),

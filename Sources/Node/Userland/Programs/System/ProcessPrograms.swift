@@ -1,3 +1,4 @@
+import API
 import Machine
 import Simulation
 
@@ -157,20 +158,37 @@ enum ProcessPrograms {
             try await call.print(
                 "Mem: \(used)K used, \(memory - used)K free, 3412K shrd, 41216K buff, 1048576K cached"
             )
+            let machine = call.process.machine
+            func percent(_ cpus: Double) -> Int {
+                Int((cpus * 100 / Double(machine.hardware.cpus)).rounded())
+            }
+            let user = min(2 + percent(machine.processes.hostLoad), 99)
             try await call.print(
-                "CPU:   2% usr   1% sys   0% nic  96% idle   0% io   0% irq   0% sirq")
-            try await call.print("Load average: 0.08 0.05 0.01 1/512 \(call.process.id)")
+                "CPU: \(String(user).rightAligned(3))% usr   1% sys   0% nic \(String(max(0, 98 - user)).rightAligned(3))% idle   0% io   0% irq   0% sirq"
+            )
+            try await call.print(
+                "Load average: \(averages(of: machine).joined(separator: " ")) 1/512 \(call.process.id)"
+            )
             try await call.print("  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND")
-            for entry in call.process.machine.processes.visible {
-                let state = entry.id == call.process.id ? "R" : "S"
+            let rows = machine.processes.visible.map {
+                (entry: $0, share: percent(machine.processes[$0.id]?.process.work.load ?? 0))
+            }
+            for (entry, share) in rows.sorted(by: { $0.share > $1.share }) {
+                let state = entry.id == call.process.id || share > 0 ? "R" : "S"
                 try await call.print(
                     "\(String(entry.id).rightAligned(5)) \(String(entry.parent).rightAligned(5)) "
-                        + "\(entry.user.leftAligned(8)) \(state)     4404   0%   0   0% "
+                        + "\(entry.user.leftAligned(8)) \(state)     4404   0%   0 \(String(share).rightAligned(3))% "
                         + entry.arguments.joined(separator: " "))
             }
             try await call.flush()
         }
         return 0
+    }
+
+    /// Differs: the load averages follow the CPUs in use at once, and count no thread that waits for one.
+    private static func averages(of machine: SimulatedMachine) -> [String] {
+        let load = machine.processes.hostLoad
+        return [0.08, 0.05, 0.01].map { GoNumber.fixed($0 + load, digits: 2) }
     }
 
     /// Every machine was started the day before the cluster's clock begins.
@@ -186,7 +204,8 @@ enum ProcessPrograms {
         let upText =
             "\(days) day\(days == 1 ? "" : "s"), \(String(hours).rightAligned(2)):\(padded(Int(minutes), 2))"
         try await call.print(
-            " \(TimeFormat.render(time, "%H:%M:%S")) up \(upText),  load average: 0.08, 0.05, 0.01")
+            " \(TimeFormat.render(time, "%H:%M:%S")) up \(upText),  load average: "
+                + averages(of: call.process.machine).joined(separator: ", "))
         return 0
     }
 

@@ -13,13 +13,12 @@ struct CatProgram: Applet {
         var printer = LinePrinter(options)
         return try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) { name in
             let source = try call.open(name)
-            if source is EndlessSource, call.process.output.discards {
-                try await call.process.work.spinForever()
-            }
-            while let bytes = try await source.read(upTo: 65_536) {
-                try await call.write(options.given.isEmpty ? bytes : printer.render(bytes))
-                // What comes from a terminal or a pipe is shown as it comes.
-                try await call.flush()
+            try await call.pour(into: call.process.output, isEndless: source is EndlessSource) {
+                while let bytes = try await source.read(upTo: 65_536) {
+                    try await call.write(options.given.isEmpty ? bytes : printer.render(bytes))
+                    // What comes from a terminal or a pipe is shown as it comes.
+                    try await call.flush()
+                }
             }
         }
     }

@@ -18,10 +18,8 @@ struct DigestProgram: Applet {
                 "the --\(option) option is meaningful only when verifying checksums",
                 showsUsage: true)
         }
-        if (try? call.open(options.operands.first ?? "-")) is EndlessSource {
-            try await call.process.work.spinForever()
-        }
-        return try await call.forEachFile(options.operands) { name, content in
+        return try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) { name in
+            let content = try await call.contentToSumUp(name)
             try await call.print(
                 "\(digest.hex(content)) \(options.last(of: "b", "t") == "b" ? "*" : " ")\(name)")
         }

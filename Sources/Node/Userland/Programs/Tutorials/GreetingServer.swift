@@ -29,7 +29,7 @@ struct GreetingServer: Program {
         if !first.isEmpty { await server.log(first) }
         return await server.serve(on: port) { request, connection in
             await server.log("Serving request: \(request.path)")
-            if let cost { try? await process.machine.cpu?.compute(cost) }
+            if let cost { try? await process.work.compute(cost) }
             return .text(
                 answer(Visit(process: process, request: request, connection: connection)))
         }

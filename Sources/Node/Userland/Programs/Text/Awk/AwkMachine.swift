@@ -192,7 +192,11 @@ final class AwkMachine {
 
     func spend(steps: Int) throws {
         stepsLeft -= steps
-        guard stepsLeft > 0 else { throw Self.failure("the program does not end") }
+        guard stepsLeft > 0 else {
+            throw Self.failure(
+                "the program does not end within the \(ShellLimits.awkSteps) steps that Kubarium allows"
+            )
+        }
     }
 
     /// Texts cost steps by their length: `while (1) s = s s` is to end before the memory does.
@@ -218,10 +222,12 @@ final class AwkMachine {
             }
         case .loop(let start, let condition, let step, let body):
             if let start { try await run(start) }
+            if AwkBusyLoop.isBusy(while: condition, body, step) { try await spin() }
             while try await evaluate(condition ?? .number(1)).isTrue, try await runBody(body) {
                 if let step { try await run(step) }
             }
         case .repeating(let body, let condition):
+            if AwkBusyLoop.isBusy(while: condition, body) { try await spin() }
             while try await runBody(body), try await evaluate(condition).isTrue {}
         case .each(let name, let array, let body):
             for key in cell(array).array.keys {
@@ -248,6 +254,12 @@ final class AwkMachine {
         guard stepsCounted - stepsLeft >= 1000 else { return }
         try await call.process.work.count(
             steps: exchange(&stepsCounted, with: stepsLeft) - stepsLeft)
+    }
+
+    private func spin() async throws {
+        guard call.process.machine.programs.countsEndlessLoad else { return }
+        try await call.flush()
+        try await call.process.work.spinForever()
     }
 
     /// False if the loop is left.

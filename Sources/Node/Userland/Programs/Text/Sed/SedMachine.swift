@@ -105,7 +105,7 @@ final class SedMachine {
     private func write(_ bytes: [UInt8]) throws {
         guard !bytes.isEmpty else { return }
         output += (exchange(&owesEnd, with: false) ? [end] : []) + bytes
-        guard output.count <= ShellLimits.inputBytes else { throw AppletFailure("out of memory") }
+        guard output.count <= ShellLimits.inputBytes else { throw AppletFailure.outOfMemory() }
     }
 
     private func emit(_ line: [UInt8]) throws {
