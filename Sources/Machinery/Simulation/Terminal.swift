@@ -25,10 +25,18 @@ package protocol Terminal: Sendable {
 
     /// The stack of Ctrl-C handlers; only the top one is called.
     var interrupts: InterruptStack { get }
+
+    /// Gives Ctrl-Z to `handler` in place of the shell in front, as a client does that makes the terminal raw.
+    /// Returns a closure that ends this.
+    func divertSuspension(to handler: @escaping @Sendable () -> Void) -> @Sendable () -> Void
 }
 
 extension Terminal {
     package func waitForRoom() async throws(CancellationError) {}
+
+    package func divertSuspension(to handler: @escaping @Sendable () -> Void)
+        -> @Sendable () -> Void
+    { {} }
 
     package func readLine(atRemotePrompt prompt: String) async throws(TerminalReadError) -> String?
     {

@@ -210,6 +210,13 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
     /// Ctrl-Z.
     func suspend() { if prompt == nil { shell?.suspend() } }
 
+    package func divertSuspension(to handler: @escaping @Sendable () -> Void)
+        -> @Sendable () -> Void
+    {
+        guard let shell else { return {} }
+        return shell.divertSuspension(to: handler)
+    }
+
     /// Puts down what an editor that is started next will write.
     package func prepareEditor(_ lines: [String]?) { state.value.editorText = lines }
 

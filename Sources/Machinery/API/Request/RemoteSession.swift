@@ -17,6 +17,7 @@ package final class RemoteSession: Sendable {
     private let outcome: Mailbox<Outcome>
     private let departure: Mailbox<Void>
     private let window: Confined<TerminalSize>
+    private let giveBackTerminal: Confined<(@Sendable () -> Void)?>
 
     /// How the command ended.
     package enum Outcome: Hashable, Sendable {
@@ -25,9 +26,13 @@ package final class RemoteSession: Sendable {
         case failed(Status)
     }
 
+    /// Ctrl-Z at `terminal` does not stop the caller, whose command would go on reading lines: it goes to a shell in
+    /// the container, or else to `onSuspend`.
     package init(
-        _ simulation: Simulation, hasInput: Bool = true, terminal: (any Terminal)? = nil
+        _ simulation: Simulation, hasInput: Bool = true, terminal: (any Terminal)? = nil,
+        onSuspend: @escaping @Sendable () -> Void = {}
     ) {
+        giveBackTerminal = Confined(simulation, terminal?.divertSuspension(to: onSuspend))
         standardInput = BytePipe(simulation)
         self.hasInput = hasInput
         if !hasInput { standardInput.closeWriting() }
@@ -47,6 +52,7 @@ package final class RemoteSession: Sendable {
 
     /// For the kubelet: the command has ended.
     package func finish(_ result: Outcome) {
+        giveBackTerminal.value.take()?()
         outcome.send(result)
         outcome.finish()
         departure.finish()
@@ -65,6 +71,7 @@ package final class RemoteSession: Sendable {
 
     /// For the caller: it goes away, and the kubelet ends the command.
     package func abandon() {
+        giveBackTerminal.value.take()?()
         departure.finish()
         standardInput.closeWriting()
         standardOutput.closeReading()

@@ -18,6 +18,8 @@ package final class ShellSession: Sendable {
         var isRunning = false
         /// What Ctrl-Z does while a line runs.
         var onSuspend: (@Sendable () -> Void)?
+        /// Who gets Ctrl-Z instead, while the line runs.
+        var diversion: (@Sendable () -> Void)?
     }
     private let input: Confined<Input>
 
@@ -205,7 +207,7 @@ package final class ShellSession: Sendable {
             task.cancel()
         }
         await task.value
-        input.value.onSuspend = nil
+        (input.value.onSuspend, input.value.diversion) = (nil, nil)
         if wasStopped.value { interpreter.state.lastStatus = 148 }
         terminal.interrupts.remove(token)
         if interpreter.state.lastBackground != lastJob {
@@ -221,7 +223,15 @@ package final class ShellSession: Sendable {
     /// Ctrl-Z: makes a stopped job of the programs in front.
     ///
     /// Differs: Ctrl-Z gives up the rest of the line, and does nothing while a program reads from the terminal.
-    package func suspend() { input.value.onSuspend?() }
+    package func suspend() { (input.value.diversion ?? input.value.onSuspend)?() }
+
+    /// See `Terminal.divertSuspension`; the end of the line ends it, too.
+    package func divertSuspension(to handler: @escaping @Sendable () -> Void)
+        -> @Sendable () -> Void
+    {
+        input.value.diversion = handler
+        return { [input] in input.value.diversion = nil }
+    }
 
     /// Reads lines at the terminal until Ctrl-D or `exit`; gives the exit status.
     package func runInteractively(_ terminal: any Terminal) async -> Int32 {

@@ -28,7 +28,7 @@ struct RemoteShell {
     )
     /// **Unit**: bytes; more without an end of line is no prompt.
     private static let longestPrompt = 4096
-    private static let (interrupt, endOfFile): (UInt8, UInt8) = (3, 4)
+    private static let (interrupt, endOfFile, suspend): (UInt8, UInt8, UInt8) = (3, 4, 26)
 
     /// `command`, with its tty joined to `terminal` when it starts.
     static func joining(
@@ -38,9 +38,12 @@ struct RemoteShell {
             stdin: command.stdin, stdout: command.stdout, stderr: command.stderr, tty: command.tty
         ) { () async throws(Status) in
             let remote = try await command.start()
-            let local = RemoteSession(simulation, terminal: terminal)
+            let events = Mailbox<Event>(simulation)
+            let local = RemoteSession(simulation, terminal: terminal) {
+                events.send(.typed([suspend], echo: nil))
+            }
             simulation.spawn("remote shell") {
-                var shell = RemoteShell(simulation, remote, terminal)
+                var shell = RemoteShell(simulation, remote, terminal, events)
                 await shell.run()
                 local.finish((try? await remote.wait()) ?? .exited(code: 130))
             }
@@ -52,9 +55,13 @@ struct RemoteShell {
         }
     }
 
-    private init(_ simulation: Simulation, _ remote: RemoteSession, _ terminal: any Terminal) {
-        (self.simulation, self.remote, self.terminal) = (simulation, remote, terminal)
-        events = Mailbox(simulation)
+    private init(
+        _ simulation: Simulation, _ remote: RemoteSession, _ terminal: any Terminal,
+        _ events: Mailbox<Event>
+    ) {
+        (self.simulation, self.remote, self.terminal, self.events) = (
+            simulation, remote, terminal, events
+        )
     }
 
     private mutating func run() async {
