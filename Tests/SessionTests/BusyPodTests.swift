@@ -108,6 +108,33 @@ struct BusyPodTests {
         #expect(console.type("kubectl exec a -- top -bn1")[4].hasSuffix("  5% yes"))
         #expect(console.type("kubectl exec c -- top -bn1")[4].contains("  1% sh"))
         #expect(console.type("kubectl exec a -- uptime")[0].contains("average: 1.3"))
+        #expect(console.type("kubectl exec a -- cat /proc/loadavg")[0].hasPrefix("1.3"))
+        let timed = console.type("kubectl exec a -- sh -c 'time timeout 10 yes > /dev/null'")
+        #expect(timed.prefix(2) == ["real\t0m 10.00s", "user\t0m 1.00s"])
+        let shown = console.type(
+            "kubectl exec b -- sh -c 'head -1 /sys/fs/cgroup/cpu.stat; ps -o stat=,%cpu=,time= -p 1; ps'"
+        )
+        let seconds = try #require(Int(shown[0].dropFirst("usage_usec ".count))) / 1_000_000
+        let time = "\(seconds / 60):\(seconds % 60 / 10)\(seconds % 10)"
+        #expect(shown[1].wholeMatch(of: /R +(99|100)\.\d 00:0(.*)/)?.2 == time[...])
+        #expect(shown[3].hasSuffix(" \(time) yes"))
+    }
+
+    @Test("Ctrl-Z does not stop a kubectl that has lent the terminal to a container")
+    func suspension() throws {
+        let console = try console()
+        let session = console.session
+        console.type("kubectl run a --image=busybox -- sleep 1d; sleep 10")
+        func suspended(_ line: String) -> String {
+            session.feed(.line(line), to: "")
+            session.simulation.advance(to: session.simulation.now.advanced(by: .seconds(3)))
+            session.feed(.suspend, to: "")
+            session.simulation.advance(to: session.simulation.now.advanced(by: .seconds(9)))
+            return String(decoding: session.terminal("").takeOutput(), as: UTF8.self)
+        }
+        #expect(suspended("kubectl exec -it a -- sh -c 'sleep 5; echo end'") == "end\n")
+        #expect(suspended("kubectl exec -it a -- true; sleep 5").contains("Stopped"))
+        #expect(suspended("kubectl exec -it a -- sleep 9 & sleep 5").contains("Stopped"))
     }
 
     @Test("the autoscaler adds pods to a Deployment that spins")

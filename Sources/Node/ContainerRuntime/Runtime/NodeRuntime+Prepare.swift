@@ -162,7 +162,8 @@ struct DeviceFiles: Sendable {
     let devices: FileSystem
     let sys: FileSystem
 
-    init(_ simulation: Simulation, _ hardware: SimulatedMachine.Hardware) {
+    init(_ simulation: Simulation, _ hardware: SimulatedMachine.Hardware, processes: ProcessTable?)
+    {
         proc = FileSystem(simulation)
         devices = FileSystem(simulation)
         sys = FileSystem(simulation)
@@ -181,7 +182,11 @@ struct DeviceFiles: Sendable {
             let text = "\(hundredths / 100).\(padded(hundredths % 100, 2))"
             return Array("\(text) \(text)\n".utf8)
         }
-        try? proc.addGenerated("/loadavg") { Array("0.12 0.10 0.09 1/312 1024\n".utf8) }
+        try? proc.addGenerated("/loadavg") {
+            Array(
+                ((processes?.loadAverages ?? ["0.00", "0.00", "0.00"]).joined(separator: " ")
+                    + " 1/312 1024\n").utf8)
+        }
         try? proc.addGenerated("/meminfo") {
             let kilobytes = hardware.memoryBytes / 1024
             return Array(

@@ -102,7 +102,8 @@ package final class NodeRuntime: RuntimeService, ImageStore {
 
     package init(_ simulation: Simulation, _ configuration: Configuration) {
         (self.simulation, self.configuration) = (simulation, configuration)
-        deviceFiles = DeviceFiles(simulation, configuration.hardware)
+        deviceFiles = DeviceFiles(
+            simulation, configuration.hardware, processes: configuration.processes)
         processors = Processors(simulation, count: configuration.hardware.cpus)
         events = Mailbox(simulation)
         state = Confined(simulation, State())

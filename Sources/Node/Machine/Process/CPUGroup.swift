@@ -21,6 +21,8 @@ package final class CPUGroup: Sendable {
         /// **Unit**: seconds, up to `since`.
         var used = 0.0
         var since: SimulatedInstant
+        /// What a thread that had spun all the time would have used. **Unit**: seconds.
+        var usedByThread = 0.0
         var throttling = Throttling()
         /// What a second adds to `throttling`.
         var throttlingRate = Throttling()
@@ -28,6 +30,7 @@ package final class CPUGroup: Sendable {
 
         /// What the spinning threads get. **Unit**: CPUs.
         var spinRate = 0.0
+        var shareOfThread = 0.0
         /// What computed work has lately asked for. **Unit**: CPUs.
         var computing = 0.0
         /// Computed work since `computing` was last measured.
@@ -54,7 +57,7 @@ package final class CPUGroup: Sendable {
         return state.value.used + load * state.value.since.duration(to: simulation.now).inSeconds
     }
 
-    /// Differs: only load that lasts is counted, not a single command that exceeds the quota of one period.
+    /// Differs: `cpu.stat` counts only lasting load as throttled.
     package var throttling: Throttling {
         let (sum, rate) = (state.value.throttling, state.value.throttlingRate)
         let seconds = state.value.since.duration(to: simulation.now).inSeconds
@@ -83,7 +86,13 @@ package final class CPUGroup: Sendable {
     }
 
     /// What each spinning thread gets. **Unit**: CPUs.
-    var shareOfThread: Double { state.value.spinRate / Double(max(1, state.value.spinning)) }
+    var shareOfThread: Double { state.value.shareOfThread }
+
+    /// A clock that runs as fast as a spinning thread uses processor time. **Unit**: seconds.
+    var usedByThread: Double {
+        state.value.usedByThread + shareOfThread
+            * state.value.since.duration(to: simulation.now).inSeconds
+    }
 
     /// Counts `duration` of computing; returns how long it takes. As in the kernel, a short command is not slowed.
     func charge(_ duration: Duration) -> Duration {
@@ -101,6 +110,7 @@ package final class CPUGroup: Sendable {
 
     /// Gives the container `share` CPUs from now on.
     func grant(_ share: Double) {
+        state.value.usedByThread = usedByThread
         (state.value.used, state.value.throttling, state.value.since) = (
             used, throttling, simulation.now
         )
@@ -112,6 +122,7 @@ package final class CPUGroup: Sendable {
             waited: isAtLimit ? wanted - limit : 0)
 
         state.value.spinRate = share > 0 ? share * Double(state.value.spinning) / threads : 0
+        state.value.shareOfThread = share > 0 ? share / threads : 0
     }
 
     // MARK: - Computed work

@@ -49,6 +49,14 @@ package final class ProcessTable: Sendable {
         return table.visible.reduce(0) { $0 + (table[$1.id]?.process.work.load ?? 0) }
     }
 
+    /// The load averages of 1, 5 and 15 minutes, as `/proc/loadavg` has them.
+    ///
+    /// Differs: load averages show the CPUs now in use, without waiting threads.
+    package var loadAverages: [String] {
+        let load = Int((hostLoad * 100).rounded())
+        return [8, 5, 1].map { "\(($0 + load) / 100).\(padded(($0 + load) % 100, 2))" }
+    }
+
     /// Starts `program` as a new process of `machine` and returns at once.
     ///
     /// `isInBackground` says that nobody waits for it; it holds for its children, too.
@@ -77,6 +85,7 @@ package final class ProcessTable: Sendable {
         (entry.id, entry.parent) = (hostID, state.value.running[parent]?.hostID ?? 1)
         host?.state.value.guests[hostID] = (entry, running)
         running.begin(program) { [state, host] in
+            state.value.running[parent]?.process.work.collect(process.work)
             host?.state.value.guests[hostID] = nil
             state.value.entries[id] = nil
             state.value.running[id] = nil

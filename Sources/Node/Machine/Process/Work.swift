@@ -20,9 +20,11 @@ package final class Work: Sendable {
     private let spinning: Confined<Int>
     /// The processor time of computed work in a second of the clock, and in the one before.
     private let computed: Confined<(second: Int, during: Duration, before: Duration)>
+    /// Its processor time up to a reading of `threadClock`, and that of its children that have ended. **Unit**: seconds.
+    private let time: Confined<(own: Double, upTo: Double, children: Double)>
 
     init(_ simulation: Simulation, isInBackground: Bool, cpu: CPUGroup?) {
-        self.cpu = cpu
+        (self.cpu, time) = (cpu, Confined(simulation, (0, 0, 0)))
         (self.simulation, self.isInBackground) = (simulation, isInBackground)
         (pending, spinning) = (Confined(simulation, 0), Confined(simulation, 0))
         (resumption, computed) = (
@@ -36,6 +38,7 @@ package final class Work: Sendable {
     package var isStopped: Bool { resumption.value != nil }
 
     func setStopped(_ isStopped: Bool) {
+        settle()
         if isStopped != self.isStopped, spinning.value > 0 {
             cpu?.spin(isStopped ? -spinning.value : spinning.value)
         }
@@ -49,9 +52,32 @@ package final class Work: Sendable {
 
     /// What the process uses, as `top` shows it. **Unit**: CPUs.
     package var load: Double {
-        let spun = isStopped ? 0 : Double(spinning.value) * (cpu?.shareOfThread ?? 1)
-        return spun + computedByNow.before.inSeconds
+        runningThreads * (cpu?.shareOfThread ?? 1) + computedByNow.before.inSeconds
     }
+
+    /// The processor time of the process so far. **Unit**: seconds.
+    package var used: Double { time.value.own + runningThreads * (threadClock - time.value.upTo) }
+
+    /// The same with that of its children that have ended.
+    package var usedWithChildren: Double { used + time.value.children }
+
+    /// The letter of `ps` and `top`: stopped, running or sleeping.
+    package var stateLetter: String {
+        isStopped ? "T" : spinning.value > 0 || load >= Defaults.noticedCPUs ? "R" : "S"
+    }
+
+    func collect(_ child: Work) { time.value.children += child.usedWithChildren }
+
+    private var runningThreads: Double { isStopped ? 0 : Double(spinning.value) }
+
+    /// On a host, a thread has a CPU to itself.
+    private var threadClock: Double {
+        cpu?.usedByThread
+            ?? SimulatedInstant(secondsSinceEpoch: 0).duration(to: simulation.now).inSeconds
+    }
+
+    /// To be called before `runningThreads` changes.
+    private func settle() { (time.value.own, time.value.upTo) = (used, threadClock) }
 
     private var computedByNow: (second: Int, during: Duration, before: Duration) {
         let (last, second) = (computed.value, Int(simulation.now.secondsSinceEpoch))
@@ -62,6 +88,7 @@ package final class Work: Sendable {
     private func note(_ duration: Duration) {
         computed.value = computedByNow
         computed.value.during += duration
+        time.value.own += duration.inSeconds
     }
 
     /// Computes for `duration` on one CPU of its container.
@@ -87,6 +114,7 @@ package final class Work: Sendable {
         async throws(Failure)
     {
         func count(_ threads: Int) {
+            settle()
             spinning.value += threads
             if !isStopped { cpu?.spin(threads) }
         }

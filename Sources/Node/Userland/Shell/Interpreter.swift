@@ -95,7 +95,9 @@ final class Interpreter: Sendable {
 
     private func run(_ pipeline: Pipeline, _ io: Descriptors, isTail: Bool) async throws -> Int32 {
         var status: Int32
-        let start = process.simulation.now
+        let (start, used) = (
+            process.simulation.now, pipeline.isTimed ? process.work.usedWithChildren : 0
+        )
         if pipeline.commands.count == 1 {
             status = try await run(pipeline.commands[0], io, isTail: isTail && !pipeline.isTimed)
             if pipeline.failsByItself { state.stageStatuses = [status] }
@@ -104,20 +106,19 @@ final class Interpreter: Sendable {
             status = try await runStages(pipeline.commands, io)
         }
         if pipeline.isTimed {
-            let seconds = start.duration(to: process.simulation.now).inSeconds
-            let format =
-                state.dialect.isBash
-                ? "\nreal\t%dm%.3fs\nuser\t0m0.000s\nsys\t0m0.000s\n"
-                : "real\t%dm %.2fs\nuser\t0m 0.00s\nsys\t0m 0.00s\n"
-            await io.complain(
-                text(
-                    PrintfFormat(
-                        format,
-                        [
-                            String(Int(seconds) / 60),
-                            String(seconds.truncatingRemainder(dividingBy: 60)),
-                        ]
-                    ).output))
+            let (real, user) = (
+                start.duration(to: process.simulation.now).inSeconds,
+                process.work.usedWithChildren - used
+            )
+            let words = [("real", real), ("user", user), ("sys", 0)].flatMap { name, seconds in
+                [
+                    name, String(Int(seconds) / 60),
+                    String(seconds.truncatingRemainder(dividingBy: 60)),
+                ]
+            }
+            let (head, format) =
+                state.dialect.isBash ? ("\n", "%s\t%dm%.3fs\n") : ("", "%s\t%dm %.2fs\n")
+            await io.complain(head + text(PrintfFormat(format, words).output))
         }
         if pipeline.isNegated { status = status == 0 ? 1 : 0 }
         return status

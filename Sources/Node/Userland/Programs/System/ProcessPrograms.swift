@@ -1,4 +1,3 @@
-import API
 import Machine
 import Simulation
 
@@ -167,14 +166,14 @@ enum ProcessPrograms {
                 "CPU: \(String(user).rightAligned(3))% usr   1% sys   0% nic \(String(max(0, 98 - user)).rightAligned(3))% idle   0% io   0% irq   0% sirq"
             )
             try await call.print(
-                "Load average: \(averages(of: machine).joined(separator: " ")) 1/512 \(call.process.id)"
+                "Load average: \(machine.processes.loadAverages.joined(separator: " ")) 1/512 \(call.process.id)"
             )
             try await call.print("  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND")
             let rows = machine.processes.visible.map {
-                (entry: $0, share: percent(machine.processes[$0.id]?.process.work.load ?? 0))
+                (entry: $0, share: percent(call.work(of: $0)?.load ?? 0))
             }
             for (entry, share) in rows.sorted(by: { $0.share > $1.share }) {
-                let state = entry.id == call.process.id || share > 0 ? "R" : "S"
+                let state = call.stateLetter(of: entry)
                 try await call.print(
                     "\(String(entry.id).rightAligned(5)) \(String(entry.parent).rightAligned(5)) "
                         + "\(entry.user.leftAligned(8)) \(state)     4404   0%   0 \(String(share).rightAligned(3))% "
@@ -183,12 +182,6 @@ enum ProcessPrograms {
             try await call.flush()
         }
         return 0
-    }
-
-    /// Differs: the load averages follow the CPUs in use at once, and count no thread that waits for one.
-    private static func averages(of machine: SimulatedMachine) -> [String] {
-        let load = machine.processes.hostLoad
-        return [0.08, 0.05, 0.01].map { GoNumber.fixed($0 + load, digits: 2) }
     }
 
     /// Every machine was started the day before the cluster's clock begins.
@@ -205,7 +198,7 @@ enum ProcessPrograms {
             "\(days) day\(days == 1 ? "" : "s"), \(String(hours).rightAligned(2)):\(padded(Int(minutes), 2))"
         try await call.print(
             " \(TimeFormat.render(time, "%H:%M:%S")) up \(upText),  load average: "
-                + averages(of: call.process.machine).joined(separator: ", "))
+                + call.process.machine.processes.loadAverages.joined(separator: ", "))
         return 0
     }
 

@@ -3,7 +3,7 @@ import Simulation
 
 /// `ps`: the processes of the machine.
 ///
-/// Differs: `ps` always lists all processes, and shows no CPU time or memory for them. Without options it shows
+/// Differs: `ps` always lists all processes, and shows no memory for them. Without options it shows
 /// their arguments, as BusyBox's does: the goals of labs look for them there.
 struct PsProgram: Applet {
     static let usage = "[aux | -ef | -o COLUMN,...] [-p PID] [-C NAME]"
@@ -37,7 +37,10 @@ struct PsProgram: Applet {
             try await call.print(
                 ["PID   USER     TIME  COMMAND"]
                     + entries.map {
-                        "\(String($0.id).rightAligned(5)) \($0.user.leftAligned(8))  0:00 \($0.arguments.joined(separator: " "))"
+                        let seconds = Int(call.work(of: $0)?.used ?? 0)
+                        let time = "\(seconds / 60):\(padded(seconds % 60, 2))".rightAligned(5)
+                        return
+                            "\(String($0.id).rightAligned(5)) \($0.user.leftAligned(8)) \(time) \($0.arguments.joined(separator: " "))"
                     })
             return 0
         }
@@ -62,24 +65,38 @@ struct PsProgram: Applet {
     }
 
     private func cell(_ key: Substring, _ entry: ProcessTable.Entry, _ call: Call) -> String {
-        switch key {
+        let used = call.work(of: entry)?.used ?? 0
+        // As in procps: the share of its whole life, and none in its first second.
+        let life = entry.started.duration(to: call.simulation.now).inSeconds
+        let (seconds, permille) = (Int(used), life >= 1 ? Int(used * 1000 / life) : 0)
+        return switch key {
         case "pid": String(entry.id)
         case "ppid": String(entry.parent)
         case "user": entry.user
         case "tty": "?"
-        case "stat":
-            entry.id == call.process.id
-                ? "R"
-                : call.process.machine.processes[entry.id]?.process.work.isStopped == true
-                    ? "T" : "S"
+        case "stat": call.stateLetter(of: entry)
         case "start":
             TimeFormat.render(
                 CivilTime(entry.started, secondsFromUTC: call.process.secondsFromUTC), "%H:%M")
-        case "time": "00:00:00"
-        case "%cpu", "%mem": "0.0"
+        case "time":
+            [seconds / 3600, seconds / 60 % 60, seconds % 60].map { padded($0, 2) }.joined(
+                separator: ":")
+        case "%cpu": "\(permille / 10).\(permille % 10)"
+        case "c": String(min(permille / 10, 99))
+        case "%mem": "0.0"
         case "comm": String(Path.name(entry.arguments.first ?? "").trimmingPrefix("-").prefix(15))
         case "args", "cmd": entry.arguments.joined(separator: " ")
         default: "0"
         }
+    }
+}
+
+extension Call {
+    func work(of entry: ProcessTable.Entry) -> Work? {
+        process.machine.processes[entry.id]?.process.work
+    }
+
+    func stateLetter(of entry: ProcessTable.Entry) -> String {
+        entry.id == process.id ? "R" : work(of: entry)?.stateLetter ?? "S"
     }
 }
