@@ -71,6 +71,15 @@ struct ShutDownTests {
         #expect(simulation.taskCount == 0)
     }
 
+    @Test("nothing is injected after the shutdown, since nobody would run it")
+    func lateArrival() {
+        let simulation = Simulation(seed: 1)
+        #expect(simulation.inject {})
+        simulation.shutDown()
+        #expect(!simulation.inject {})
+        #expect(simulation.taskCount == 0)
+    }
+
     @Test("a task that ignores its cancellation, or starts itself again, is abandoned")
     func stubborn() {
         @Sendable func respawn(in simulation: Simulation) {

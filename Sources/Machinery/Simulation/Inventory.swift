@@ -40,17 +40,33 @@ final class Inventory: Sendable {
         _ name: String?, on executor: SimulationExecutor,
         _ operation: @escaping @Sendable () async -> Success
     ) -> Task<Success, Never> {
-        // Made under the lock, so that the driver cannot end the task before it is listed.
+        tasks.withLock { start(name, in: &$0, on: executor, operation) }
+    }
+
+    /// The same for another thread; false after `cancelTasks`, when nobody may be left to run the task.
+    func admit(on executor: SimulationExecutor, _ operation: @escaping @Sendable () async -> Void)
+        -> Bool
+    {
         tasks.withLock { listed in
-            let number = listed.started
-            let task = Task(name: name, executorPreference: executor) {
-                defer { _ = self.tasks.withLock { $0.running.removeValue(forKey: number) } }
-                return await operation()
-            }
-            (listed.running[number], listed.started) = (task, number + 1)
-            if isClosed { task.cancel() }
-            return task
+            guard !isClosed else { return false }
+            _ = start(nil, in: &listed, on: executor, operation)
+            return true
         }
+    }
+
+    /// Called under the lock, so that the driver cannot end the task before it is listed.
+    private func start<Success: Sendable>(
+        _ name: String?, in listed: inout Tasks, on executor: SimulationExecutor,
+        _ operation: @escaping @Sendable () async -> Success
+    ) -> Task<Success, Never> {
+        let number = listed.started
+        let task = Task(name: name, executorPreference: executor) {
+            defer { _ = self.tasks.withLock { $0.running.removeValue(forKey: number) } }
+            return await operation()
+        }
+        (listed.running[number], listed.started) = (task, number + 1)
+        if isClosed { task.cancel() }
+        return task
     }
 
     /// Cancels all tasks, the oldest first.

@@ -359,8 +359,11 @@ package final class Simulation: Sendable {
     package func onForeignWork(_ wake: (@Sendable () -> Void)?) { executor.onForeignJob(wake) }
 
     /// Starts a task of the cluster from any thread: how the outside world comes in.
-    package func inject(_ operation: @escaping @Sendable () async -> Void) {
-        _ = executor.inventory.start(nil, on: executor, operation)
+    ///
+    /// Once `shutDown` has begun it starts none and returns false; the caller must then not wait for the task.
+    @discardableResult
+    package func inject(_ operation: @escaping @Sendable () async -> Void) -> Bool {
+        executor.inventory.admit(on: executor, operation)
     }
 
     /// Whether an answer of the outside world is awaited.

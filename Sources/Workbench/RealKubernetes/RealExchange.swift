@@ -37,11 +37,12 @@ final class RealExchange: ByteSource {
                     }
                 } take: { event in
                     await withUnsafeContinuation { taken in
-                        simulation.inject {
+                        let isAdmitted = simulation.inject {
                             hasHead.value = true
                             arrivals.isFinished
                                 ? taken.resume() : arrivals.send(.event(event, onTaken: taken))
                         }
+                        if !isAdmitted { taken.resume() }
                     }
                 }
             } catch { simulation.inject { arrivals.send(.failure(error.description)) } }

@@ -14,7 +14,7 @@ struct SimulationEntrance: Sendable {
         let visit = Visit(simulation)
         let result: Result<Answer, EtcdError> = await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
-                simulation.inject {
+                let isAdmitted = simulation.inject {
                     visit.begin {
                         do throws(EtcdError) {
                             continuation.resume(returning: .success(try await body()))
@@ -23,6 +23,7 @@ struct SimulationEntrance: Sendable {
                         }
                     }
                 }
+                if !isAdmitted { continuation.resume(returning: .failure(.cancelled)) }
             }
         } onCancel: {
             // Only the simulation's own thread may touch what a cancelled task waits for.
