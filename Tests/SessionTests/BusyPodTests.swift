@@ -80,6 +80,8 @@ struct BusyPodTests {
             try LearnerSession(.init(simulation: Simulation(seed: 1), topology: topology)))
         #expect(console.type("cat /dev/zero | wc -c").first?.contains("out of memory") == true)
         #expect(console.type("wc -c /dev/zero") == ["4096 /dev/zero"])
+        let loop = #"awk 'BEGIN { s = sprintf("%9000s", ""); while (1) t = s }'"#
+        #expect(console.type(loop).first?.contains("the program does not end") == true)
     }
 
     @Test("cpu.stat, top and uptime show load, and what a limit does to it")
