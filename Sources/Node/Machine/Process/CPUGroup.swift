@@ -27,7 +27,6 @@ package final class CPUGroup: Sendable {
         /// What a second adds to `throttling`.
         var throttlingRate = Throttling()
         var spinning = 0
-
         /// What the spinning threads get. **Unit**: CPUs.
         var spinRate = 0.0
         var shareOfThread = 0.0
@@ -51,16 +50,19 @@ package final class CPUGroup: Sendable {
         state = Confined(simulation, State(resources: resources, since: simulation.now))
     }
 
+    /// How long the present rates have held. **Unit**: seconds.
+    private var sinceGrant: Double { state.value.since.duration(to: simulation.now).inSeconds }
+
     /// The processor time used so far. **Unit**: seconds.
     package var used: Double {
         let load = max(state.value.spinRate, Defaults.restingCPUs)
-        return state.value.used + load * state.value.since.duration(to: simulation.now).inSeconds
+        return state.value.used + load * sinceGrant
     }
 
     /// Differs: `cpu.stat` counts only lasting load as throttled.
     package var throttling: Throttling {
         let (sum, rate) = (state.value.throttling, state.value.throttlingRate)
-        let seconds = state.value.since.duration(to: simulation.now).inSeconds
+        let seconds = sinceGrant
         return Throttling(
             busy: sum.busy + rate.busy * seconds, atLimit: sum.atLimit + rate.atLimit * seconds,
             waited: sum.waited + rate.waited * seconds)
@@ -91,7 +93,7 @@ package final class CPUGroup: Sendable {
     /// A clock that runs as fast as a spinning thread uses processor time. **Unit**: seconds.
     var usedByThread: Double {
         state.value.usedByThread + shareOfThread
-            * state.value.since.duration(to: simulation.now).inSeconds
+            * sinceGrant
     }
 
     /// Counts `duration` of computing; returns how long it takes. As in the kernel, a short command is not slowed.
@@ -120,7 +122,6 @@ package final class CPUGroup: Sendable {
         state.value.throttlingRate = Throttling(
             busy: hasLimit && share > 0 ? 1 : 0, atLimit: isAtLimit ? 1 : 0,
             waited: isAtLimit ? wanted - limit : 0)
-
         state.value.spinRate = share > 0 ? share * Double(state.value.spinning) / threads : 0
         state.value.shareOfThread = share > 0 ? share / threads : 0
     }

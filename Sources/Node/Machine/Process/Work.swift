@@ -12,42 +12,41 @@ package final class Work: Sendable {
     private let cpu: CPUGroup?
     /// Nobody waits for it: the main process of a container, a job with `&`.
     package let isInBackground: Bool
-    /// What was done since time last passed. **Unit**: bytes moved.
-    private let pending: Confined<Int>
-    /// Set while the process is stopped.
-    private let resumption: Confined<WaitQueue?>
+    private let state: Confined<State>
 
-    private let spinning: Confined<Int>
-    /// The processor time of computed work in a second of the clock, and in the one before.
-    private let computed: Confined<(second: Int, during: Duration, before: Duration)>
-    /// Its processor time up to a reading of `threadClock`, and that of its children that have ended. **Unit**: seconds.
-    private let time: Confined<(own: Double, upTo: Double, children: Double)>
+    private struct State {
+        /// What was done since time last passed. **Unit**: bytes moved.
+        var pending = 0
+        /// Set while the process is stopped.
+        var resumption: WaitQueue?
+        var spinning = 0
+        /// The processor time of computed work in a second of the clock, and in the one before.
+        var computed = (second: 0, during: Duration.zero, before: Duration.zero)
+        /// Its processor time up to a reading of `threadClock`, and that of its children that have ended. **Unit**: seconds.
+        var time = (own: 0.0, upTo: 0.0, children: 0.0)
+    }
 
     init(_ simulation: Simulation, isInBackground: Bool, cpu: CPUGroup?) {
-        (self.cpu, time) = (cpu, Confined(simulation, (0, 0, 0)))
-        (self.simulation, self.isInBackground) = (simulation, isInBackground)
-        (pending, spinning) = (Confined(simulation, 0), Confined(simulation, 0))
-        (resumption, computed) = (
-            Confined(simulation, nil), Confined(simulation, (0, .zero, .zero))
-        )
+        (self.simulation, self.isInBackground, self.cpu) = (simulation, isInBackground, cpu)
+        state = Confined(simulation, State())
     }
 
     /// Whether Ctrl-Z has stopped the process.
     ///
     /// Differs: a stopped process runs on until it next writes, starts a command or ends.
-    package var isStopped: Bool { resumption.value != nil }
+    package var isStopped: Bool { state.value.resumption != nil }
 
     func setStopped(_ isStopped: Bool) {
         settle()
-        if isStopped != self.isStopped, spinning.value > 0 {
-            cpu?.spin(isStopped ? -spinning.value : spinning.value)
+        if isStopped != self.isStopped, state.value.spinning > 0 {
+            cpu?.spin(isStopped ? -state.value.spinning : state.value.spinning)
         }
-        resumption.value?.wakeAll()
-        resumption.value = isStopped ? WaitQueue(simulation) : nil
+        state.value.resumption?.wakeAll()
+        state.value.resumption = isStopped ? WaitQueue(simulation) : nil
     }
 
     func waitWhileStopped() async throws(CancellationError) {
-        while let queue = resumption.value { try await queue.wait() }
+        while let queue = state.value.resumption { try await queue.wait() }
     }
 
     /// What the process uses, as `top` shows it. **Unit**: CPUs.
@@ -56,19 +55,22 @@ package final class Work: Sendable {
     }
 
     /// The processor time of the process so far. **Unit**: seconds.
-    package var used: Double { time.value.own + runningThreads * (threadClock - time.value.upTo) }
+    package var used: Double {
+        state.value.time.own + runningThreads * (threadClock - state.value.time.upTo)
+    }
 
     /// The same with that of its children that have ended.
-    package var usedWithChildren: Double { used + time.value.children }
+    package var usedWithChildren: Double { used + state.value.time.children }
 
     /// The letter of `ps` and `top`: stopped, running or sleeping.
     package var stateLetter: String {
-        isStopped ? "T" : spinning.value > 0 || load >= Defaults.noticedCPUs ? "R" : "S"
+        isStopped ? "T" : state.value.spinning > 0 || load >= Defaults.noticedCPUs ? "R" : "S"
     }
 
-    func collect(_ child: Work) { time.value.children += child.usedWithChildren }
+    /// Adds the time of a child that has ended.
+    func collect(_ child: Work) { state.value.time.children += child.usedWithChildren }
 
-    private var runningThreads: Double { isStopped ? 0 : Double(spinning.value) }
+    private var runningThreads: Double { isStopped ? 0 : Double(state.value.spinning) }
 
     /// On a host, a thread has a CPU to itself.
     private var threadClock: Double {
@@ -77,18 +79,18 @@ package final class Work: Sendable {
     }
 
     /// To be called before `runningThreads` changes.
-    private func settle() { (time.value.own, time.value.upTo) = (used, threadClock) }
+    private func settle() { (state.value.time.own, state.value.time.upTo) = (used, threadClock) }
 
     private var computedByNow: (second: Int, during: Duration, before: Duration) {
-        let (last, second) = (computed.value, Int(simulation.now.secondsSinceEpoch))
+        let (last, second) = (state.value.computed, Int(simulation.now.secondsSinceEpoch))
         return second == last.second
             ? last : (second, .zero, second == last.second + 1 ? last.during : .zero)
     }
 
     private func note(_ duration: Duration) {
-        computed.value = computedByNow
-        computed.value.during += duration
-        time.value.own += duration.inSeconds
+        state.value.computed = computedByNow
+        state.value.computed.during += duration
+        state.value.time.own += duration.inSeconds
     }
 
     /// Computes for `duration` on one CPU of its container.
@@ -115,7 +117,7 @@ package final class Work: Sendable {
     {
         func count(_ threads: Int) {
             settle()
-            spinning.value += threads
+            state.value.spinning += threads
             if !isStopped { cpu?.spin(threads) }
         }
         count(threads)
@@ -158,9 +160,9 @@ package final class Work: Sendable {
 
     /// Counts bytes that were moved; time passes once they make up a slice.
     package func count(bytes: Int) async throws(CancellationError) {
-        pending.value += max(1, bytes)
-        guard pending.value >= Defaults.workSliceBytes else { return }
-        pending.value = 0
+        state.value.pending += max(1, bytes)
+        guard state.value.pending >= Defaults.workSliceBytes else { return }
+        state.value.pending = 0
         try await pass(Defaults.workSlice)
     }
 

@@ -266,12 +266,13 @@ package final class Call: Sendable {
     }
 
     /// Runs `body` for each named file, or for standard input; a file that fails is reported and
-    /// makes the exit code 1.
+    /// makes the exit code 1. With `sumsUp` it is read by `contentToSumUp`.
     func forEachFile(
-        _ names: [String], _ body: (_ name: String, _ content: [UInt8]) async throws -> Void
+        _ names: [String], sumsUp: Bool = false,
+        _ body: (_ name: String, _ content: [UInt8]) async throws -> Void
     ) async throws -> Int32 {
         try await forEach(names.isEmpty ? ["-"] : names) {
-            try await body($0, try await content($0))
+            try await body($0, try await sumsUp ? contentToSumUp($0) : content($0))
         }
     }
 

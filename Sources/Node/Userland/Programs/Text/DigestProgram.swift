@@ -18,8 +18,7 @@ struct DigestProgram: Applet {
                 "the --\(option) option is meaningful only when verifying checksums",
                 showsUsage: true)
         }
-        return try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) { name in
-            let content = try await call.contentToSumUp(name)
+        return try await call.forEachFile(options.operands, sumsUp: true) { name, content in
             try await call.print(
                 "\(digest.hex(content)) \(options.last(of: "b", "t") == "b" ? "*" : " ")\(name)")
         }

@@ -26,9 +26,7 @@ enum LinePrograms {
             ? ["l", "w", "c"] : ["l", "w", "m", "c", "L"].filter(options.has)
         var rows: [(counts: [Int], name: String)] = []
         var (size, hasPipe) = (0, false)
-        let status = try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) {
-            name in
-            let content = try await call.contentToSumUp(name)
+        let status = try await call.forEachFile(options.operands, sumsUp: true) { name, content in
             (size, hasPipe) = (
                 size + content.count,
                 hasPipe || name == "-" && !(call.process.input is FixedSource)
