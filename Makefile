@@ -17,7 +17,7 @@ CLASS_PACKAGES = $(PAGE_PACKAGES) python3-websocket
 
 .PHONY: site run build server install package package-test test bench soak lint linters format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-labs compare-nodes compare-scheduler compare-tools
-.PHONY: record-faults compare-prometheus bench-real bench-class browser-test homework check-generated
+.PHONY: record-faults compare-prometheus bench-real bench-class browser-test homework check-generated test-releases
 .NOTPARALLEL:
 
 run: setup
@@ -49,6 +49,9 @@ browser-test:
 	@Scripts/setup.sh $(CLASS_PACKAGES) chromium-driver python3-selenium
 	@Scripts/build.sh debug --build-tests
 	@$(PYTHON) -B -W ignore -m unittest discover -s Tests/Browser
+
+test-releases: build
+	@ALL=1 KUBARIUM=$(CURDIR)/.build/release/kubarium $(PYTHON) -B -m unittest discover -s Tests/Releases
 
 site: build
 	@Scripts/setup.sh libjs-marked python3

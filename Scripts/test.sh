@@ -36,6 +36,6 @@ if [[ ${KUBARIUM_TESTS:-EtcdGRPCTests} == *EtcdGRPCTests* ]]; then
 fi
 if [ -z "${ONLY:-}" ]; then
     # Two at a time: each keeps one core busy at most, and Outside mostly waits for the wall clock.
-    printf 'Tests/%s\n' Outside Courses Manual Tools |
+    printf 'Tests/%s\n' Outside Courses Manual Releases Tools |
         KUBARIUM=$PWD/.build/debug/kubarium xargs -n 1 -P 2 python3 -B -m unittest discover -s
 fi

@@ -1,0 +1,105 @@
+"""What release 3 has written keeps its points and opens whole. With ALL=1 every file is graded, else a sample.
+
+recorded.tar.gz is made by Scripts/record-release.py. stored.tar.gz has work typed at a terminal, and stored folders.
+"""
+
+import csv
+import io
+import os
+import subprocess
+import tarfile
+import tempfile
+import unittest
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+KUBARIUM = os.environ.get("KUBARIUM", str(HERE.parents[1] / ".build/debug/kubarium"))
+IS_ALL = os.environ.get("ALL") == "1"
+
+
+def unpack(name, folder):
+    with tarfile.open(HERE / "release-3" / name) as archive:
+        archive.extractall(folder, **({"filter": "data"} if hasattr(tarfile, "data_filter") else {}))
+
+
+class Release3Tests(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        unpack("stored.tar.gz", folder.name)
+        self.folder = Path(folder.name) / "release-3"
+
+    def kubarium(self, *words, typed=(), state="state", code=0):
+        variables = {"KUBARIUM_STATE": str(self.folder / state), "LANG": "C", "TMPDIR": str(self.folder)}
+        result = subprocess.run(
+            [KUBARIUM, *map(str, words)],
+            input="".join(line + "\n" for line in typed),
+            cwd=self.folder,
+            env=variables,
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+        if code is not None:
+            self.assertEqual(result.returncode, code, result.stdout + result.stderr)
+        return result.stdout
+
+    def graded(self, folder):
+        shown = self.kubarium("grade", folder, "--format", "csv", "--seconds", 600, code=None)
+        return {row["file"]: row for row in csv.DictReader(io.StringIO(shown)) if row["file"]}
+
+    def assert_points(self, expected, step):
+        """`expected` has the points by a path below the folder. A sample is every `step`th file."""
+        chosen = dict(list(expected.items())[:: 1 if IS_ALL else step])
+        for path in chosen:
+            (self.folder / "chosen" / path).parent.mkdir(parents=True, exist_ok=True)
+            (self.folder / path).rename(self.folder / "chosen" / path)
+        rows = self.graded("chosen")
+        self.assertGreater(len(rows), 5)
+        self.assertEqual({path: rows[path] for path in chosen if int(rows[path]["points"]) < int(chosen[path])}, {})
+
+    def points(self, table):
+        return {row["file"]: row["points"] for row in csv.DictReader(io.StringIO(table.read_text()))}
+
+    def test_the_routes_and_the_faults_keep_their_points(self):
+        unpack("recorded.tar.gz", self.folder)
+        self.assert_points(self.points(self.folder / "points.csv"), step=19)
+
+    def test_a_stamped_screen_that_shows_etcd_s_raw_bytes_is_graded(self):
+        unpack("recorded.tar.gz", self.folder)
+        (self.folder / "one").mkdir()
+        (self.folder / "routes/22-registry-1-1.txt").rename(self.folder / "one/22-ann.txt")
+        self.assertEqual(self.graded("one")["22-ann.txt"]["points"], "20")
+
+    def test_work_with_detours_and_typos_keeps_its_points(self):
+        self.assert_points(self.points(HERE / "release-3/stored-points.csv"), step=7)
+
+    def test_the_data_folders_open_with_all_that_was_in_them(self):
+        typed = [
+            "kubectl -n shop get configmap settings -o jsonpath={.data.colour}",
+            "kubectl get ship ever -o jsonpath={.spec.length}",
+            "sleep 60; kubectl -n shop exec keeper -- cat /data/stock.txt",
+            "cat home.txt; helm list -A -q",
+            "kubectl run own --image=registry.local/own:1; kubectl wait --for=condition=Ready pod/own",
+        ]
+        shown = self.kubarium("--data-dir", "data-prompt", typed=typed)
+        self.assertRegex(shown, r"(?s)\nblue.*\n400.*\nforty crates.*\nkept at home.*\nsite.*condition met")
+        self.assertIn("\nblue", self.kubarium("--data-dir", "data-serve", typed=typed[:1]))
+
+    def test_progress_trash_and_attempts_open_and_an_attempt_goes_on_with_stamps(self):
+        self.assertRegex(self.kubarium("progress"), r"03-downward-env +1/5 steps +3/15")
+        self.assertEqual(self.kubarium("restore", 1, "--to", "-"), "my notes\n")
+        self.assertIn("will see: 3/15", self.kubarium("submit", 3))
+        shown = self.kubarium("run", 3, "--continue", typed=["kubectl exec downward -- env"])
+        self.assertRegex(shown, r"step environment done.*\n## stamp ")
+        self.assertIn("will see: 6/15", self.kubarium("submit", 3))
+        for lab, step, points in [(0, 5, 4), (6, 3, 4), (23, 5, 2)]:
+            shown = self.kubarium("run", lab, "--continue", typed=["task"], state="state-unfinished")
+            self.assertRegex(shown, rf"step {step} of")
+            self.assertIn(f"will see: {points}/", self.kubarium("submit", lab, state="state-unfinished"))
+        self.assertIn("will see: 10/10", self.kubarium("submit", "exam", state="exam-state"))
+
+    def test_the_course_the_recorded_lab_and_the_class_s_hand_ins_work(self):
+        self.kubarium("course", "add", "course-autumn")
+        self.assertIn("passed", self.kubarium("verify", "recorded-lab/03-kiosk.txt"))
+        self.assertEqual([row["points"] for row in self.graded("class/hand-ins").values()], ["15"])
