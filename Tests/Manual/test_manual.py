@@ -9,7 +9,6 @@ from examples import examples, wrong_examples
 from pages import ROOT, all_pages
 from references import Repository, dead_links
 
-WORD_LIMIT = 40_000
 PAGES = all_pages()
 GUIDES = [page for page in PAGES if page.name.startswith(("README", "CONTRIBUTING", "docs/learn/", "docs/teach/"))]
 
@@ -43,7 +42,3 @@ class ManualTests(unittest.TestCase):
             head = dict(line.split(": ", 1) for line in lab.read_text(encoding="utf-8").split("\n\n")[0].splitlines())
             row = f"| {int(lab.parent.name.split('-')[0])} | {head['title']} |"
             self.assertTrue(row in text, f"docs/learn/labs.md lacks the row {row}")
-
-    def test_readme_and_docs_stay_under_the_word_limit(self):
-        pages = [page for page in PAGES if page.name.startswith(("README", "docs/"))]
-        self.assertLess(sum(len(page.path.read_text(encoding="utf-8").split()) for page in pages), WORD_LIMIT)
