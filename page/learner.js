@@ -9,7 +9,7 @@ import { isAlone, needsCode } from "./settings.js";
 import { showStage } from "./stage.js";
 import { openTerminal } from "./terminal.js";
 import { showTimeline } from "./timeline.js";
-import { keepToken, tokens } from "./tokens.js";
+import { forgetToken, keepToken, tokens } from "./tokens.js";
 import { Typist } from "./typist.js";
 import { say, translate } from "./words.js";
 import { showWork, tabs } from "./work.js";
@@ -23,6 +23,8 @@ const [past, typist] = [new Past(link), new Typist(link)];
 let terminal;
 /** @type {string | undefined} The token of this tab's seat, once it has one. */
 let ownToken;
+/** What brings the learner back to the seat in any browser. */
+let personalCode = "";
 /** @type {import("./messages.js").Lesson | null | undefined} Undefined until the session has said it. */
 let lesson;
 /** @type {import("./messages.js").HandIn[]} */
@@ -39,7 +41,7 @@ function setJoined(isJoined) {
   if (!isJoined) $("#join input").focus();
 }
 
-/** @param {{code?: string, name: string}} [form] Without it, this asks for the seat that this browser had last. */
+/** @param {{code?: string, name: string, personalCode: string}} [form] Without it, this asks for the seat that this browser had last. */
 function join(form) {
   $("#join button").disabled = true;
   connection.open(isAlone ? keyFromAddress : () => (ownToken ? { tokens: [ownToken] } : { ...form, tokens: tokens() }));
@@ -73,9 +75,24 @@ function run(command, isWord) {
   terminal?.focus();
 }
 
+const aboutCode = () =>
+  say("Your personal code is {0}. Write it down: with your name, it opens your seat on any computer.", personalCode);
+
+/** Gives up this browser's right to the seat. The reload leaves nothing of the learner's on the screen. */
+function leave() {
+  if (!confirm(`${aboutCode()}\n\n${say("Leave your seat now?")}`)) return;
+  link.send("leave", null);
+  if (ownToken) forgetToken(ownToken);
+  localStorage.asksName = true;
+  sessionStorage.clear();
+  location.reload();
+}
+
 link.on({
-  welcome({ token }) {
-    ownToken = token;
+  welcome({ token, personalCode: code = "", isCodeNew }) {
+    [ownToken, personalCode] = [token, code];
+    $("#personal-code").value = "";
+    if (isCodeNew) notice(aboutCode());
     if (token) keepToken(token);
     delete localStorage.asksName;
     setJoined(true);
@@ -84,7 +101,8 @@ link.on({
     terminal.focus();
   },
   refused() {
-    ownToken = undefined;
+    // Another tab has left, or the seat has moved: the next person here must not see the code.
+    [ownToken, personalCode] = [undefined, ""];
     $("#who").textContent = "";
     setJoined(false);
   },
@@ -150,17 +168,17 @@ $("#enter").onclick = () => {
   sessionStorage.hasEntered = true;
   setCourse(false);
 };
-$("#leave").onclick = () => {
-  localStorage.asksName = true;
-  location.reload();
-};
+$("#my-code").onclick = () => notice(aboutCode());
+$("#leave").onclick = leave;
 $("#reader").checked = localStorage.reader === "true";
 $("#reader").onchange = () => {
   localStorage.reader = $("#reader").checked;
   terminal?.setOption("screenReaderMode", $("#reader").checked);
 };
-$("#hand").hidden = $("#hand-in").hidden = $("#leave").hidden = isAlone;
+$("#hand").hidden = $("#hand-in").hidden = $("#my-code").hidden = $("#leave").hidden = isAlone;
 if (!needsCode) $("#code").parentElement.remove();
-onSubmit("#join", () => join({ code: $("#code")?.value, name: $("#name").value }));
+onSubmit("#join", () =>
+  join({ code: $("#code")?.value, name: $("#name").value, personalCode: $("#personal-code").value }),
+);
 if (isAlone || (tokens().length && !localStorage.asksName)) join();
 else setJoined(false);

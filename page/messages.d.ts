@@ -109,7 +109,7 @@ export type Result = {
 export type File = { name: string; text: string };
 
 export type Incoming = {
-  welcome: { labs: Lab[]; topics: string[]; token?: string };
+  welcome: { labs: Lab[]; topics: string[]; token?: string; personalCode?: string; isCodeNew?: boolean };
   /** The labs again, after the class has got one more. */
   labs: Lab[];
   /** The open lab's pictures as data: URLs, by the addresses in its text. */
@@ -152,6 +152,7 @@ export type Outgoing = {
   moment: Moment & { task: string; check: string };
   gradebook: null;
   submit: null;
+  leave: null;
   hand: boolean;
   show: string;
   inspect: string;

@@ -10,3 +10,10 @@ export const tokens = () => localStorage.tokens?.split(" ") ?? [];
 export function keepToken(token) {
   localStorage.tokens = [token, ...tokens().filter((other) => other !== token)].slice(0, LIMIT).join(" ");
 }
+
+/** @param {string} token */
+export function forgetToken(token) {
+  const others = tokens().filter((other) => other !== token);
+  if (others.length) localStorage.tokens = others.join(" ");
+  else delete localStorage.tokens;
+}

@@ -51,6 +51,11 @@ const CHINESE = {
   "Hide lesson": "隐藏课文",
   Hint: "提示",
   "Join code": "加入码",
+  "Leave your seat now?": "现在离开座位吗？",
+  "My code": "我的个人码",
+  "Personal code, if you had a seat before": "个人码（如果你之前已有座位）",
+  "Your personal code is {0}. Write it down: with your name, it opens your seat on any computer.":
+    "你的个人码是 {0}。请记下来：凭它和你的名字，可以在任何电脑上回到你的座位。",
   "Join the class": "加入课堂",
   Join: "加入",
   Keys: "按键",

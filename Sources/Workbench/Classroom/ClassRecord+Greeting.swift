@@ -23,7 +23,10 @@ extension ClassRecord {
         }
         if let old = earlier.url, old != url, kept.contains(where: { $0.token != nil }) {
             lines.append(indent + "Browsers know their seats only at the last address, \(old).")
-            lines.append(indent + "Use that again, or press \"Free absent names\" on your page.")
+            lines.append(
+                indent
+                    + "Learners come back with their personal codes; or press \"Free absent names\" on your page."
+            )
         }
         lines += ["Hand-ins:    \(settings.path("hand-ins"))", "Ctrl-C ends the class."]
         return lines.joined(separator: "\n")

@@ -1,7 +1,8 @@
 /// Who gets which seat, and which lab it opens.
 ///
 /// **Invariants**
-/// 1. A seat that has a token opens only for that token. Only the teacher takes a token away.
+/// 1. A seat that has a token opens only for that token, or for its personal code. Leaving, that code
+///    and the teacher each make the token worthless.
 /// 2. No entry is ever deleted, so a name never leads to another learner's work by accident.
 /// 3. No new name differs from a known one only in case.
 extension ClassRecord {
@@ -12,18 +13,33 @@ extension ClassRecord {
         tokens.lazy.compactMap { token in seats.first { $0.opens(for: token) } }.first
     }
 
+    /// The seat of a name in any case.
+    func seat(called name: String) -> SeatRecord? {
+        // A folder of version 1 can have both `Ff` and `ff`. Each is then found by its spelling.
+        self[name] ?? seats.first { $0.name.lowercased() == name.lowercased() }
+    }
+
+    /// Gives a taken seat a token that no browser has yet, and returns it.
+    @discardableResult
+    mutating func renewToken(of name: String) -> String {
+        let token = Door.newKey()
+        change(name) { if $0.token != nil { $0.owner = .browser(token: token) } }
+        return token
+    }
+
     /// Gives the seat called `name`, or a new one, to a browser that has `tokens`.
     ///
     /// **Throws** if the seat is another browser's, or its learner was removed.
     mutating func claim(_ name: String, tokens: [String] = []) throws(Refusal) -> SeatRecord {
-        // A folder of version 1 can have both `Ff` and `ff`. Each is then found by its spelling.
-        let known = self[name] ?? seats.first { $0.name.lowercased() == name.lowercased() }
+        let known = seat(called: name)
         var seat = known ?? SeatRecord(name: name, dueLab: lab)
         switch seat.owner {
-        case .firstClaimant: seat.owner = .browser(token: Door.newKey())
+        case .firstClaimant: (seat.owner, seat.personalCode) = (.browser(token: Door.newKey()), nil)
         case .browser where tokens.contains(where: seat.opens): break
         case .browser, .removed:
-            throw Refusal("That name is taken. If it is yours, ask your teacher to free it.")
+            throw Refusal(
+                "That name is taken. If it is yours, type your personal code, or ask your teacher to free it."
+            )
         }
         if known == nil { seats.append(seat) } else { change(seat.name) { $0 = seat } }
         return seat

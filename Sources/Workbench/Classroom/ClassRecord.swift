@@ -28,7 +28,7 @@ struct SeatRecord: Codable, Equatable, Sendable {
     enum Owner: Codable, Equatable, Sendable {
         /// The first learner who joins with the name.
         case firstClaimant
-        /// The browser that has this token.
+        /// The browser that has this token. After the learner has left, no browser has it.
         case browser(token: String)
         /// Nobody, until the teacher frees the name.
         case removed
@@ -44,6 +44,8 @@ struct SeatRecord: Codable, Equatable, Sendable {
     /// Also the name of the learner's folders.
     let name: String
     var owner = Owner.firstClaimant
+    /// With the name, it brings the learner back in any browser. Nil until the learner has been shown one.
+    var personalCode: String?
     var place: Place?
     /// A lab that the teacher or the learner has chosen, and that the session has not opened yet.
     var dueLab: LabKey?

@@ -3,10 +3,10 @@ import Encoding
 /// Decides who comes in.
 ///
 /// A code has 31^8 values. At ten tries a minute, an hour's guessing from 250 addresses succeeds once in
-/// five million classes.
+/// five million classes. A personal code has 31^6, and is guessed from one address once in a million hours.
 struct Door {
     /// What a browser must know.
-    enum Secret { case code(String), key(String) }
+    enum Secret { case code(String), key(String), personalCode(String) }
 
     /// **Shape**: address to the wrong tries since `windowStart`.
     private var tries: [String: Int] = [:]
@@ -14,6 +14,9 @@ struct Door {
 
     /// A join code.
     static func newCode() -> String { secret(4) + "-" + secret(4) }
+
+    /// A learner's personal code.
+    static func newPersonalCode() -> String { secret(3) + "-" + secret(3) }
 
     /// The teacher's key, or a learner's token.
     static func newKey() -> String { secret(26) }
@@ -44,6 +47,11 @@ struct Door {
         let (wanted, refusal) =
             switch secret {
             case .code(let code): (code, "That is not the code of this class.")
+            case .personalCode(let code):
+                (
+                    code,
+                    "That is not the personal code of this name. If you have lost yours, ask your teacher to free the name."
+                )
             case .key(let key):
                 (key, "This address is not valid. Use the one that Kubarium has printed.")
             }

@@ -65,10 +65,8 @@ extension Room {
     }
 
     private func signOut(_ name: String, leaving owner: SeatRecord.Owner) {
-        record.change(name) { $0.owner = owner }
-        for visitor in seats[name]?.visitors ?? [] where !visitor.isTeacher {
-            visitor.refuse("Your teacher has signed you out.")
-        }
+        record.change(name) { ($0.owner, $0.personalCode) = (owner, nil) }
+        signOutBrowsers(of: name, saying: "Your teacher has signed you out.")
     }
 
     /// Runs `kubarium grade`, and sends the teachers its text as a message of `type`.

@@ -1,6 +1,7 @@
 import API
 import Labs
 import NIOCore
+import Encoding
 
 /// The class: its seats, and who may come in. `Room+Teacher.swift` has what the teacher can do.
 ///
@@ -61,6 +62,9 @@ final class Room {
             guard let lab = lab(in: message, from: visitor) else { return }
             record.change(seat.name) { $0.dueLab = lab }
             open(lab, at: seat)
+        case "leave" where ownSeat == nil:
+            record.renewToken(of: seat.name)
+            signOutBrowsers(of: seat.name, saying: "You have left your seat.")
         case "part": visitor.paste.add(message.text("value"))
         case "keys":
             let keys = visitor.paste.finish(with: message.text("value"))
@@ -96,27 +100,58 @@ final class Room {
             return table = .null
         }
         var changed = record
-        let tokens = Array(message.texts("tokens").prefix(Defaults.tokens))
+        var tokens = Array(message.texts("tokens").prefix(Defaults.tokens))
         let entry: SeatRecord
         if let name = message["name"].string {
             if let code {
                 try door.check(message.text("code"), is: .code(code), from: visitor.address)
             }
-            entry = try changed.claim(Door.name(name), tokens: tokens)
+            let (name, given) = (try Door.name(name), message.text("personalCode").trimmed)
+            if !given.isEmpty {
+                // A mistyped name must not make a new seat, nor a code open a free or a removed one.
+                guard let known = record.seat(called: name), known.token != nil,
+                    let own = known.personalCode
+                else {
+                    throw Refusal(
+                        "No seat has that name and a personal code. Check the name, or leave the code out."
+                    )
+                }
+                try door.check(given, is: .personalCode(own), from: visitor.address)
+                tokens = [changed.renewToken(of: known.name)]
+            }
+            entry = try changed.claim(name, tokens: tokens)
         } else {
             guard let known = record.seat(for: tokens) else { throw Refusal("Please join again.") }
             entry = known
         }
         try checkRoom(for: entry.name)
+        let personalCode = entry.personalCode ?? Door.newPersonalCode()
+        changed.change(entry.name) { $0.personalCode = personalCode }
+        let hasMoved = entry.token != record[entry.name]?.token
         record = changed
+        if hasMoved {
+            signOutBrowsers(of: entry.name, saying: "Your seat was opened in another browser.")
+        }
         folder?.prepareHandIns(for: record)
         let seat = seat(entry.name)
         visitor.send(
-            "welcome", ["labs": labs, "topics": menu.topics, "token": .string(entry.token ?? "")])
+            "welcome",
+            [
+                "labs": labs, "topics": menu.topics, "token": .string(entry.token ?? ""),
+                "personalCode": .string(personalCode),
+                "isCodeNew": .bool(entry.personalCode == nil),
+            ])
         seat.add(visitor)
         visitor.send("announcement", .string(record.announcement))
         visitor.send("points", desk.points(of: entry.name))
         start(seat)
+    }
+
+    /// Disconnects the learner's browsers from a seat whose token has changed.
+    func signOutBrowsers(of name: String, saying reason: String) {
+        for visitor in seats[name]?.visitors ?? [] where !visitor.isTeacher {
+            visitor.refuse(reason)
+        }
     }
 
     /// The limit protects this machine, so it counts sessions and not the seats of earlier lessons.
