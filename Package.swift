@@ -231,7 +231,10 @@ let teaching: [Target] =
     + component(
         "Labs", in: "Teaching",
         imports: inSession + ["Drills", "Etcdctl", "Kubectl", "Scenes", "Userland"],
-        tests: ["Authoring", "Grading", "ScreenImport", "TestSupport", "Tutor"],
+        tests: [
+            "Authoring", "Gateway", "Grading", "PKI", "REPL", "ScreenImport", "TestSupport",
+            "Tutor",
+        ],
         testdata: ["routes", "testdata"])
     + component(
         "Tutor", in: "Teaching",
@@ -270,7 +273,10 @@ let workbench: [Target] =
         testLibraries: [.product(name: "NIOEmbedded", package: "swift-nio")])
     + component(
         "RealKubernetes", in: "Workbench",
-        imports: ["API", "APIServer", "Client", "Cluster", "Encoding", "Simulation", websocket]
+        imports: [
+            "API", "APIServer", "Client", "Cluster", "Encoding", "Simulation", websocket, x509,
+            asn1,
+        ]
             + nio, tests: nil)
     + component(
         "EtcdGRPC", in: "Workbench",

@@ -90,15 +90,17 @@ class Prompt:
 
 
 class InFolder(unittest.TestCase):
+    needs_kubectl = True
+
     def setUp(self):
-        if not shutil.which("kubectl"):
+        if self.needs_kubectl and not shutil.which("kubectl"):
             self.skipTest("kubectl is not installed")
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
         self.variables = {"PATH": os.environ["PATH"], "LANG": "C.UTF-8", "TERM": "xterm", "HOME": folder.name}
         self.variables |= {"KUBARIUM_HOME": str(ROOT), "KUBARIUM_STATE": f"{folder.name}/state"}
-        self.variables["KUBECONFIG"] = f"{folder.name}/config"
+        self.variables |= {"KUBECONFIG": f"{folder.name}/config", "TMPDIR": folder.name}
 
     def ended_with_test(self, process):
         self.addCleanup(process.communicate)

@@ -46,13 +46,14 @@ package struct RealKubeconfig: Sendable {
         let names = try entry("context", context)
         let cluster = try entry("cluster", names.text("cluster"))
         let user = names.text("user").isEmpty ? [:] : try entry("user", names.text("user"))
-        if let field = Self.unsupported.first(where: { (cluster[$0] ?? user[$0])?.isNull == false })
-        {
+        if let field = Self.unsupported.first(where: { Self.isSet(cluster[$0] ?? user[$0]) }) {
             throw ClusterError(
                 "\(path): `\(field)` is not supported by Kubarium; use a context with a certificate, a token "
                     + "or an exec plugin, or one whose server is the address of `kubectl proxy`")
         }
-        server = cluster.text("server")
+        // As for kubectl, an address alone means plain HTTP.
+        let written = cluster.text("server")
+        server = written.contains("://") ? written : "http://" + written
         guard let url = URLComponents(string: server), ["https", "http"].contains(url.scheme),
             let name = url.host, !name.isEmpty, url.user == nil,
             (1...65_535).contains(url.port ?? 1)
@@ -67,17 +68,61 @@ package struct RealKubeconfig: Sendable {
         let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
         authority = try Self.contents("certificate-authority", of: cluster, in: folder)
         skipsVerification = cluster["insecure-skip-tls-verify"] == true
-        serverName = cluster["tls-server-name"].string
-        source = Credentials.Source(
-            certificate: try Self.contents("client-certificate", of: user, in: folder),
-            key: try Self.contents("client-key", of: user, in: folder), token: user["token"].string,
-            tokenFile: user["tokenFile"].string.map {
+        guard !isSecure || authority == nil || !skipsVerification else {
+            throw ClusterError(
+                "\(path): specifying a root certificates file with the insecure flag is not allowed"
+            )
+        }
+        serverName = Self.text("tls-server-name", of: cluster)
+        // Like kubectl, it sends no credentials over plain HTTP, and runs no plugin to get them.
+        source = try Self.source(
+            of: isSecure ? user : [:], for: Self.pluginInfo(cluster, authority: authority),
+            in: folder)
+    }
+
+    private static func source(of user: Value, for cluster: Value, in folder: URL)
+        throws(ClusterError)
+        -> Credentials.Source
+    {
+        var plugin: ExecPlugin?
+        if let exec = user["exec"], !exec.isNull {
+            plugin = try ExecPlugin(exec, cluster: cluster, in: folder)
+        }
+        return Credentials.Source(
+            certificate: try contents("client-certificate", of: user, in: folder),
+            key: try contents("client-key", of: user, in: folder), token: text("token", of: user),
+            tokenFile: text("tokenFile", of: user).map {
                 URL(fileURLWithPath: $0, relativeTo: folder).path
             },
-            plugin: try user["exec"].flatMap { $0.isNull ? nil : $0 }.map {
-                exec throws(ClusterError) in
-                try ExecPlugin(exec, cluster: cluster, in: folder)
-            })
+            plugin: plugin)
+    }
+
+    /// What a plugin with `provideClusterInfo` is told. Upstream: client-go rest/exec.go `ConfigToExecCluster`.
+    private static func pluginInfo(_ cluster: Value, authority: [UInt8]?) -> Value {
+        var info: Value = [:]
+        for field in [
+            "server", "tls-server-name", "insecure-skip-tls-verify", "disable-compression",
+        ]
+        where isSet(cluster[field]) && cluster[field] != false {
+            info[field] = cluster[field]
+        }
+        info["certificate-authority-data"] = authority.map { .string(Base64.encode($0)) }
+        let own = cluster.list("extensions").first {
+            $0.text("name") == "client.authentication.k8s.io/exec"
+        }
+        info["config"] = own?["extension"] ?? .null
+        return info
+    }
+
+    /// An empty field counts as absent.
+    private static func isSet(_ field: Value?) -> Bool {
+        guard let field else { return false }
+        return !field.isNull && field.string?.isEmpty != true && field.array?.isEmpty != true
+            && field.object?.names.isEmpty != true
+    }
+
+    private static func text(_ field: String, of entry: Value) -> String? {
+        isSet(entry[field]) ? entry[field].string : nil
     }
 
     private static func document(at path: String) throws(ClusterError) -> Value {

@@ -20,7 +20,7 @@ final class RealServer: Sendable {
 
     private struct Login: Sendable {
         let credentials: Credentials
-        let tls: NIOSSLContext?
+        let tls: (context: NIOSSLContext, trust: RealTrust)?
     }
 
     let config: RealKubeconfig
@@ -46,8 +46,7 @@ final class RealServer: Sendable {
             { [head = head(of: request, subprotocols, login.credentials)] in
                 ExchangeHandler(head, body: request.body.encoded)
             } as @Sendable () -> ExchangeHandler
-        let name = config.serverName ?? config.host
-        let isAddress = (try? SocketAddress(ipAddress: name, port: 0)) != nil
+        let refusal = Refusal()
         do {
             let channel = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
                 .connectTimeout(Self.connectLimit)
@@ -56,9 +55,7 @@ final class RealServer: Sendable {
                     channel.eventLoop.makeCompletedFuture {
                         let operations = channel.pipeline.syncOperations
                         if let tls = login.tls {
-                            try operations.addHandler(
-                                NIOSSLClientHandler(
-                                    context: tls, serverHostname: isAddress ? nil : name))
+                            try operations.addHandler(Self.handler(tls.context, tls.trust, refusal))
                         }
                         try handler().join(operations)
                         return try NIOAsyncChannel<Event, [UInt8]>(
@@ -79,7 +76,27 @@ final class RealServer: Sendable {
                 }
                 throw ClusterError("unexpected EOF")
             }
-        } catch { throw failure(error) }
+        } catch { throw refusal.reason.withLock { $0 } ?? failure(error) }
+    }
+
+    /// Why one connection's certificate was refused. The TLS library says only that its handshake has failed.
+    private final class Refusal: Sendable {
+        let reason = Mutex<ClusterError?>(nil)
+    }
+
+    private static func handler(_ context: NIOSSLContext, _ trust: RealTrust, _ refusal: Refusal)
+        throws
+        -> NIOSSLClientHandler
+    {
+        try NIOSSLClientHandler(
+            context: context, serverHostname: trust.address == nil ? trust.name : nil,
+            customVerificationCallback: { chain, verdict in
+                verdict.completeWithTask {
+                    let reason = await trust.refusal(of: chain)
+                    refusal.reason.withLock { $0 = reason }
+                    return reason == nil ? .certificateVerified : .failed
+                }
+            })
     }
 
     private func head(of request: APIRequest, _ subprotocols: [String], _ credentials: Credentials)
@@ -88,10 +105,11 @@ final class RealServer: Sendable {
         var head = HTTPRequestHead(
             version: .http1_1, method: HTTPMethod(rawValue: request.method),
             uri: config.prefix + request.target)
-        let own = [
-            "host", "connection", "upgrade", "content-length", "transfer-encoding",
-            "accept-encoding",
-        ]
+        let own =
+            [
+                "host", "connection", "upgrade", "content-length", "transfer-encoding",
+                "accept-encoding",
+            ] + (config.isSecure ? [] : ["authorization"])
         for (name, value) in request.headers.fields where !own.contains(name.lowercased()) {
             head.headers.add(name: name, value: value)
         }
@@ -133,16 +151,28 @@ final class RealServer: Sendable {
         return fresh
     }
 
-    private func tls(_ credentials: Credentials) throws(ClusterError) -> NIOSSLContext {
+    private func tls(_ credentials: Credentials) throws(ClusterError) -> (
+        NIOSSLContext, RealTrust
+    ) {
         var settings = TLSConfiguration.makeClientConfiguration()
         settings.minimumTLSVersion = .tlsv12
         // A server that is away sends no goodbye.
         settings.shutdownTimeout = .milliseconds(100)
-        if config.skipsVerification { settings.certificateVerification = .none }
+        // `RealTrust` checks the chain and the name.
+        settings.certificateVerification =
+            config.skipsVerification ? .none : .noHostnameVerification
+        settings.trustRoots = .certificates([])
+        // Those of Go's client.
+        settings.curves = [.x25519, .secp256r1, .secp384r1, .secp521r1]
+        settings.verifySignatureAlgorithms = [
+            .rsaPssRsaeSha256, .ecdsaSecp256R1Sha256, .ed25519, .rsaPssRsaeSha384,
+            .rsaPssRsaeSha512,
+            .rsaPkcs1Sha256, .rsaPkcs1Sha384, .rsaPkcs1Sha512, .ecdsaSecp384R1Sha384,
+            .ecdsaSecp521R1Sha512,
+        ]
         do {
-            if let authority = config.authority {
-                settings.trustRoots = .certificates(try NIOSSLCertificate.fromPEMBytes(authority))
-            }
+            let trust = try RealTrust(
+                authority: config.authority, name: config.serverName ?? config.host)
             if let certificate = credentials.certificate {
                 settings.certificateChain = try NIOSSLCertificate.fromPEMBytes(certificate).map {
                     .certificate($0)
@@ -150,7 +180,7 @@ final class RealServer: Sendable {
                 settings.privateKey = .privateKey(
                     try NIOSSLPrivateKey(bytes: credentials.key ?? [], format: .pem))
             }
-            return try NIOSSLContext(configuration: settings)
+            return (try NIOSSLContext(configuration: settings), trust)
         } catch {
             throw ClusterError(
                 "the certificates or the key of the context \(config.context) are not PEM, or do not belong together"
@@ -172,14 +202,8 @@ final class RealServer: Sendable {
             return ClusterError("\(dial): connect: \(words(error.connectionErrors.last?.error))")
         case ChannelError.connectTimeout: return ClusterError("\(dial): i/o timeout")
         case is IOError: return ClusterError("read tcp: \(words(error))")
-        case is NIOSSLExtraError:
-            return ClusterError(
-                "tls: failed to verify certificate: it is not valid for \(config.serverName ?? config.host)"
-            )
-        case NIOSSLError.handshakeFailed(let reason)
-        where "\(reason)".contains("CERTIFICATE_VERIFY_FAILED"):
-            return ClusterError(
-                "tls: failed to verify certificate: x509: certificate signed by unknown authority")
+        case let error as NIOSSLExtraError where error == .invalidSNIHostname:
+            return ClusterError("tls: \(config.serverName ?? config.host) is not a host's name")
         case NIOSSLError.handshakeFailed: return ClusterError("tls: handshake failure")
         default: return ClusterError("unexpected EOF")
         }

@@ -13,6 +13,9 @@ struct RealTransport: APITransport {
     /// prompt waits.
     private static let (commandLimit, peekLimit) = (Duration.seconds(30), Duration.seconds(6))
 
+    /// Source: client-go rest/request.go, `maxRetries`.
+    private static let mostRetries = 10
+
     func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {
         var request = request
         let accepted = (request.headers["Accept"] ?? "*/*").parts(between: ",")
@@ -26,8 +29,8 @@ struct RealTransport: APITransport {
                 status: 101, body: .upgrade(.ports(RealPorts(transport: self, request: request))))
         }
         let isCommand = ["exec", "attach"].contains(subresource)
-        let exchange = begin(request, subprotocols: isCommand ? RealCommand.subprotocols : [])
-        let head = try await exchange.head()
+        let (exchange, head) = try await answer(
+            to: request, subprotocols: isCommand ? RealCommand.subprotocols : [])
         let (status, headers) = (
             Int(head.status.code), Encoding.HTTPHeaders(head.headers.map { ($0, $1) })
         )
@@ -49,6 +52,27 @@ struct RealTransport: APITransport {
                 (wantsTree ? try? JSONParser.parse(bytes) : nil).map { .value($0) } ?? .bytes(bytes)
         }
         return APIResponse(status: status, headers: headers, body: body)
+    }
+
+    /// Sends `request`, and again after each answer that asks for that. Upstream: client-go rest/with_retry.go.
+    private func answer(to request: APIRequest, subprotocols: [String]) async throws(TransportError)
+        -> (RealExchange, HTTPResponseHead)
+    {
+        let start = simulation.now
+        var retries = 0
+        while true {
+            let exchange = begin(request, subprotocols: subprotocols)
+            let head = try await exchange.head()
+            guard head.status == .tooManyRequests || head.status.code >= 500,
+                retries < Self.mostRetries,
+                let seconds = head.headers.first(name: "Retry-After").flatMap({ UInt16($0) }),
+                !Peek.isActive
+                    || start.duration(to: simulation.now) + .seconds(seconds) <= Self.peekLimit
+            else { return (exchange, head) }
+            exchange.closeReading()
+            retries += 1
+            do { try await simulation.sleep(for: .seconds(seconds)) } catch { throw .cancelled }
+        }
     }
 
     func begin(_ request: APIRequest, subprotocols: [String]) -> RealExchange {
