@@ -2,6 +2,7 @@
 
 import json
 import re
+import signal
 import subprocess
 import urllib.request
 
@@ -90,3 +91,31 @@ class DoorTests(InFolder):
 
     def test_a_pipe_is_refused(self):
         self.assertIn("needs a terminal", self.run_program(KUBARIUM, "--kubeconfig", "config", code=2))
+
+    def test_the_user_s_context_comes_back_however_the_session_ends(self):
+        (self.folder / "config").write_text(OTHER)
+        self.kubectl("config use-context school")
+        for number in [None, signal.SIGHUP, signal.SIGKILL, signal.SIGTERM]:
+            prompt = self.open()
+            self.assertEqual(self.kubectl("config current-context"), "kubarium\n")
+            prompt.process.send_signal(number) if number else prompt.leave()
+            prompt.process.wait()
+            # After a kill, the next run puts it back.
+            if number != signal.SIGKILL:
+                self.assertEqual(self.kubectl("config get-contexts -o name"), "school\n")
+                self.assertEqual(self.kubectl("config current-context"), "school\n")
+
+    def test_serve_keeps_the_fields_that_the_user_has_set(self):
+        (self.folder / "config").write_text(OTHER)
+        self.kubectl("config use-context school")
+        for is_first in [True, False]:
+            server = self.start(
+                KUBARIUM, "serve", "--port", "0", "--nodes", "0", "--data-dir", "d", "--kubeconfig", "config"
+            )
+            self.assertIn("serving", server.stdout.readline())
+            if is_first:
+                self.kubectl("config set-context --current --namespace=shop")
+            self.assertIn("in shop namespace", self.kubectl("get pods"))
+            server.terminate()
+            server.wait()
+            self.assertEqual(self.kubectl("config current-context"), "school\n")

@@ -47,17 +47,22 @@ package struct GatewayServer: Sendable {
         defer { listener.close() }
         let server = "https://127.0.0.1:\(listener.port)"
         var line = "kubarium: serving \(server)"
+        var added: (file: KubeconfigFile, context: String)?
+        // A kept cluster on the same port comes back, so its entries stay.
+        defer { added.map { $0.file.withdrawOrWarn($0.context, isDead: false) } }
         if let kubeconfigPath {
-            let context = try KubeconfigFile(path: kubeconfigPath).add(
+            let file = KubeconfigFile(path: kubeconfigPath)
+            let context = try file.add(
                 KubeconfigFile.Entry(
                     port: listener.port, hasFixedPort: port != 0, authority: keys.authority,
                     admin: keys.admin))
             line += ", kubeconfig \(kubeconfigPath)"
             if let context { line += ", context \(context)" }
+            added = (file, context ?? KubeconfigFile.usualContext)
         }
         let isEnding = Atomic<Bool>(false)
-        let interrupts = [SIGINT, SIGTERM].map { number in
-            onSignal(number) {
+        let interrupts = ([SIGINT] + Signals.ending).map { number in
+            Signals.source(for: number) {
                 if isEnding.exchange(true, ordering: .relaxed) { _exit(128 + number) }
                 listener.endStreams(driver.stop)
                 // A cluster that is busy does not come to it.
@@ -78,15 +83,5 @@ package struct GatewayServer: Sendable {
             )
         })
         return 0
-    }
-
-    private func onSignal(
-        _ number: Int32, _ action: @escaping @Sendable () -> Void
-    ) -> any DispatchSourceSignal {
-        signal(number, SIG_IGN)
-        let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
-        source.setEventHandler(handler: action)
-        source.resume()
-        return source
     }
 }

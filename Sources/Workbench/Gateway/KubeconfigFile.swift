@@ -16,6 +16,9 @@ import PKI
 /// replaces its own last entry, if nobody listens there any more. A session's door does so, too,
 /// under the name `kubarium`.
 ///
+/// The context that was current before is noted in an extension of the new one, so that `withdraw` can put
+/// it back, even if that is called only by a later run.
+///
 /// Upstream: kind merges in the same way; kubectl and kind both lock with `FILE.lock`.
 struct KubeconfigFile {
     /// What stands in the file for a served cluster.
@@ -40,9 +43,6 @@ struct KubeconfigFile {
             return Names(cluster: name, user: name, context: name)
         }
     }
-    private static let lists = [
-        ("clusters", "cluster"), ("contexts", "context"), ("users", "user"),
-    ]
     let path: String
 
     /// **Throws** if `path` exists and is not a kubeconfig.
@@ -52,8 +52,11 @@ struct KubeconfigFile {
         _ = try read()
     }
 
+    /// The name of a served cluster's context, unless the file has another cluster under it.
+    static let usualContext = Names().context
+
     /// Adds or replaces the cluster and makes it the current one; gives the name of its context if
-    /// that is not the usual one.
+    /// that is not `usualContext`. Fields that the user has set in an earlier entry stay.
     ///
     /// **Throws** if the file is not a kubeconfig or cannot be written; the file stays unchanged.
     func add(_ entry: Entry) throws(GatewayError) -> String? {
@@ -68,7 +71,30 @@ struct KubeconfigFile {
         var yaml = text.yaml
         if let old { yaml = YAMLWriter.write(try merge(yaml, into: old), sortedKeys: false) }
         try PrivateFile.write(yaml, to: path, what: "the kubeconfig")
-        return names.context == Names().context ? nil : names.context
+        return names.context == Self.usualContext ? nil : names.context
+    }
+
+    /// Makes the earlier context the current one again, unless the user has chosen another meanwhile.
+    ///
+    /// With `isDead`, the entries of `context` go as well, unless the user has set a field in them or refers to them.
+    func withdraw(_ context: String, isDead: Bool) throws(GatewayError) {
+        let lock = try FileLock(path)
+        defer { lock.release() }
+        guard let old = try read() else { return }
+        var file = KubeconfigEntries(old)
+        file.withdraw(context, isDead: isDead)
+        guard file.value != old else { return }
+        try PrivateFile.write(
+            YAMLWriter.write(file.value, sortedKeys: false), to: path, what: "the kubeconfig")
+    }
+
+    /// `withdraw` for a process that is ending, and can only say that it has failed.
+    func withdrawOrWarn(_ context: String, isDead: Bool) {
+        do { try withdraw(context, isDead: isDead) } catch {
+            let text =
+                "kubarium: \(error); choose your context again with: kubectl config use-context\n"
+            try? FileHandle.standardError.write(contentsOf: Data(text.utf8))
+        }
     }
 
     private static func address(_ port: Int) -> String { "https://127.0.0.1:\(port)" }
@@ -92,7 +118,7 @@ struct KubeconfigFile {
         if let kind = value["kind"], !kind.isNull, kind.string != "Config" {
             throw refusal("its kind is not Config")
         }
-        for (list, _) in Self.lists {
+        for list in KubeconfigEntries.Kind.allCases.map(\.list) {
             guard let entries = value[list], !entries.isNull else { continue }
             guard let items = entries.array, items.allSatisfy({ $0["name"].string != nil }) else {
                 throw refusal("\(list) is no list of names")
@@ -111,21 +137,9 @@ struct KubeconfigFile {
         guard let own = (try? Manifest.documents(yaml))?.first else {
             throw GatewayError("the cluster's kubeconfig cannot be read")
         }
-        var merged = old
-        for name in ["apiVersion", "kind"] where merged[name] == nil { merged[name] = own[name] }
-        for (list, _) in Self.lists {
-            var entries = merged[list].array ?? []
-            for entry in own[list].array ?? [] {
-                if let place = entries.firstIndex(where: { $0["name"] == entry["name"] }) {
-                    entries[place] = entry
-                } else {
-                    entries.append(entry)
-                }
-            }
-            merged[list] = .array(entries)
-        }
-        merged["current-context"] = own["current-context"]
-        return merged
+        var merged = KubeconfigEntries(old)
+        merged.merge(own)
+        return merged.value
     }
 
     // MARK: - Names

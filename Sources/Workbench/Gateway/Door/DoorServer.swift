@@ -18,12 +18,15 @@ package struct DoorServer {
     /// The name of its context in the kubeconfig.
     package let context: String
     private let listener: GatewayListener
+    private let file: KubeconfigFile
+    /// They give the user's context back if a signal ends the process.
+    private let signals: [any DispatchSourceSignal]
 
     /// Listens on a free port of 127.0.0.1, and adds credentials that no other run has to the kubeconfig at `path`.
     ///
     /// **Throws** a sentence if the file is no kubeconfig, or cannot be written.
     package init(kubeconfig path: String) throws(GatewayError) {
-        let file = KubeconfigFile(path: path)
+        file = KubeconfigFile(path: path)
         try file.check()
         signal(SIGPIPE, SIG_IGN)
         let simulation = Simulation(seed: 0, start: RealTimeDriver.wallClock)
@@ -56,11 +59,19 @@ package struct DoorServer {
             listener.close()
             throw error
         }
+        signals = Signals.ending.map { [file, context] number in
+            Signals.source(for: number) {
+                file.withdrawOrWarn(context, isDead: true)
+                _exit(128 + number)
+            }
+        }
         Thread.detachNewThread { driver.run() }
     }
 
-    /// Ends the watches in order, and closes the socket.
+    /// Gives the user's context back, ends the watches in order, and closes the socket.
     package func close() {
+        file.withdrawOrWarn(context, isDead: true)
+        for source in signals { source.cancel() }
         let isOver = DispatchSemaphore(value: 0)
         listener.endStreams { isOver.signal() }
         _ = isOver.wait(timeout: .now() + .milliseconds(Defaults.farewellMillis))
