@@ -23,6 +23,7 @@ class InFolder(unittest.TestCase):
     def kubarium(self, *words, typed=(), who="teacher", code=0, cwd=""):
         """Its standard output and error as one text."""
         variables = {"KUBARIUM_STATE": str(self.folder / f".{who}"), "LANG": "C", "PATH": os.environ["PATH"]}
+        variables["TMPDIR"] = str(self.folder)
         result = subprocess.run(
             [KUBARIUM, *map(str, words)],
             input="".join(line + "\n" for line in typed),

@@ -114,3 +114,28 @@ goal: gtw/g has {.status.listeners[*].conditions[?(@.type=="Conflicted")].status
         self.assertIn("4/10 points", self.kubarium("submit", lab))
         self.assertIn("4 points", self.kubarium("verify", lab, "-", typed=[shown]))
         self.assertIn("is done: 0/10", self.kubarium("run", lab, "--attempt", "2", typed=[FIRST, SECOND]))
+
+    def test_a_faulty_update_is_refused_and_the_working_course_stays(self):
+        self.kubarium("course", "new", "spring")
+        self.kubarium("course", "add", "spring")
+        before, lab = self.files(".teacher/courses"), self.folder / "spring/labs/01-prices/lab.md"
+        lab.write_text(lab.read_text().replace("format:", "formt:"))
+        shown = self.kubarium("course", "add", "--replace", "spring", code=1)
+        self.assertRegex(shown, r"(?s)kubarium: labs/01-prices/lab.md.*formt.*stays as it was")
+        self.assertEqual(self.files(".teacher/courses"), before)
+
+    def test_an_update_names_the_progress_that_vanishes_and_the_trash_has_what_was_replaced_or_removed(self):
+        self.kubarium("course", "new", "spring")
+        self.kubarium("course", "add", "spring")
+        self.kubarium("run", "spring/1", typed=[FIRST, SECOND])
+        before, lab = self.files(".teacher/courses"), self.folder / "spring/labs/01-prices/lab.md"
+        lab.write_text(lab.read_text().replace("step exercise", "step own"))
+        shown = self.kubarium("course", "add", "--replace", "spring")
+        self.assertRegex(shown, r"(?s)  spring.01-prices, step exercise\n.*kubarium restore 1\n.*added")
+        self.kubarium("restore", 1)
+        self.assertEqual(self.files(".teacher/courses"), before)
+        shutil.rmtree(lab.parent)
+        self.assertIn("  spring.01-prices\n", shown := self.kubarium("course", "add", "--replace", "spring"))
+        self.kubarium("restore", shown.split("kubarium restore ")[1].split()[0])
+        self.kubarium("restore", self.kubarium("course", "remove", "spring").split("kubarium restore ")[1].split()[0])
+        self.assertEqual(self.files(".teacher/courses"), before)

@@ -95,3 +95,13 @@ class ScenarioTests(InFolder):
             shown, r"(?s)Running.*192\.168\.1\.\d+ +node01.*\nnode01\n.*local-path \(default\).*node01 systemd"
         )
         self.assertIn("\ncontrolplane 172.30.1.2 ;\n", self.kubarium("--profile", "killercoda-1node", typed=typed[:1]))
+
+    def test_a_job_that_a_typed_solution_leaves_running_does_not_change_the_workspace_even_after_a_restart(self):
+        self.write({"work/t.txt": "mine\n"})
+        files = {"step.md": "`(sleep 100; rm -f t.txt) &`{{exec}}", "verify.sh": "true"}
+        self.scenario("s", files, steps=[STEP, STEP])
+        later = ["sleep 200", "echo more >> t.txt"]
+        self.kubarium("run", "s", "--workspace", "work", typed=["skip", *later])
+        self.kubarium("run", "s", "--workspace", "work", typed=["skip"])
+        self.kubarium("run", "s", "--workspace", "work", "--continue", typed=later)
+        self.assertEqual(self.files("work"), {"t.txt": b"mine\nmore\nmore\n"})

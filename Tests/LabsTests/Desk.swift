@@ -14,17 +14,21 @@ import UserFiles
 /// 2 points, and a file `task.yaml` of their own.
 final class Desk {
     let folder = NSTemporaryDirectory() + "kubarium-desk-" + UUID().uuidString
+    let state: String
     let library: LabLibrary
     let workbench: LabWorkbench
     let store: ProgressStore
     let trash: Trash
 
     /// With `root`, the labs are those that lie there.
-    init(root: String? = nil, language: Language = .english) throws {
+    /// With `stateInWorkspace`, the folder of state lies in the workspace.
+    init(root: String? = nil, language: Language = .english, stateInWorkspace: Bool = false) throws
+    {
+        state = folder + (stateInWorkspace ? "/work/state" : "/state")
         library = LabLibrary(root: root ?? folder, language: language)
         workbench = LabWorkbench(library: library, texts: Texts(language))
-        store = ProgressStore(folder: folder + "/state")
-        trash = Trash(folders: [folder + "/state/trash"])
+        store = ProgressStore(folder: state)
+        trash = Trash(folders: [state + "/trash"])
         let steps = ["one", "two", "three"].map {
             "```step \($0)\npoints: 2\ncheck: configmap/\($0) is there\nhint: Create it.\n"
                 + "solution: kubectl create configmap \($0)\n```\n"
@@ -56,11 +60,11 @@ final class Desk {
         try write(text, "work/" + name)
     }
 
-    /// All files of the workspace, by name.
+    /// All files of the workspace outside the folder of state, by name.
     var files: [String: String] {
         let names = (try? FileManager.default.subpathsOfDirectory(atPath: work)) ?? []
         var files: [String: String] = [:]
-        for name in names {
+        for name in names where !(work + "/" + name).hasPrefix(state + "/") {
             files[name] = try? String(contentsOfFile: work + "/" + name, encoding: .utf8)
         }
         return files
@@ -79,7 +83,8 @@ final class Desk {
         let window = Window(
             try LabSession(
                 workbench, recording: kept?.recording ?? lab?.start ?? SessionRecording(seed: 3),
-                workspace: hasWorkspace ? Workspace(path: work, trash: trash) : nil, store: store))
+                workspace: hasWorkspace
+                    ? Workspace(path: work, trash: trash, ownFolders: [state]) : nil, store: store))
         if let kept {
             window.labSession.resume(kept)
         } else if let lab {

@@ -459,7 +459,8 @@ struct ProgressStoreTests {
             var book = ProgressBook()
             book.note(.done, "a", of: "1")
             _ = try store.attempts(at: lab).save(
-                SessionRecording(seed: 1), Attempts.Summary(), mirror: nil, as: nil)
+                RecordingText(SessionRecording(seed: 1)).rendered, Attempts.Summary(), mirror: nil,
+                as: nil)
             #expect(try ["/attempts", "/attempts/09-t/1.session"].map(mode) == [0o700, 0o600])
             // Where releases 1 and 2 kept a session.
             try PrivateFolder(folder + "/sessions").write([], to: "09-t.session")

@@ -10,6 +10,7 @@ import Testing
 import UserFiles
 
 @testable import Labs
+import Simulation
 
 @Suite("Attempts, proofs and the workspace")
 struct SavedWorkTests {
@@ -141,15 +142,40 @@ struct SavedWorkTests {
         #expect(desk.store.attempts(at: second).seeds(of: second) == [77, 3])
     }
 
-    @Test("a folder of state that cannot be written is reported once, with what to do")
+    @Test(
+        "a folder of state that cannot be written is reported at first, at each step and at the end"
+    )
     func unwritable() throws {
         let window = Desk.Window(
             try LabSession(
                 desk.workbench, recording: SessionRecording(seed: 3),
                 store: ProgressStore(folder: "/dev/null/state")))
         _ = window.labSession.open(lab)
-        let shown = window.type("echo a") + finish(window)
+        let shown = window.type("echo a", "echo b")
         #expect(shown.ranges(of: "cannot be saved").count == 1 && shown.contains("KUBARIUM_STATE"))
+        let (steps, end) = try #require(finish(window).splitOnce("01-first is done"))
+        #expect(steps.ranges(of: "cannot be saved").count == 2)
+        #expect(end.ranges(of: "cannot be saved").count == 1)
+        #expect(end.contains("`save -`") && !end.contains("leave Kubarium"))
+    }
+
+    @Test("a session beyond the span or the entries of a proof has an excess")
+    func excess() throws {
+        let start = Simulation(seed: 3).now
+        let late = start.advanced(by: Session.Defaults.recordingSpan + .seconds(1))
+        let told = InputLogEntry(instant: start, input: .told)
+        let cases: [([InputLogEntry], Excess?)] = [
+            ([told], nil), ([told, InputLogEntry(instant: late, input: .told)], .span),
+            (Array(repeating: told, count: Session.Defaults.recordingEntries + 1), .entries),
+        ]
+        for (entries, excess) in cases {
+            #expect(Excess(of: SessionRecording(seed: 3, entries: entries)) == excess)
+        }
+        let recording = SessionRecording(seed: 3, entries: [told, told])
+        #expect(
+            RecordingText.proofBytes(
+                of: recording, plainBytes: RecordingText(recording).rendered.utf8.count)
+                == RecordingText(recording, outputs: []).rendered.utf8.count)
     }
 
     // MARK: - A class
@@ -159,10 +185,7 @@ struct SavedWorkTests {
         var points: [Int] = []
         func sitDown() throws -> Desk.Window {
             let window = try desk.window(hasWorkspace: false)
-            let workbench = window.labSession.workbench
             let seat = ClassSeat {
-                FileJudge($1, workbench).verdict(ofProof: $0)
-            } deliver: {
                 if case .proof(let handIn, false) = $0 { points.append(handIn.points) }
             }
             window.labSession.takeSeat(seat, opening: nil)

@@ -7,6 +7,9 @@ import Testing
 import UserFiles
 
 @testable import Labs
+@testable import REPL
+import Phrases
+import Userland
 
 /// Plays random sequences of everything that touches stored work, and compares the workspace folder
 /// and the score with a plain model after each move. `STORED_WORK_SEEDS=100` plays more seeds.
@@ -16,11 +19,12 @@ struct StoredWorkModelTests {
         1...(ProcessInfo.processInfo.environment["STORED_WORK_SEEDS"].flatMap(UInt64.init) ?? 4)
 
     @Test(
-        "no file changes unless a command changed it, and the best score never falls",
+        "no file changes unless a command changed it, the best score never falls, and submit gives the points last shown",
         arguments: seeds)
     func play(seed: UInt64) throws {
         let game = try Game(seed: seed)
         for _ in 0..<70 { try game.move() }
+        try game.finishLab()
         for lab in game.labs { try game.submit(lab) }
     }
 }
@@ -45,14 +49,24 @@ private final class Game {
     /// The last move after which a window may hold a session that it has replayed.
     private var lastReplay = 0
     private var best: [String: Int] = [:]
+    private let others: OtherStoredWork
     private var log: [String]
 
     init(seed: UInt64) throws {
-        desk = try Desk()
+        desk = try Desk(stateInWorkspace: seed.isMultiple(of: 2))
+        others = try OtherStoredWork(desk)
         labs = try desk.library.labs()
         (random, log) = (SeededGenerator(seed: seed), ["seed \(seed)"])
         try desk.put(Self.secret.text, Self.secret.name)
-        windows = [try desk.window()]
+        windows = [try window()]
+    }
+
+    private func window(lab: Lab? = nil, attempt: Int? = nil) throws -> Desk.Window {
+        let window = try desk.window(lab: lab, attempt: attempt)
+        window.labSession.judge = { [workbench = desk.workbench] in
+            verdict(ofProof: $0, in: $1, workbench)
+        }
+        return window
     }
 
     private func pick<Element>(_ elements: [Element]) -> Element {
@@ -67,7 +81,7 @@ private final class Game {
         let (name, other, text) = (pick(Self.names), pick(Self.names), "text \(log.count)\n")
         log.append("window \(index):")
         var isOutside = false
-        switch pick(Array(0..<24)) {
+        switch pick(Array(0..<30)) {
         case 0, 1, 2:
             run("mkdir -p d; printf '\(text.dropLast())\\n' > \(name)", in: window) {
                 $0[name] = text
@@ -96,8 +110,15 @@ private final class Game {
             window.goesOn = pick([true, false])
             try switchLab(pick(["lab 1", "lab 2", "next", "exit"]), at: index)
         case 19, 20: try reopen(at: index)
-        case 21 where windows.count == 1: windows.append(try desk.window())
+        case 21 where windows.count == 1: windows.append(try self.window())
         case 22: try submit(pick(labs))
+        case 23: _ = type(pick(["submit", "submit 1", "submit 2"]), in: window)
+        case 24, 25: try edit(pick(["a", "b"]), in: window)
+        case 26:
+            log[log.count - 1] += try others.changeCourse(pick(OtherStoredWork.CourseMove.allCases))
+        case 27:
+            log[log.count - 1] += try others.changeKubeconfig(
+                pick(OtherStoredWork.KubeconfigMove.allCases))
         default:
             let shown = type("cat \(name)", in: window)
             #expect(shown.contains(files[name] ?? "No such file"), story)
@@ -107,7 +128,39 @@ private final class Game {
 
     private func type(_ line: String, in window: Desk.Window) -> String {
         log[log.count - 1] += " " + line
-        return window.type(line)
+        let shown = window.type(line)
+        if let points = shown.matches(of: /your teacher will see: (\d+)/).last.flatMap({ Int($0.1) }
+        ) {
+            let lab = labs.first { line == "submit \($0.number)" } ?? window.labSession.progress.lab
+            #expect(lab.flatMap(desk.best)?.points ?? 0 == points, story)
+        }
+        // The last points that the end of a lab shows are the judge's.
+        if let end = shown.firstRange(of: /## lab \S+ is done/) {
+            #expect(shown[end.upperBound...].contains("your teacher will see"), story)
+        }
+        return shown
+    }
+
+    /// A real editor saves a copy of a file outside the home, and ends with any exit code. The text then goes to `name`.
+    private func edit(_ name: String, in window: Desk.Window) throws {
+        let (text, code) = ("edited \(log.count)", pick([0, 1]))
+        var editor = LearnerEditor(
+            workspace: nil, texts: PromptTexts(.english), mayStartPrograms: true)
+        editor.environment = ["EDITOR": "sh -c 'echo \(text) > \"$0\"; exit \(code)'"]
+        editor.trash = desk.trash
+        window.labSession.useEditor { [editor] in editor.edit($0) }
+        run("vi /tmp/draft; cp /tmp/draft \(name)", in: window) { $0[name] = text + "\n" }
+    }
+
+    /// Finishes a lab, so that each game compares the points at an end.
+    func finishLab() throws {
+        windows = [try window(lab: labs[0])]
+        layOut(labs[0], isNew: true)
+        let shown = ["one", "two", "three"].map {
+            type("kubectl create configmap \($0)", in: windows[0])
+        }
+        #expect(shown[2].contains("your teacher will see"), story)
+        try compare(since: files, isOutside: false)
     }
 
     private func run(_ command: String, in window: Desk.Window, _ effect: (inout Files) -> Void) {
@@ -164,7 +217,7 @@ private final class Game {
         let attempts = lab.map { desk.store.attempts(at: $0) }
         let number = pick([attempts?.unfinished, attempts?.numbers.first, nil])
         log[log.count - 1] += " killed; then \(lab?.name ?? "no lab"), attempt \(number ?? 0)"
-        windows[index] = try desk.window(lab: lab, attempt: number)
+        windows[index] = try window(lab: lab, attempt: number)
         lastReplay = log.count
         if let lab { layOut(lab, isNew: number == nil) }
     }

@@ -11,6 +11,27 @@ struct FileSystemTests {
         String(decoding: try files.read(path), as: UTF8.self)
     }
 
+    @Test("all machines' files together have a limit, beyond which only small files can be written")
+    func totalLimit() throws {
+        let large = [UInt8](repeating: 0, count: Defaults.fileSizeMaxBytes)
+        let host = FileSystem(simulation)
+        var container: FileSystem? = FileSystem(simulation)
+        try container?.write("/a", large)
+        for number in 1..<Defaults.allFilesMaxBytes / large.count {
+            try host.write("/\(number)", large)
+        }
+        // A copy of a file system shares its files.
+        let copy = FileSystem(copying: host)
+        #expect(throws: FileError.noSpace) { try copy.write("/more", large) }
+        try copy.write("/small", [1])
+        #expect(throws: FileError.noSpace) { try copy.append("/small", large) }
+        #expect(try copy.read("/small") == [1])
+        try copy.remove("/small")
+        container = nil
+        try copy.write("/more", large)
+        #expect(simulation.fileBytes.used == Defaults.allFilesMaxBytes)
+    }
+
     @Test("a copy shares the files until one side writes")
     func copyOnWrite() throws {
         let image = FileSystem(simulation)

@@ -81,7 +81,7 @@ class RealClusterTests(InFolder):
         self.assertIn(f"https://127.0.0.1:{cable.port}", prompt.expect(r"y/N\] "))
         self.assertEqual(self.namespaces(), [])
         prompt.press("y\n")
-        prompt.expect(r"\]\$ ")
+        self.assertRegex(prompt.expect(r"\]\$ "), "(?s)gives no proof.*Do:")
         prompt.type("kubectl create -f dow.yaml", until="step create done")
         for line, said in [
             ("undo", "cannot be set back"),

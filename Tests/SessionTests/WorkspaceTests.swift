@@ -52,6 +52,36 @@ struct WorkspaceTests {
         try? String(contentsOfFile: path, encoding: .utf8)
     }
 
+    @Test("a line does not read unchanged files, and sees a change that keeps size and time")
+    func unchangedFiles() throws {
+        func bytesRead() throws -> Int {
+            let io = try FileHandle(forReadingAtPath: "/proc/thread-self/io")?.readToEnd() ?? Data()
+            return try #require(
+                Int(String(decoding: io, as: UTF8.self).split(whereSeparator: \.isWhitespace)[1]))
+        }
+        try withFolders { folder, _, files in
+            let size = 1 << 20
+            try put(String(repeating: "a", count: size), folder + "/photo")
+            try put(RecordingText.magic + String(repeating: "a", count: size), folder + "/proof")
+            var mirror = Mirror(try open(folder))
+            while mirror.workspace.settledVersion(of: "proof") == nil { usleep(10_000) }
+            _ = try exchange(&mirror, files)
+            let before = try bytesRead()
+            _ = try exchange(&mirror, files)
+            #expect(try bytesRead() - before < size / 2)
+
+            var status = stat()
+            stat(folder + "/photo", &status)
+            try FileHandle(forWritingAtPath: folder + "/photo")?.write(contentsOf: [
+                UInt8(ascii: "b")
+            ])
+            utimensat(AT_FDCWD, folder + "/photo", [status.st_atim, status.st_mtim], 0)
+            while mirror.workspace.settledVersion(of: "photo") == nil { usleep(10_000) }
+            _ = try exchange(&mirror, files)
+            #expect(try files.read("/root/photo").first == UInt8(ascii: "b"))
+        }
+    }
+
     @Test("a folder with more files than are mirrored loses none, and takes what the session makes")
     func full() throws {
         try withFolders { folder, _, files in

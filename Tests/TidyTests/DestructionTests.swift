@@ -12,7 +12,6 @@ struct DestructionTests {
     /// Files that change only what Kubarium itself has made.
     private static let exceptions = [
         "Workbench/Gateway/PrivateFile.swift": "the lock beside a kubeconfig",
-        "Workbench/REPL/LearnerEditor.swift": "a private copy for the editor",
         "Workbench/RealEtcd/TemporaryFolder.swift": "a temporary folder",
         "Workbench/kubarium-server/CommandBenchmarks.swift": "a temporary folder",
         "ControlPlane/Etcd/Disk/CommitMark.swift": "a database's mark",

@@ -25,6 +25,8 @@ package final class Simulation: Sendable {
     package let effects: EffectLog
     package let trail: Trail
     package let reconciles: ReconcileGate
+    /// The contents of the files of all machines and containers.
+    package let fileBytes = ByteBudget()
     let executor = SimulationExecutor()
     private struct State {
         var now: SimulatedInstant
@@ -218,6 +220,16 @@ package final class Simulation: Sendable {
         limit: Duration = .hours(24 * 365),
         _ body: @escaping @Sendable () async throws -> Success
     ) throws -> Success {
+        try run(limit: limit, unless: { false }, body)
+    }
+
+    /// The same, but it cancels `body` and throws `SimulationStalled` as soon as `isGivenUp`.
+    ///
+    /// `isGivenUp` is asked only at the end of an instant, so a replay can give up at the same point.
+    package func run<Success: Sendable>(
+        limit: Duration, unless isGivenUp: () -> Bool,
+        _ body: @escaping @Sendable () async throws -> Success
+    ) throws -> Success {
         if state.value.wallClock != nil { settle() }
         let outcome = Confined<Result<Success, any Error>?>(self, nil)
         let task = spawn("run") {
@@ -236,6 +248,12 @@ package final class Simulation: Sendable {
                     executor.awaitForeignJob()
                     continue
                 }
+                func giveUp() -> SimulationStalled {
+                    task.cancel()
+                    executor.runReadyJobs(limit: Defaults.jobsPerStep)
+                    return SimulationStalled(at: now)
+                }
+                if nextTimer ?? .distantFuture > now, isGivenUp() { throw giveUp() }
                 skipIdleTurns(before: end)
                 let next = nextTimer
                 if next == nil, state.value.outsideSources > 0 {
@@ -243,11 +261,7 @@ package final class Simulation: Sendable {
                     continue
                 }
                 guard keepsPace(until: min(next ?? end, end)) else { continue }
-                guard let next, next <= end else {
-                    task.cancel()
-                    executor.runReadyJobs(limit: Defaults.jobsPerStep)
-                    throw SimulationStalled(at: now)
-                }
+                guard let next, next <= end else { throw giveUp() }
                 fireTimers(of: next)
             }
         }

@@ -6,6 +6,10 @@ enum Defaults {
     static let linkDepthMax = 40
     /// **Unit**: bytes; a file of this size fills its disk.
     static let fileSizeMaxBytes = 64 << 20
+    /// **Unit**: bytes of the files of all machines and containers together.
+    static let allFilesMaxBytes = 512 << 20
+    /// Small files may use a reserve beyond that, so that the cluster's own programs keep working.
+    static let (smallFileBytes, smallFilesReserveBytes) = (64 << 10, 64 << 20)
     /// **Unit**: bytes that a process moves before a little time passes for it.
     static let workSliceBytes = 64 << 10
     /// What moving so much costs: some 200 MB a second, as a pipe of a small machine.

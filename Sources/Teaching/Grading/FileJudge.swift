@@ -45,16 +45,22 @@ package struct FileJudge {
         }
     }
 
-    /// What `kubarium grade` gives the proof `text`, step by step. **Order**: as for `judge`.
+    /// The judge of `kubarium submit`, and of the end of a lab.
+    package static func ofProofs(_ library: LabLibrary?, _ texts: Texts) -> HandIn.Judge {
+        { FileJudge($1, LabWorkbench(library: library, texts: texts)).verdict(ofProof: $0) }
+    }
+
+    /// What `kubarium grade` gives the proof `text`, step by step.
+    ///
+    /// A process with several threads cannot fork, and judges the proof itself, without limits.
     package func verdict(ofProof text: String) -> Verdict {
         let judge = SubmissionJudge(lab, texts: texts)
         if text.utf8.count > SubmissionReader.mostBytes {
             return judge.broken(texts.refused(.large(bytes: text.utf8.count)))
         }
-        return
-            switch inCopy({ .decided(judge.exact(text, workbench) ?? judge.broken(texts.noPrompt)) }
-            )
-        {
+        func work() -> Verdict { judge.exact(text, workbench) ?? judge.broken(texts.noPrompt) }
+        guard ForkPool.canFork else { return work() }
+        return switch inCopy({ .decided(work()) }) {
         case .decided(let verdict): verdict
         case .failed(let fault): judge.broken(fault.finding.message)
         }

@@ -47,6 +47,11 @@ package struct ForkPool {
     private let width: Int
     private let clock = ContinuousClock()
 
+    /// Whether this process has one thread. A child would lack the others, and the locks that they hold.
+    package static var canFork: Bool {
+        (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/task"))?.count == 1
+    }
+
     /// `width` is how many run side by side.
     package init(limits: Limits, width: Int) {
         (self.limits, self.width) = (limits, max(1, width))
@@ -109,7 +114,7 @@ package struct ForkPool {
         var core = rlimit(rlim_cur: 0, rlim_max: 0)
         setrlimit(__rlimit_resource_t(RLIMIT_CORE.rawValue), &core)
         signal(SIGPIPE, SIG_DFL)
-        for number in [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGABRT, SIGFPE] {
+        for number in [SIGINT, SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGABRT, SIGFPE] {
             signal(number, SIG_DFL)
         }
     }

@@ -93,7 +93,7 @@ struct MomentMaker {
                 $0.input == .told
             })
         else { throw Refusal("\(source.learner) has typed nothing here yet.") }
-        guard recording.behavior == Session.Defaults.release else {
+        guard !recording.hasEarlierCluster else {
             throw Refusal(
                 "This attempt began in an earlier release of Kubarium, and cannot become an exercise."
             )

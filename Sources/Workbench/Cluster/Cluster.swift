@@ -261,7 +261,9 @@ package final class Cluster: Sendable {
                 try await installer.waitUntilUp()
                 if let profile = topology.profile { try await installer.furnish(as: profile) }
             }
-        } catch { throw ClusterError("the cluster did not come up: \(error)") }
+        } catch {
+            throw ClusterError("the cluster did not come up: \(error)" + topology.bootAdvice)
+        }
     }
 
     /// Leaves the master a machine with a kubeconfig, and without the files of a control plane.

@@ -3,7 +3,7 @@ import Machine
 /// What a release has corrected so that a replay of an earlier session would take another course.
 ///
 /// A session keeps the behaviour of the release in which it began (docs/reference/releases.md).
-package enum Correction: Sendable {
+package enum Correction: CaseIterable, Sendable {
     /// The scheduler spreads the pods of an owner or a Service.
     case defaultSpreading
     /// The administrator is in `kubeadm:cluster-admins`, not in `system:masters`.
@@ -28,6 +28,9 @@ package enum Correction: Sendable {
         bc cmp comm expand fold install join lsb_release lsmod modprobe numfmt paste service sha512sum
         shuf split strings swapoff swapon tput uuidgen
         """.split(whereSeparator: \.isWhitespace).map(String.init)
+
+    /// The last release that has added one. Its clusters act as today's do.
+    package static let newestRelease = allCases.map(\.release).max() ?? 1
 
     /// The first release that has it.
     fileprivate var release: Int {

@@ -5,6 +5,7 @@ import Foundation
 import Labs
 import Tutor
 import UserFiles
+import REPL
 
 /// `kubarium course`: a teacher's own labs, beside ours.
 struct CourseCommand: ParsableCommand {
@@ -29,6 +30,12 @@ struct CourseCommand: ParsableCommand {
         print(TextTable.text([["LAB", "POINTS", "TITLE"]] + rows), terminator: "")
         fflush(nil)
         for fault in faults { StandardError.write("kubarium: \(fault.error)\n") }
+    }
+
+    private static func inTrash(_ entries: String, _ texts: Texts) -> String {
+        texts.pick(
+            "the earlier files are in the trash; to get them back: kubarium restore \(entries)",
+            "原有文件已放入回收站；如需恢复：kubarium restore \(entries)")
     }
 
     struct New: ParsableCommand {
@@ -80,7 +87,10 @@ struct CourseCommand: ParsableCommand {
         var source: String
         @Option(help: "Its name, if it has no course.yaml; by default that of the source.")
         var name: String?
-        @Flag(help: "Replace a course of the same name. Progress and attempts stay.")
+        @Flag(
+            help:
+                "Replace a course of the same name, whose files go to the trash. Progress and attempts stay."
+        )
         var replace = false
         @OptionGroup var language: LanguageOptions
 
@@ -90,7 +100,7 @@ struct CourseCommand: ParsableCommand {
 
         func run() throws {
             let (library, shelf) = (try language.library(), try CourseCommand.shelf())
-            let course: Course
+            let added: CourseShelf.Added
             do throws(LabError) {
                 let read =
                     if let git = GitSource(source) { try git.files() } else {
@@ -105,14 +115,48 @@ struct CourseCommand: ParsableCommand {
                     StandardError.write(
                         "kubarium: left out: \(omission.withoutControlCharacters)\n")
                 }
-                course = try shelf.add(read.files, as: name ?? nameOfSource, replaces: replace)
+                added = try shelf.add(read.files, as: name ?? nameOfSource, replaces: replace) {
+                    old, new throws(LabError) in
+                    try approve(
+                        CourseUpdate(from: old, to: new, in: library, book: Self.book), of: old.name
+                    )
+                }
             } catch { throw Failure("\(source): \(error)", code: 1) }
+            let course = added.course
+            if let entries = added.trashed { print(CourseCommand.inTrash(entries, language.texts)) }
             CourseCommand.show(course, of: library)
             let first = "\(course.name)/\(course.contents.entries[0].number)"
             print(
                 language.texts.pick(
                     "added \(course.name); start with: kubarium run \(first)",
                     "已添加 \(course.name)；开始：kubarium run \(first)"))
+        }
+
+        private static var book: ProgressBook {
+            StateFolder.path(environment: ProcessInfo.processInfo.environment).map {
+                ProgressStore(folder: $0).book
+            }
+                ?? ProgressBook()
+        }
+
+        /// **Throws** if the update has a fault, or the user does not want it. Without a terminal nobody is asked.
+        private func approve(_ update: CourseUpdate, of course: String) throws(LabError) {
+            let texts = language.texts
+            for fault in update.faults { StandardError.write("kubarium: \(fault)\n") }
+            let stays = texts.pick("the course \(course) stays as it was", "课程 \(course) 保持不变")
+            guard update.faults.isEmpty else {
+                throw LabError(texts.pick("it has a faulty lab, so ", "其中有实验存在错误，因此") + stays)
+            }
+            guard !update.vanishing.isEmpty else { return }
+            let head = texts.pick(
+                "the new version lacks these, so your points for them would no longer count:",
+                "新版本中没有以下内容，你在其中的得分将不再计入：")
+            StandardError.write(
+                "kubarium: \(head)\n" + update.vanishing.map { "  \($0)\n" }.joined())
+            let question = texts.pick("Replace the course all the same? [y/N] ", "仍要替换课程吗？[y/N] ")
+            guard isatty(STDIN_FILENO) != 1 || Question.isYes(question, byDefault: false) else {
+                throw LabError(stays)
+            }
         }
 
         /// A repository and the archives that its host makes of it give one name.
@@ -165,7 +209,7 @@ struct CourseCommand: ParsableCommand {
 
     struct Remove: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Remove Kubarium's copy of a course. Progress and attempts stay.")
+            abstract: "Move Kubarium's copy of a course to the trash. Progress and attempts stay.")
 
         @Argument(help: "The course's name.")
         var course: String
@@ -173,7 +217,11 @@ struct CourseCommand: ParsableCommand {
 
         func run() throws {
             let shelf = try CourseCommand.shelf()
-            do { try shelf.remove(course) } catch { throw Failure(error.description, code: 1) }
+            let entries: String?
+            do { entries = try shelf.remove(course) } catch {
+                throw Failure(error.description, code: 1)
+            }
+            if let entries { print(CourseCommand.inTrash(entries, language.texts)) }
             print(language.texts.pick("removed \(course)", "已移除 \(course)"))
         }
     }

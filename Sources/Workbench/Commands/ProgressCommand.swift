@@ -2,18 +2,26 @@ import Tutor
 import ArgumentParser
 import Foundation
 import Labs
+import Grading
 
 /// `kubarium progress`: what has been done, as a table or as a file to take along.
 struct ProgressCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "progress", abstract: "Show, export or import your progress.")
+        commandName: "progress", abstract: "Show, export, import or reset your progress.")
 
     @Option(
-        name: .customLong("export"), help: "Write the progress to this file; - is standard output.")
+        name: .customLong("export"),
+        help:
+            "Write the progress, with the best proof of each lab, to this file; - is standard output."
+    )
     var exportFile: String?
     @Option(
         name: .customLong("import"), help: "Merge the progress in this file; - is standard input.")
     var importFile: String?
+    @Flag(help: "Forget the progress. It goes to the trash; attempts and their proofs stay.")
+    var reset = false
+    @Option(help: "With --reset: only that of this lab.")
+    var lab: String?
     @OptionGroup var state: StateOptions
     @OptionGroup var language: LanguageOptions
 
@@ -21,6 +29,10 @@ struct ProgressCommand: ParsableCommand {
         if exportFile != nil, importFile != nil {
             throw ValidationError("say --export or --import, not both")
         }
+        if reset, exportFile ?? importFile != nil {
+            throw ValidationError("--reset excludes --export and --import")
+        }
+        if lab != nil, !reset { throw ValidationError("--lab needs --reset") }
     }
 
     func run() throws {
@@ -30,27 +42,42 @@ struct ProgressCommand: ParsableCommand {
         if let importFile { try take(importFile, into: store) }
         let (book, warning) = store.load()
         if let warning { StandardError.write("kubarium: \(warning)\n") }
-        if let exportFile { return try give(book, to: exportFile) }
+        if reset { return try forget(in: store) }
+        if let exportFile { return try give(store, to: exportFile) }
         let labs = try language.library().usableLabs()
         for line in ProgressReport(labs, book: book, texts: language.texts).lines() {
             print(line)
         }
     }
 
+    private func forget(in store: ProgressStore) throws(Failure) {
+        let chosen = try lab.map { word throws(Failure) in try language.lab(word).lab }
+        do { print(language.texts.progressIsReset(restoredBy: try store.reset(chosen))) } catch {
+            throw Failure(error.description, code: 1)
+        }
+    }
+
     private func take(_ path: String, into store: ProgressStore) throws(Failure) {
         let text = try UserFile.text(path)
-        let book: ProgressBook
-        do { book = try ProgressBook(parsing: text) } catch {
+        let export: ProgressExport
+        do { export = try ProgressExport(parsing: text) } catch {
             throw Failure("\(path): \(error.description)")
         }
         do {
-            if let warning = try store.merge(book) { StandardError.write("kubarium: \(warning)\n") }
+            if let warning = try export.add(to: store) {
+                StandardError.write("kubarium: \(warning)\n")
+            }
         } catch { throw Failure(error.description, code: 1) }
     }
 
-    private func give(_ book: ProgressBook, to path: String) throws(Failure) {
-        if path == "-" { return print(book.rendered) }
-        try OutputFile(path: path, kind: .progress, texts: language.texts).write(
-            book.rendered + "\n", cause: "kubarium progress --export")
+    private func give(_ store: ProgressStore, to path: String) throws(Failure) {
+        let output =
+            path == "-" ? nil : OutputFile(path: path, kind: .progress, texts: language.texts)
+        try output?.checkPlace()
+        let library = try? language.library()
+        let export = ProgressExport(
+            of: store, library: library, judge: FileJudge.ofProofs(library, language.texts))
+        guard let output else { return print(export.rendered) }
+        try output.write(export.rendered + "\n", cause: "kubarium progress --export")
     }
 }

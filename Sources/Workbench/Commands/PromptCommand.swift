@@ -121,9 +121,7 @@ struct RunCommand: ParsableCommand {
         }
         guard real.cluster != nil else { return try run(found, on: nil) }
         // What would stop the session is found before the cluster is touched.
-        do { _ = try session.workspace.map { try Workspace(path: $0) } } catch {
-            throw Failure("\(error)", code: 1)
-        }
+        _ = try session.openWorkspace()
         try real.withNamespace(
             for: found, of: library, language.texts, takesInterrupt: isatty(STDIN_FILENO) != 1, run)
     }

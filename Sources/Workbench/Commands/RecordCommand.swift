@@ -69,15 +69,14 @@ struct RecordCommand: ParsableCommand {
         }
         try paths.prepare(language.texts)
         let isTerminal = isatty(STDIN_FILENO) == 1
-        let start =
-            unfinished
-            ?? SessionRecording(
-                seed: options.chosenSeed ?? Session.Defaults.seed, nodeCount: options.nodeCount,
-                etcdMembers: options.etcdMembers ?? 1,
-                pace: options.pace ?? (isTerminal ? .real : .instant))
-        let workbench = LabWorkbench(
-            library: try? language.library(), texts: language.texts, topology: options.topology
-        ).fitting(start)
+        var start = SessionRecording(
+            seed: options.chosenSeed ?? Session.Defaults.seed, nodeCount: options.nodeCount,
+            etcdMembers: options.etcdMembers ?? 1,
+            pace: options.pace ?? (isTerminal ? .real : .instant))
+        start.options = options.cluster
+        if let unfinished { start = try options.requireContinuing(unfinished) }
+        let workbench = LabWorkbench(library: try? language.library(), texts: language.texts)
+            .fitting(start)
         let labSession = try typed(workbench, start, draft: paths.draft)
         let (seed, inputs) = (start.seed, TypedInput.all(of: labSession.recording))
         // Without a command there is nothing to go on with.

@@ -5,6 +5,7 @@ import Foundation
 import Labs
 import REPL
 import Session
+import Grading
 
 /// Opens a session and lets a person, or a pipe, type into it.
 ///
@@ -50,6 +51,10 @@ struct SessionRunner {
         // A refusal at the end would cost the whole session.
         try proof?.checkPlace()
         try door?.check()
+        // Other threads, a kept cluster and a class's limits each rule out snapshots.
+        if isTerminal, door?.kubeconfig == nil, real == nil, !options.isKept, !picture.seat {
+            SnapshotKeeper.start()
+        }
         let page = try picture.feed(in: language.texts.language)
         if let warning = kept.state.store?.load().warning {
             StandardError.write("kubarium: \(warning)\n")
@@ -59,6 +64,14 @@ struct SessionRunner {
         let attempt = try first.flatMap { lab throws(Failure) in try self.attempt(at: lab, start) }
         let labSession = try open(attempt?.recording ?? recording(for: first))
         labSession.wallClock = StateOptions.now
+        labSession.judge = FileJudge.ofProofs(library, language.texts)
+        labSession.streamsProof = proof?.isStream == true
+        if let proof, !proof.isStream {
+            if proof.text != nil {
+                StandardError.write("kubarium: \(language.texts.goesToTrash(proof.path))\n")
+            }
+            labSession.file = SessionFile(path: proof.path, cause: "--proof")
+        }
         let door = try door?.open()
         defer { door?.close() }
         if let door {
@@ -80,12 +93,6 @@ struct SessionRunner {
         if !isTerminal, attempt != nil, lab?.drill != nil || lab?.course != nil {
             labSession.showTask()
         }
-        if let proof, !proof.isStream {
-            if proof.text != nil {
-                StandardError.write("kubarium: \(language.texts.goesToTrash(proof.path))\n")
-            }
-            labSession.file = SessionFile(path: proof.path, cause: "--proof")
-        }
         let code =
             isTerminal
             ? promptLoop(labSession, page).run(
@@ -100,17 +107,18 @@ struct SessionRunner {
     }
 
     private func open(_ recording: SessionRecording) throws(Failure) -> LabSession {
+        let workspace = try options.openWorkspace()
         let storage: ClusterStorage = if let real { .real(real) } else { try options.storage() }
         if options.topology.holdsManyPods { LargeHeap.prepare() }
         do {
             var texts = language.texts
             texts.isBesideLesson = picture.seat
-            var workbench = LabWorkbench(library: library, texts: texts, topology: options.topology)
+            var workbench = LabWorkbench(library: library, texts: texts)
             let bar = ProgressBar("start")
             if !appearance.isPlain { workbench.onBoot = { bar.show($0, of: $1) } }
             return try LabSession(
                 workbench, recording: recording, storage: storage,
-                workspace: try options.workspace.map { try Workspace(path: $0) },
+                workspace: workspace,
                 store: kept.state.store,
                 onShown: isTerminal ? PromptLoop.printer(appearance) : StandardOutput.show)
         } catch { throw Failure("\(error)", code: 1) }
@@ -138,7 +146,7 @@ struct SessionRunner {
             etcdMembers: profile?.topology.etcdMembers ?? options.etcdMembers ?? lab?.etcdMembers
                 ?? 1,
             pace: pace)
-        recording.profile = profile
+        (recording.profile, recording.options) = (profile, options.cluster)
         return recording
     }
 
@@ -151,9 +159,10 @@ struct SessionRunner {
                 let number = attempts.unfinished
             else { return nil }
             do {
-                let attempt = try attempts.session(number)
-                let fits = options.chosenSeed ?? attempt.recording.seed == attempt.recording.seed
-                return fits && Question.isYes(language.texts.goOn) ? attempt : nil
+                var attempt = try attempts.session(number)
+                guard let recording = options.continuing(attempt.recording) else { return nil }
+                attempt.recording = recording
+                return Question.isYes(language.texts.goOn) ? attempt : nil
             } catch {
                 StandardError.write("kubarium: \(error)\n")
                 return nil
@@ -173,9 +182,15 @@ struct SessionRunner {
                     "lab \(lab.label) has no attempt \(number) that can go on; "
                         + "see: kubarium attempts \(lab.label)", code: 1)
             }
-            do { return try attempts.session(number) } catch {
+            var attempt: Attempts.Kept
+            do { attempt = try attempts.session(number) } catch {
                 throw Failure(error.description, code: 1)
             }
+            // The seed of a drill or an exam is in its name, and they take no other options.
+            if lab.drill == nil {
+                attempt.recording = try options.requireContinuing(attempt.recording)
+            }
+            return attempt
         }
     }
 }

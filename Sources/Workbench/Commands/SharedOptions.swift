@@ -157,19 +157,13 @@ package struct SessionOptions: ParsableArguments {
         if let etcdMembers, etcdMembers > 1, store.store != nil {
             throw ValidationError("--etcd-members excludes --store")
         }
-        if let problem = topology.admissionProblem { throw ValidationError(problem) }
+        if let problem = cluster.problem { throw ValidationError(problem) }
         if addons != nil, !topology.hasNodes { throw ValidationError("--addons needs nodes") }
-        for name in topology.addOns {
-            do { _ = try AddOns.named(name) } catch { throw ValidationError(error.description) }
-        }
     }
 
     /// **Throws** if an option would change the cluster, which `what` makes itself.
     func requireOwnCluster(for what: String) throws {
-        let changes = [addons, enableAdmissionPlugins, disableAdmissionPlugins].contains {
-            $0 != nil
-        }
-        guard isKept || nodes != nil || etcdMembers != nil || changes else { return }
+        guard isKept || nodes != nil || etcdMembers != nil || !cluster.isEmpty else { return }
         throw ValidationError(
             "\(what) makes a cluster of its own: leave out --nodes, --etcd-members, --addons, --data-dir, --store and the admission plugins"
         )
@@ -195,15 +189,50 @@ package struct SessionOptions: ParsableArguments {
     }
 
     package var topology: Topology {
-        var topology = Topology(
-            nodeCount: nodes ?? Topology.document.nodes.count, etcdMembers: etcdMembers ?? 1)
-        func names(_ list: String?) -> [String] {
-            list.map { $0.split(separator: ",").map(String.init) } ?? []
+        cluster.applied(
+            to: Topology(
+                nodeCount: nodes ?? Topology.document.nodes.count, etcdMembers: etcdMembers ?? 1))
+    }
+
+    var cluster: ClusterOptions {
+        var options = ClusterOptions()
+        options.set(.addOns, to: addons)
+        options.set(.enabledPlugins, to: enableAdmissionPlugins)
+        options.set(.disabledPlugins, to: disableAdmissionPlugins)
+        return options
+    }
+
+    /// `recording` as it goes on with these options; nil if they ask for another cluster than it has.
+    func continuing(_ recording: SessionRecording) -> SessionRecording? {
+        var recording = recording
+        // Up to release 3 a session did not record them, and had to be given them again.
+        if recording.release < 4 { recording.options = cluster }
+        let fits =
+            chosenSeed ?? recording.seed == recording.seed
+            && nodes ?? recording.nodeCount == recording.nodeCount
+            && etcdMembers ?? recording.etcdMembers == recording.etcdMembers
+            && (cluster.isEmpty || cluster == recording.options)
+        return fits ? recording : nil
+    }
+
+    /// The same. **Throws** in place of nil.
+    func requireContinuing(_ recording: SessionRecording) throws(Failure) -> SessionRecording {
+        guard let fitting = continuing(recording) else {
+            throw Failure(
+                "a session goes on with the cluster that it began on; leave out --seed, --nodes, --etcd-members, --addons and the admission plugins"
+            )
         }
-        topology.enableAdmissionPlugins += names(enableAdmissionPlugins)
-        topology.disableAdmissionPlugins += names(disableAdmissionPlugins)
-        topology.addOns = names(addons)
-        return topology
+        return fitting
+    }
+
+    /// The folder of `--workspace`, without the folders that Kubarium itself writes to.
+    func openWorkspace() throws(Failure) -> Workspace? {
+        guard let workspace else { return nil }
+        let state = StateFolder.path(environment: ProcessInfo.processInfo.environment)
+        let own = [state, dataDir, StateOptions.spareRoot].compactMap(\.self)
+        do { return try Workspace(path: workspace, ownFolders: own) } catch {
+            throw Failure(error.description, code: 1)
+        }
     }
 }
 
@@ -217,7 +246,12 @@ struct StateOptions: ParsableArguments {
         noState ? nil : StateFolder.path(environment: ProcessInfo.processInfo.environment)
     }
 
-    var store: ProgressStore? { folder.map(ProgressStore.init(folder:)) }
+    /// Where proofs go that the folder of state cannot take.
+    static var spareRoot: String { StateFolder.temporary("proofs") }
+
+    var store: ProgressStore? {
+        folder.map { ProgressStore(folder: $0, spareRoot: Self.spareRoot) }
+    }
 
     /// **Throws** if there is no `store`.
     func requiredStore() throws(Failure) -> ProgressStore {

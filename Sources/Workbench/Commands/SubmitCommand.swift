@@ -40,7 +40,8 @@ struct SubmitCommand: ParsableCommand {
         do throws(ProgressStore.Failure) {
             if let name { try state.store?.remember(learner: name) }
         } catch {
-            throw Failure(error.description, code: 1)
+            // The proof gets the name all the same.
+            StandardError.write("kubarium: \(error)\n")
         }
         switch lab {
         case PromptCommands.exam: try submitExam()
@@ -82,23 +83,22 @@ struct SubmitCommand: ParsableCommand {
     {
         let texts = language.texts
         let output = OutputFile(path: file ?? found.name + ".proof", kind: .proof, texts: texts)
-        let attempts = try state.requiredStore().attempts(at: found)
+        let store = try state.requiredStore()
+        let attempts = store.attempts(at: found)
         let seeds = attempts.seeds(of: found)
-        let workbench = LabWorkbench(library: library, texts: texts)
-        let judge: HandIn.Judge = { FileJudge($1, workbench).verdict(ofProof: $0) }
+        let judge = FileJudge.ofProofs(library, texts)
         guard let chosen = seed ?? seeds.first else {
             throw Failure(
-                "no step of lab \(lab) was done here yet with a proof, which work with --cluster, --data-dir or --store does not give; start with: kubarium run \(lab)",
-                code: 1)
+                texts.noProofYet(lab, doneSteps: store.book.doneSteps(of: found)), code: 1)
         }
         try output.checkPlace()
         guard var (best, loss) = attempts.best(of: found, seed: chosen, judge: judge) else {
             throw Failure("no attempt at lab \(lab) has seed \(chosen); leave out --seed", code: 1)
         }
         var notes: [String] = []
-        let learner = state.store?.learner
+        let (learner, present) = (name ?? store.learner, output.text)
         // The file may come from another computer, or from a folder of state that is gone.
-        if best.points < found.points, let present = output.text,
+        if best.points < found.points, let present,
             RecordingText.withOwnLineEnds(present) != best.text,
             case let other = HandIn(judging: present, of: found, seed: chosen, with: judge),
             other.points > best.points
@@ -109,8 +109,12 @@ struct SubmitCommand: ParsableCommand {
             try output.write(
                 learner.map { RecordingText.naming($0, in: best.text) } ?? best.text,
                 cause: "kubarium submit \(lab)")
+            if let other = present.flatMap(RecordingText.lab), other != found.name {
+                notes.append(
+                    texts.replacedOtherProof(output.path, of: other.withoutControlCharacters))
+            }
         }
-        notes.append(texts.teacherSees(best))
+        notes.append(texts.teacherSees(best.points, in: found))
         if let loss { notes.append(texts.lost(loss)) }
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
         if chosen != found.seed { notes.append(texts.gradedWithSeed(chosen)) }

@@ -13,8 +13,12 @@ package enum Defaults {
     static let restAfter: Duration = .seconds(30 * 60)
     /// The processor time between two snapshots, and so about the longest replay after `undo`.
     static let snapshotInterval: Duration = .seconds(1)
-    /// **Unit**: snapshots, each a waiting process; later ones are not taken.
-    static let snapshotsMax = 32
+    /// **Unit**: snapshots, each a waiting process.
+    static let snapshotsMax = 8
+    /// The memory that all snapshots together may hold beyond the prompt's own. **Unit**: bytes.
+    static let snapshotBytes = 128 << 20
+    /// How often the files of the learner's own editor are looked at. **Unit**: real time.
+    static let editorPoll: Duration = .milliseconds(50)
     /// How far the page's Step looks for a write, and how long a command may run while the page has paused.
     static let (pageStep, pausedCommand) = (Duration.seconds(10), Duration.seconds(1))
     /// How far the clock runs at once for a command in a terminal beside the one in front.

@@ -11,6 +11,8 @@ enum KeyboardSignals {
     private static let interrupt = Atomic<Bool>(false)
     private static let resumption = Atomic<Bool>(false)
     private static let suspension = Atomic<Bool>(false)
+    /// The signal that ends the process when `lending` is over; 0 for none.
+    private static let ending = Atomic<Int32>(0)
 
     static func install() {
         // The first access makes the values, which a handler must not.
@@ -44,10 +46,26 @@ enum KeyboardSignals {
 
     static func takeSuspension() -> Bool { suspension.exchange(false, ordering: .relaxed) }
 
+    /// Whether SIGHUP or SIGTERM has come during `lending`.
+    static var isEnding: Bool { ending.load(ordering: .relaxed) != 0 }
+
     /// Lets another program have the terminal: Ctrl-Z stops it and us together, as one job.
+    ///
+    /// SIGHUP and SIGTERM act only when `body` has returned, so that it can save that program's work.
     static func lending<Result>(_ body: () -> Result) -> Result {
+        ending.store(0, ordering: .relaxed)
         let former = signal(SIGTSTP, SIG_DFL)
-        defer { signal(SIGTSTP, former) }
+        let actions = [SIGHUP, SIGTERM].map { number in
+            var action = sigaction()
+            sigaction(number, nil, &action)
+            signal(number) { KeyboardSignals.ending.store($0, ordering: .relaxed) }
+            return (number, action)
+        }
+        defer {
+            signal(SIGTSTP, former)
+            for (number, var action) in actions { sigaction(number, &action, nil) }
+            if isEnding { kill(getpid(), ending.load(ordering: .relaxed)) }
+        }
         return body()
     }
 }

@@ -2,17 +2,23 @@ import Userland
 import Machine
 import Foundation
 import Session
+import UserFiles
+import Simulation
 
 /// The editor for a file of a simulated machine: the learner's own, or else Kubarium's vi or nano.
 ///
 /// A file of the master's home is edited where the workspace folder mirrors it, so that the
 /// editor finds its neighbours. Any other, and one in whose place the folder has another file, is
-/// edited as a copy in a private folder that is gone afterwards.
+/// edited as an `EditorCopy`. Either way a write counts when it happens, however the editor ends.
 struct LearnerEditor: Sendable {
     let workspace: Workspace?
     let texts: PromptTexts
     /// False in a class: a real editor would give the learner a shell on the teacher's machine.
     let mayStartPrograms: Bool
+    /// The variables that choose the editor.
+    var environment = ProcessInfo.processInfo.environment
+    /// Takes what the editor has saved and the simulated machine cannot have.
+    var trash = Trash.standard
 
     init(workspace: Workspace?, texts: PromptTexts, mayStartPrograms: Bool) {
         (self.workspace, self.texts, self.mayStartPrograms) = (workspace, texts, mayStartPrograms)
@@ -42,7 +48,7 @@ struct LearnerEditor: Sendable {
 
     /// The new contents of the file; nil if there is no screen to edit on.
     func edit(_ request: EditRequest) -> [UInt8]? {
-        let environment = mayStartPrograms ? ProcessInfo.processInfo.environment : [:]
+        let environment = mayStartPrograms ? environment : [:]
         let choice = Self.choose(request.program, environment: environment) { name in
             (environment["PATH"] ?? "").split(separator: ":").contains { folder in
                 FileManager.default.isExecutableFile(atPath: "\(folder)/\(name)")
@@ -55,13 +61,23 @@ struct LearnerEditor: Sendable {
             return editWithOwn(request)
         }
         let takesLine = ["vi", "vim", "nvim", "nano", "emacs"].contains(Path.name(editor))
-        switch edit(request, with: editor + (takesLine ? line : "")) {
-        case .left(let new): return new
-        case .failed(126), .failed(127): return editWithOwn(request, missing: editor)
-        case .failed(let status):
+        let (new, status) = edit(request, with: editor + (takesLine ? line : ""))
+        let old = request.contents ?? []
+        if status == 0 { return new }
+        if new == old {
+            if [126, 127].contains(status) { return editWithOwn(request, missing: editor) }
             Screen.show("## \(texts.editorFailed(editor, status))\n")
-            return request.contents ?? []
+            return old
         }
+        guard request.isOfKubectlEdit else {
+            Screen.show("## \(texts.editorFailedAfterWrite(editor, status))\n")
+            return new
+        }
+        // As in the real one, `:cq` cancels the edit.
+        var keeper = FileKeeper(cause: "kubectl edit", trash: trash)
+        try? keeper.keep(new, from: EditorCopy.place(inTrashFor: request.path))
+        Screen.show("## \(texts.editCancelled(editor, status))\n")
+        return old
     }
 
     private func editWithOwn(_ request: EditRequest, missing: String? = nil) -> [UInt8]? {
@@ -73,58 +89,32 @@ struct LearnerEditor: Sendable {
         return new
     }
 
-    private enum Outcome {
-        case left([UInt8])
-        /// With the exit code, or with 1 if the file could not be handed over.
-        case failed(Int32)
-    }
-
-    private func edit(_ request: EditRequest, with editor: String) -> Outcome {
-        let (path, contents) = (request.path, request.contents ?? [])
-        guard request.isOnMaster, let workspace, let name = workspace.name(of: path),
+    /// Runs `editor` on the file; each of its writes counts when it happens.
+    private func edit(_ request: EditRequest, with editor: String) -> (
+        contents: [UInt8], status: Int32
+    ) {
+        let contents = request.contents ?? []
+        if request.isOnMaster, let workspace, let name = workspace.name(of: request.path),
             let file = workspace.prepareForEditor(name, contents)
-        else { return editCopy(request, with: editor) }
-        let status = Self.run(editor, on: file)
-        guard status == 0 else { return .failed(status) }
-        return workspace.contents(of: name).map { .left($0) } ?? .failed(1)
-    }
-
-    private func editCopy(
-        _ request: EditRequest, with editor: String
-    ) -> Outcome {
-        let (path, contents) = (request.path, request.contents ?? [])
-        let manager = FileManager.default
-        var template = Array((manager.temporaryDirectory.path + "/kubarium-XXXXXX").utf8CString)
-        guard mkdtemp(&template) != nil else { return .failed(1) }
-        let folder = String(
-            decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
-        defer { try? manager.removeItem(atPath: folder) }
-        let base = path.split(separator: "/").last.map(String.init) ?? "file"
-        let file = URL(fileURLWithPath: folder).appendingPathComponent(base)
-        do {
-            try Data(contents).write(to: file)
-            let status = Self.run(editor, on: file.path)
-            let others = try manager.contentsOfDirectory(atPath: folder).filter {
-                $0 != base && !$0.hasPrefix(".") && !$0.hasSuffix("~")
-            }
-            for name in others.sorted() {
-                let (other, saved) = (
-                    Path.join(Path.parent(path), name),
-                    manager.contents(atPath: folder + "/" + name)
-                )
-                // The editor has not seen the machine's other files, so it could not ask before replacing one.
-                guard let saved, request.canWrite(other), request.read(other) == nil else {
-                    Screen.show("## \(texts.fileNotKept(other))\n")
-                    continue
-                }
-                request.save(other, Array(saved))
-            }
-            return status == 0 ? .left(Array(try Data(contentsOf: file))) : .failed(status)
-        } catch { return .failed(1) }
+        {
+            let status = Self.run(editor, on: file) { _ in }
+            return (workspace.contents(of: name) ?? contents, status)
+        }
+        guard let copy = EditorCopy(request, trash: trash) else { return (contents, 1) }
+        let status = Self.run(editor, on: copy.path) { isLast in
+            guard isLast else { return copy.takeWrites() }
+            for path in copy.close() { Screen.show("## \(texts.fileNotKept(path))\n") }
+        }
+        return (copy.contents, status)
     }
 
     /// Runs a command line on a file, in the file's folder; gives the exit code.
-    private static func run(_ editor: String, on file: String) -> Int32 {
+    ///
+    /// `look` is called often while the editor runs, and with `isLast` once at its end. That includes the
+    /// end of this process by a closed terminal.
+    private static func run(_ editor: String, on file: String, look: (_ isLast: Bool) -> Void)
+        -> Int32
+    {
         let script = "cd \"${1%/*}/\" && exec \(editor) \"$1\""
         let texts: [String] = ["/bin/sh", "-c", script, "sh", file]
         let words: [UnsafeMutablePointer<CChar>?] = texts.map { strdup($0) } + [nil]
@@ -138,18 +128,28 @@ struct LearnerEditor: Sendable {
         defer { posix_spawnattr_destroy(&attributes) }
         var signals = sigset_t()
         sigemptyset(&signals)
-        sigaddset(&signals, SIGQUIT)
+        for number in [SIGQUIT, SIGHUP, SIGTERM] { sigaddset(&signals, number) }
         posix_spawnattr_setsigdefault(&attributes, &signals)
         posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGDEF))
         return KeyboardSignals.lending {
+            defer { look(true) }
             var child: pid_t = 0
             // It stays in our process group: another could not read from the terminal.
             guard posix_spawn(&child, "/bin/sh", nil, &attributes, words, environment) == 0 else {
                 return 127
             }
             var status: Int32 = 0
-            while waitpid(child, &status, 0) < 0 { if errno != EINTR { return 1 } }
+            while case let ended = waitpid(child, &status, WNOHANG), ended != child {
+                if ended < 0 && errno != EINTR || KeyboardSignals.isEnding { return 1 }
+                usleep(UInt32(Defaults.editorPoll.nanoseconds / 1000))
+                look(false)
+            }
             return status & 0x7f == 0 ? (status >> 8) & 0xff : 128 + (status & 0x7f)
         }
     }
+}
+
+extension EditRequest {
+    /// Whether the file is the temporary one of `kubectl edit`.
+    fileprivate var isOfKubectlEdit: Bool { Path.name(path).hasPrefix("kubectl-edit-") }
 }

@@ -1,97 +1,168 @@
-import CReadline
 import Foundation
+import Grading
 
 /// Snapshots of the whole process, to which `undo` and `reset` return instead of replaying hours.
 ///
-/// Suspended tasks cannot be copied, but a process can. `take` forks: the parent waits and is the
-/// snapshot, the child goes on. To return, the child leaves a message and exits; the snapshot forks
-/// again, and `take` returns a second time, with the message.
+/// Suspended tasks cannot be copied, but a process can. `take` forks a copy that waits on a socket. To
+/// return, the prompt sends it a message and exits; in the copy, `take` then returns with the message.
+/// `SnapshotKeeper` stands in for all these processes before the learner's shell.
 ///
-/// ```
-///   snapshot 0 ──fork──▶ snapshot 1 ──fork──▶ the prompt
-///        ◀──── exit code, or a message ◀──────────┘
-/// ```
-/// A snapshot shares all memory that has not changed since. Each process ends with its parent.
+/// **Invariants**
+/// 1. A snapshot shares all memory that has not changed since. Before one is added, the others are thinned
+///    out until they fit `Defaults.snapshotBytes`. The newest is spared, because `undo` needs it.
+/// 2. A snapshot knows only older ones, so `restore` ends all that are newer than its target.
+@MainActor
 final class ProcessSnapshots<Mark, Message: Codable> {
-    private struct Envelope: Codable {
-        var snapshot: Int
-        var message: Message
+    private struct Snapshot {
+        let mark: Mark
+        let process: pid_t
+        let socket: Int32
+        /// The processor time that a replay would need to get there. **Unit**: microseconds.
+        let work: Int
     }
 
+    /// **Order**: oldest first.
+    private var snapshots: [Snapshot] = []
+    /// The processor time before which nothing would be replayed, and the work up to then. **Unit**: microseconds.
+    private var (start, work) = (0, 0)
+
     /// What each snapshot was taken at, oldest first.
-    private(set) var marks: [Mark] = []
-    /// An unnamed file that all processes share; empty unless a message is on its way.
-    private lazy var mailbox = tmpfile().map { FileHandle(fileDescriptor: fileno($0)) }
-    /// The processor time before which nothing would be replayed. **Unit**: microseconds.
-    private var start = 0
+    var marks: [Mark] { snapshots.map(\.mark) }
 
     /// Says that the work so far would not be replayed, and so is no reason for a snapshot.
     func countFromNow() { start = clock() }
 
     /// Whether replaying the time since the last snapshot would keep the learner waiting.
-    var isDue: Bool {
-        marks.count < Defaults.snapshotsMax
-            && Duration.microseconds(clock() - start) >= Defaults.snapshotInterval
-    }
+    var isDue: Bool { Duration.microseconds(clock() - start) >= Defaults.snapshotInterval }
 
     /// Takes a snapshot and returns nil; returns again with the message of each `restore`.
     func take(at mark: Mark) -> Message? {
-        // A child would lack the other threads, and the locks that they hold.
-        let threads = try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/task")
-        guard threads?.count == 1, let mailbox else { return nil }
+        work += clock() - start
+        defer { countFromNow() }
+        guard ForkPool.canFork, SnapshotKeeper.start() else { return nil }
+        thinOut()
         var message: Message?
+        // A snapshot that becomes the prompt leaves a new one in its place.
+        while let next = leaveCopy(at: mark) { message = next }
+        return message
+    }
+
+    /// Ends the snapshots whose marks are `isUseless`.
+    func drop(where isUseless: (Mark) -> Bool) {
+        for index in snapshots.indices.reversed() where isUseless(snapshots[index].mark) {
+            end(index)
+        }
+    }
+
+    /// Ends this process and continues at `marks[index]`. Returns if that is not possible.
+    func restore(_ index: Int, with message: Message) {
+        guard let data = try? JSONEncoder().encode(message) else { return }
+        while snapshots.count > index + 1 { end(index + 1) }
+        let target = snapshots[index]
         fflush(nil)
-        while case let child = fork(), child >= 0 {
-            if child == 0 {
-                creadline_end_with_parent()
-                marks.append(mark)
-                // The processor time of a forked process starts at zero.
-                start = 0
-                break
+        // It reads up to the end of the stream, so it cannot begin before the keeper knows of it.
+        guard Self.send(data, to: target.socket) else { return end(index) }
+        SnapshotKeeper.handOver(to: target.process)
+        shutdown(target.socket, Int32(SHUT_WR))
+        _exit(0)
+    }
+
+    /// Returns nil in the prompt, and in the copy the message that wakes it.
+    private func leaveCopy(at mark: Mark) -> Message? {
+        var ends: [Int32] = [0, 0]
+        guard
+            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
+        else {
+            return nil
+        }
+        let isCopy = SnapshotKeeper.forkSibling()
+        close(ends[isCopy ? 0 : 1])
+        var process = getpid()
+        guard isCopy else {
+            if recv(ends[0], &process, MemoryLayout<pid_t>.size, Int32(MSG_WAITALL))
+                == MemoryLayout<pid_t>.size
+            {
+                snapshots.append(
+                    Snapshot(mark: mark, process: process, socket: ends[0], work: work))
+            } else {
+                close(ends[0])
             }
-            let code = Self.wait(for: child)
-            try? mailbox.seek(toOffset: 0)
-            guard let data = try? mailbox.readToEnd(),
-                let envelope = try? JSONDecoder().decode(Envelope.self, from: data),
-                envelope.snapshot == marks.count
-            else { _exit(code) }
-            try? mailbox.truncate(atOffset: 0)
-            message = envelope.message
+            return nil
+        }
+        _ = Self.send(withUnsafeBytes(of: process) { Data($0) }, to: ends[1])
+        let data = try? FileHandle(fileDescriptor: ends[1], closeOnDealloc: true).readToEnd()
+        guard let message = data.flatMap({ try? JSONDecoder().decode(Message.self, from: $0) })
+        else { _exit(0) }
+        // The prompt may have ended some of the older ones meanwhile.
+        for index in snapshots.indices.reversed() where Self.hasEnded(snapshots[index]) {
+            end(index)
         }
         return message
     }
 
-    /// Ends this process and continues at `marks[snapshot]`. Returns if that is not possible.
-    func restore(_ snapshot: Int, with message: Message) {
-        do {
-            try mailbox?.truncate(atOffset: 0)
-            try mailbox?.write(
-                contentsOf: JSONEncoder().encode(Envelope(snapshot: snapshot, message: message)))
-        } catch { return }
-        fflush(nil)
-        _exit(0)
+    /// A snapshot whose stream ends without a message exits.
+    private func end(_ index: Int) {
+        let socket = snapshots.remove(at: index).socket
+        shutdown(socket, Int32(SHUT_WR))
+        // Its memory counts until it is gone.
+        var byte: UInt8 = 0
+        while recv(socket, &byte, 1, 0) < 0, errno == EINTR {}
+        close(socket)
     }
 
-    /// If the whole job was stopped, this process learns of the child's stop only after SIGCONT.
-    private static func hasContinued(_ child: pid_t) -> Bool {
-        var info = siginfo_t()
-        return waitid(P_PID, id_t(child), &info, WCONTINUED | WNOHANG) == 0 && info.si_signo != 0
+    private static func hasEnded(_ snapshot: Snapshot) -> Bool {
+        var byte: UInt8 = 0
+        return recv(snapshot.socket, &byte, 1, Int32(MSG_DONTWAIT)) == 0
     }
 
-    /// Returns the child's exit code, or 128 plus its signal.
-    private static func wait(for child: pid_t) -> Int32 {
-        var status: Int32 = 0
-        while true {
-            guard waitpid(child, &status, WUNTRACED) == child else {
-                if errno == EINTR { continue }
-                return 1
+    private static func send(_ data: Data, to socket: Int32) -> Bool {
+        var rest = Array(data)[...]
+        while !rest.isEmpty {
+            let count = rest.withUnsafeBytes {
+                Glibc.send(socket, $0.baseAddress, $0.count, Int32(MSG_NOSIGNAL))
             }
-            switch status & 0x7f {
-            case 0: return status >> 8 & 0xff
-            // Ctrl-Z in an editor has stopped the child; the learner's shell sees only the parent.
-            case 0x7f: if !hasContinued(child) { raise(SIGSTOP) }
-            case let signal: return 128 + signal
-            }
+            if count < 0, errno != EINTR { return false }
+            rest = rest.dropFirst(max(0, count))
         }
+        return true
+    }
+
+    // MARK: - The budget
+
+    private func thinOut() {
+        while snapshots.count >= Defaults.snapshotsMax || heldBytes > Defaults.snapshotBytes,
+            let index = SnapshotThinning.leastNeeded(of: snapshots.map(\.work), now: work)
+        {
+            end(index)
+        }
+    }
+
+    /// What the snapshots and this process have together, shared pages counted once, beyond what this one has.
+    private var heldBytes: Int {
+        let all = (snapshots.map(\.process) + [getpid()]).map { Self.memory("Pss_Anon", of: $0) }
+        return all.reduce(0, +) - Self.memory("Anonymous", of: getpid())
+    }
+
+    /// A line of the kernel's sums over a process's memory; 0 if there is none. **Unit**: bytes.
+    private static func memory(_ name: String, of process: pid_t) -> Int {
+        let data = try? FileHandle(forReadingAtPath: "/proc/\(process)/smaps_rollup")?.readToEnd()
+        let line = String(decoding: data ?? Data(), as: UTF8.self).split(separator: "\n").first {
+            $0.hasPrefix(name + ":")
+        }
+        return (line.flatMap { Int($0.filter(\.isNumber)) } ?? 0) << 10
+    }
+}
+
+/// Chooses the snapshot to give up, so that the others lie the further apart the older they are.
+enum SnapshotThinning {
+    /// The place of the one that leaves the smallest gap for its age; never the newest.
+    ///
+    /// `works` is the processor time up to each snapshot, in ascending order, and `now` that up to the present.
+    static func leastNeeded(of works: [Int], now: Int) -> Int? {
+        func cost(_ index: Int) -> Double {
+            let gap = works[index + 1] - (index == 0 ? 0 : works[index - 1])
+            return Double(gap) / Double(max(1, now - works[index]))
+        }
+        return works.indices.dropLast().min { cost($0) < cost($1) }
     }
 }

@@ -87,7 +87,18 @@ package final class PromptLoop {
         labSession.ask = { question in PageLink.holding(if: isSeat) { Question.isYes(question) } }
         page?.listen(to: labSession)
         labSession.columns = { ScreenSize.current.columns }
-        if let seat = page?.seat(on: labSession.workbench) {
+        labSession.takeInterrupt = {
+            KeyboardSignals.hasInterrupt && KeyboardSignals.takeInterrupt()
+        }
+        if let judge = labSession.judge, !appearance.isPlain {
+            // The replay of a long session takes a while.
+            labSession.judge = { [note = labSession.texts.judging] text, lab in
+                Screen.showForNow("## \(note)")
+                defer { Screen.erase() }
+                return judge(text, lab)
+            }
+        }
+        if let seat = page?.seat {
             labSession.takeSeat(seat, opening: lab)
         } else if let lab {
             Screen.show(appearance.paint(labSession.open(lab)))

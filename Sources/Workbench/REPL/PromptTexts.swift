@@ -84,6 +84,18 @@ struct PromptTexts: Sendable {
             "\(program) 以代码 \(status) 结束；文件保持不变")
     }
 
+    func editorFailedAfterWrite(_ program: String, _ status: Int32) -> String {
+        choose(
+            "\(program) ended with code \(status); the file has what you saved last",
+            "\(program) 以代码 \(status) 结束；文件内容为你最后一次保存的版本")
+    }
+
+    func editCancelled(_ program: String, _ status: Int32) -> String {
+        choose(
+            "\(program) ended with code \(status), so the object stays as it was; `kubarium restore` has what you saved",
+            "\(program) 以代码 \(status) 结束，因此对象保持不变；你保存的内容可用 `kubarium restore` 找回")
+    }
+
     func noScreen(_ program: String) -> String {
         choose(
             "\(program) needs a screen, and this terminal has none to draw on; "
@@ -135,8 +147,8 @@ struct PromptTexts: Sendable {
 
     func fileNotKept(_ path: String) -> String {
         choose(
-            "\(path) exists or cannot be written, so it stays as it was; save under another name",
-            "\(path) 已存在或无法写入，因此保持不变；请用别的名字保存")
+            "\(path) exists or cannot be written, so it stays as it was; `kubarium restore` has what you saved",
+            "\(path) 已存在或无法写入，因此保持不变；你保存的内容可用 `kubarium restore` 找回")
     }
 
     func savedLines(_ count: Int) -> String {

@@ -27,8 +27,10 @@ final class SessionSnapshots {
         labSession.returnToSnapshot = { [weak self] in self?.restore($0) }
     }
 
-    /// Takes a snapshot if one is due. True if the session has just returned to it.
+    /// Ends the snapshots of a cluster that was left, and takes one if one is due. True if the session has
+    /// just returned to it.
     func takeIfDue() -> Bool {
+        snapshots.drop { $0.generation != labSession.generation }
         // A snapshot keeps its cluster's memory, so starting clusters must not lead to one.
         if labSession.commands.isEmpty { snapshots.countFromNow() }
         guard labSession.canRewind, snapshots.isDue else { return false }

@@ -44,7 +44,7 @@ package enum Defaults {
     package static let workspaceFiles = 2000
     /// Counts the releases whose sessions show other texts or are written in another way; the first
     /// line of a recording has it. `docs/reference/releases.md` lists them.
-    package static let release = 3
+    package static let release = 4
     /// How many files are mirrored once the session has added its own.
     package static let mirroredFiles = 4000
     /// How many names of a workspace folder are looked at.
@@ -53,11 +53,13 @@ package enum Defaults {
     package static let recordingSpan: Duration = .hours(24 * 40)
     /// How many entries a recorded session may have.
     package static let recordingEntries = 100_000
+    /// The largest file that a judge reads. **Unit**: bytes.
+    package static let proofBytes = 16 << 20
     /// The seed of a session where nothing else is said: the first pod lands on server6-node2.
     package static let seed: UInt64 = 3
 
     /// How much a recording takes from clients outside: knocks, and their bytes. Its text stays below
-    /// the 16 MiB that a judge reads.
+    /// `proofBytes`.
     static let (outsideKnocks, outsideBytes) = (30_000, 6 << 20)
     /// Requests of one connection with shorter pauses are one `Visit`.
     static let visitPause: Duration = .milliseconds(500)

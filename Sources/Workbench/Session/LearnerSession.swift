@@ -26,9 +26,13 @@ package final class LearnerSession {
     /// Set while they come in live.
     weak var doorway: Doorway?
     /// What a replay has still to give.
-    private var upcoming: ArraySlice<InputLogEntry> = []
+    var upcoming: ArraySlice<InputLogEntry> = []
+    /// Whether Ctrl-C ends hidden scripts. It does in a course's lab, whose scripts may never end.
+    package var mayInterruptScripts = false
+    /// Says whether Ctrl-C was pressed since the last call; nil where there is no keyboard.
+    package var takeInterrupt: (() -> Bool)?
     private var isInScript = false
-    private let log: SessionLog
+    let log: SessionLog
     private var terminals: [String: SessionTerminal] = [:]
 
     /// What a session is made from.
@@ -164,6 +168,9 @@ package final class LearnerSession {
         case .knock(let knock):
             note(input, for: name)
             calls.take(knock, entry: isInScript ? nil : log.entries.count - 1)
+        case .courseTypes(let begins):
+            note(input, for: name)
+            home.noteCourseTypes(begins, nextCommand: simulation.history.nextID)
         case .lab, .told, .word: note(input, for: name)
         }
     }
@@ -223,11 +230,14 @@ package final class LearnerSession {
 
     /// Lets the cluster go on until `isDone`, and takes knocks meanwhile: live ones at the wall's pace, or a
     /// replay's. Both stop at the end of the same instant, and take no knock once `isDone`.
-    func advanceWithClients(limit: Duration, until isDone: () -> Bool) {
+    ///
+    /// Returns false if Ctrl-C has ended the wait.
+    func advanceWithClients(limit: Duration, until isDone: () -> Bool) -> Bool {
         let end = simulation.now.advanced(by: limit)
         isInScript = true
         defer { isInScript = false }
         while !isDone(), simulation.now < end {
+            if takeScriptInterrupt() { return false }
             if let entry = upcoming.first, case .knock = entry.input {
                 simulation.advance(to: min(entry.instant, end), until: isDone)
                 simulation.settle()
@@ -237,11 +247,18 @@ package final class LearnerSession {
                 simulation.advance(
                     to: min(simulation.now.advanced(by: Defaults.doorPoll), end), until: isDone)
                 doorway.serve(self) { isDone() || simulation.now >= end }
+            } else if mayInterruptScripts {
+                let next = simulation.now.advanced(by: Defaults.scriptPoll)
+                let recorded = upcoming.first.flatMap {
+                    $0.instant > simulation.now ? $0.instant : nil
+                }
+                simulation.advance(to: min(next, end, recorded ?? end), until: isDone)
             } else {
                 simulation.advance(to: end, until: isDone)
             }
         }
         simulation.settle()
+        return true
     }
 
     /// Lets the cluster go on, as fast as it can, until `isDone`, at most for `limit` of its time.

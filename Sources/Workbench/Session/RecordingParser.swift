@@ -128,7 +128,12 @@ private struct RecordingParser {
             }
             recording.pace = pace
         case ("spent", let text): recording.spent.append(try Self.unescaped(text))
-        default: throw Problem(message: "unknown word \(words[0])")
+        case (let word, let text):
+            guard let name = ClusterOptions.Name(rawValue: word) else {
+                throw Problem(message: "unknown word \(word)")
+            }
+            recording.options.set(name, to: try Self.unescaped(text))
+            if let problem = recording.options.problem { throw Problem(message: problem) }
         }
     }
 
@@ -171,15 +176,18 @@ private struct RecordingParser {
         case "eof": return .endOfFile
         case "interrupt": return .interrupt
         case "suspend": return .suspend
-        case "editor": return .editor(try bytes(rest))
+        case "editor": return .editor(try bytes(rest, limit: .max))
         case "editorfile":
             // A simulated program writes it, so it may be anywhere on its machine.
             let (name, contents) = rest.halves(at: " ") ?? (rest, "")
-            return .editorFile(path: try unescaped(name), contents: try bytes(contents))
+            return .editorFile(
+                path: try unescaped(name), contents: try bytes(contents, limit: .max))
         case "noeditor": return .editor(nil)
         case "removed": return .file(path: try path(rest), contents: nil)
         case "lab": return .lab(try unescaped(rest))
         case "told": return .told
+        case "course-types" where ["begin", "end"].contains(rest):
+            return .courseTypes(rest == "begin")
         case "knock":
             guard let knock = Knock(words: try fields(rest).map(unescaped)) else {
                 throw Problem(message: "not a request from outside")
@@ -239,10 +247,12 @@ private struct RecordingParser {
         return path
     }
 
-    private static func bytes(_ text: String) throws(Problem) -> [UInt8] {
+    private static func bytes(_ text: String, limit: Int = Defaults.workspaceFileBytes)
+        throws(Problem) -> [UInt8]
+    {
         guard let bytes = Base64.decode(text) else { throw Problem(message: "no base64") }
-        guard bytes.count <= Defaults.workspaceFileBytes else {
-            throw Problem(message: "a file is larger than \(Defaults.workspaceFileBytes) bytes")
+        guard bytes.count <= limit else {
+            throw Problem(message: "a file is larger than \(limit) bytes")
         }
         return bytes
     }

@@ -7,10 +7,11 @@ import Simulation
 /// A recording as text, for files: one line for each entry.
 ///
 /// ```
-/// kubarium-session 3
+/// kubarium-session 4
 /// seed 3
 /// nodes 3
 /// etcd-members 5
+/// addons metrics-server
 /// pace real
 /// @1678918201000000000 . lab 03-downward-env
 /// @1678918201000000000 . labfile /root/dow.yaml YXBpVmVyc2lvbjogdjEK
@@ -60,6 +61,12 @@ package struct RecordingText: Sendable {
         return lines.joined(separator: "\n") + "\n"
     }
 
+    /// The size of the proof of `recording`, whose text without digests has `plainBytes`.
+    package static func proofBytes(of recording: SessionRecording, plainBytes: Int) -> Int {
+        let digests = recording.entries.count { $0.input == .told } + 1
+        return plainBytes + digests * (1 + DigestChain().hex.utf8.count)
+    }
+
     /// The lines before the entries.
     package var head: [String] {
         var lines = [
@@ -71,6 +78,7 @@ package struct RecordingText: Sendable {
         if let profile = recording.profile {
             lines.append("profile " + Base64.encode(Array(profile.text.utf8)))
         }
+        lines += recording.options.values.map { "\($0.name.rawValue) \(Self.escaped($0.list))" }
         lines.append("pace \(recording.pace.rawValue)")
         lines += recording.spent.map { "spent " + Self.escaped($0) }
         return lines
@@ -122,6 +130,7 @@ package struct RecordingText: Sendable {
             "labfile \(escaped(path)) " + Base64.encode(contents)
         case .language(let language): "language " + language.rawValue
         case .told: "told"
+        case .courseTypes(let begins): "course-types " + (begins ? "begin" : "end")
         case .knock(let knock): "knock " + knock.words.map { escaped($0) }.joined(separator: " ")
         }
     }

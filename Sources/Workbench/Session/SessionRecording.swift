@@ -19,6 +19,8 @@ package struct SessionRecording: Sendable, Hashable {
     package var etcdMembers: Int
     /// The profile that the cluster was made from; nil for the default cluster.
     package var profile: Profile?
+    /// The add-ons and admission plugins that the command line has asked for.
+    package var options = ClusterOptions()
     /// The pace at the start: `clock` shows it.
     package var pace: Pace
     /// What no `undo` gives back: steps whose solution was shown, such as `03-downward-env/create`, hints
@@ -39,6 +41,16 @@ package struct SessionRecording: Sendable, Hashable {
 
     /// The release whose behaviour its cluster has (`Correction`).
     package var behavior: Int { firstRelease ?? release }
+
+    /// Whether its cluster acts otherwise than a new one does.
+    package var hasEarlierCluster: Bool { behavior < Correction.newestRelease }
+
+    /// Makes it a recording that this release goes on with. The digests that are written from now on
+    /// are this release's; the cluster acts as it did. One of release 1 stays as it is.
+    package mutating func continueInThisRelease() {
+        guard (2..<Defaults.release).contains(release) else { return }
+        (firstRelease, release) = (behavior, Defaults.release)
+    }
 
     /// The names of the workspace's files whose content it holds, each once. **Order**: sorted.
     package var workspaceFiles: [String] {
@@ -73,7 +85,7 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case word(String)
     /// Ctrl-D.
     case endOfFile
-    /// Ctrl-C.
+    /// Ctrl-C, for a typed command or for a course's script.
     case interrupt
     /// Ctrl-Z.
     case suspend
@@ -93,6 +105,8 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case language(Language)
     /// A command has ended, and the lab has checked its output.
     case told
+    /// `skip` begins, or ceases, to type the solution of a course's lab.
+    case courseTypes(Bool)
     /// A client outside has sent something.
     case knock(Knock)
 

@@ -18,6 +18,13 @@ package struct FileKeeper {
         batch = Trash.Batch(trash, cause: cause)
     }
 
+    /// What `kubarium restore` takes to bring back all that this keeper has put into the trash: `4` or `4-9`.
+    package var keptEntries: String? {
+        batch.numbers.map {
+            $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)"
+        }
+    }
+
     /// Makes the file or replaces it. Without a `mode` it keeps its own.
     package mutating func write(
         _ bytes: [UInt8], to place: FilePlace, mode: UInt32? = nil, superseding own: [UInt8]? = nil
@@ -48,6 +55,23 @@ package struct FileKeeper {
         guard let old = try present(at: place) else { return }
         if old.contents != own { try keep(old, from: place.path) }
         try place.unlink()
+    }
+
+    /// Puts the files of `folder` into the trash before it is replaced by `successor`, or removed. A file that
+    /// `successor` has unchanged is left out.
+    package mutating func keepFiles(
+        of folder: PrivateFolder, unlessIn successor: PrivateFolder? = nil
+    )
+        throws(FileProblem)
+    {
+        guard let old = SafeFolder(path: folder.path) else { throw .last }
+        let new = successor.flatMap { SafeFolder(path: $0.path) }
+        for entry in old.entries(limit: .max, enters: { _ in true }) where !entry.isFolder {
+            let place = try old.place(entry.name)
+            guard place.version != nil, let file = try present(at: place) else { continue }
+            if (try? new?.place(entry.name).read())?.contents == file.contents { continue }
+            try keep(file, from: place.path)
+        }
     }
 
     /// Removes a folder. **Throws** unless it is empty.

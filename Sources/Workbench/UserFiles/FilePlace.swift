@@ -80,7 +80,8 @@ package final class FilePlace: Sendable {
     package func read(limit: Int = .max) throws(FileProblem) -> File? {
         try withFile { handle, status throws(FileProblem) in
             guard status.st_size <= limit else { throw .tooBig }
-            let contents = try Self.bytes(of: handle, atMost: limit == .max ? limit : limit + 1)
+            let contents = try Self.bytes(
+                of: handle, atMost: limit == .max ? limit : limit + 1, expecting: status.st_size)
             guard contents.count <= limit else { throw .tooBig }
             return File(contents: contents, mode: status.st_mode & 0o777)
         }
@@ -104,8 +105,11 @@ package final class FilePlace: Sendable {
         return try body(handle, status)
     }
 
-    private static func bytes(of handle: Int32, atMost limit: Int) throws(FileProblem) -> [UInt8] {
+    private static func bytes(of handle: Int32, atMost limit: Int, expecting size: Int = 0)
+        throws(FileProblem) -> [UInt8]
+    {
         var bytes: [UInt8] = []
+        bytes.reserveCapacity(size)
         var buffer = [UInt8](repeating: 0, count: min(limit, 1 << 16))
         while bytes.count < limit {
             let count = Foundation.read(handle, &buffer, min(buffer.count, limit - bytes.count))

@@ -5,6 +5,8 @@ package enum FileProblem: Error, Hashable, Sendable, CustomStringConvertible {
     case linkInTheWay
     case notAFile
     case tooBig
+    /// It lies in a folder that a `SafeFolder` leaves out.
+    case ownFolder
     /// The trash cannot take the file's present content, for this reason.
     indirect case notKept(FileProblem)
     /// With the system's `errno`.
@@ -15,6 +17,7 @@ package enum FileProblem: Error, Hashable, Sendable, CustomStringConvertible {
         case .linkInTheWay: "a link is in the way"
         case .notAFile: "it is not a regular file"
         case .tooBig: "it is too big"
+        case .ownFolder: "Kubarium keeps its own data there"
         case .notKept(.tooBig): "the trash has no room for its content"
         case .notKept(let problem):
             "the trash cannot take its content (\(problem)); "

@@ -89,7 +89,7 @@ package struct PrivateFolder: Hashable, Sendable {
     }
 
     /// Whether the folder is there and this user's. Anybody can take a name in `/tmp`.
-    var isOwn: Bool {
+    package var isOwn: Bool {
         var status = stat()
         return lstat(path, &status) == 0 && status.st_uid == geteuid()
     }

@@ -8,14 +8,21 @@ package final class SafeFolder: Sendable {
     /// Absolute, without links.
     package let path: String
     private let descriptor: Int32
+    /// The folders below it that cannot be reached, each with a slash at its end.
+    private let excluded: [String]
 
     /// How many folders may lie between this one and a file.
     package static let depthMax = 16
 
-    /// Nil if `path` is not a readable folder.
-    package init?(path: String) {
+    /// Nil if `path` is not a readable folder. Those of Kubarium's `ownFolders` that lie below it, or
+    /// will, cannot be reached through it.
+    package init?(path: String, ownFolders: [String] = []) {
         guard let real = FilePlace.realPath(path) else { return nil }
         self.path = real
+        let head = real == "/" ? real : real + "/"
+        excluded = ownFolders.map(FilePlace.absolute).filter { $0.hasPrefix(head) }.map {
+            $0.dropFirst(head.count) + "/"
+        }
         descriptor = open(real, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         if descriptor < 0 { return nil }
     }
@@ -26,6 +33,7 @@ package final class SafeFolder: Sendable {
     package func place(_ name: String, creating: Bool = false) throws(FileProblem) -> FilePlace {
         let parts = name.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard let leaf = parts.last, Self.isInside(name) else { throw .linkInTheWay }
+        if isExcluded(name) { throw .ownFolder }
         var folder = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
         guard folder >= 0 else { throw .last }
         for part in parts.dropLast() {
@@ -39,6 +47,10 @@ package final class SafeFolder: Sendable {
             folder = next
         }
         return FilePlace(folder: folder, name: leaf, path: "\(path)/\(name)")
+    }
+
+    private func isExcluded(_ name: String) -> Bool {
+        excluded.contains(where: (name + "/").hasPrefix)
     }
 
     /// Makes a folder and those around it, unless they are there.
@@ -55,6 +67,8 @@ package final class SafeFolder: Sendable {
     package struct Entry: Hashable, Sendable {
         package var name: String
         package var isFolder: Bool
+        /// False if the name is not UTF-8. `name` then only resembles it, and leads to no file.
+        package var hasTextName = true
     }
 
     /// The first `limit` entries, each folder before what is in it; only folders that `enters`
@@ -66,10 +80,16 @@ package final class SafeFolder: Sendable {
             guard folder >= 0 else { return }
             guard let stream = fdopendir(folder) else { return _ = close(folder) }
             defer { closedir(stream) }
-            for name in Self.names(in: stream) where found.count < limit {
+            for (name, isText) in Self.names(in: stream) where found.count < limit {
+                guard isText else {
+                    found.append(Entry(name: head + name, isFolder: false, hasTextName: false))
+                    continue
+                }
                 guard let kind = Self.kind(of: name, in: folder) else { continue }
                 found.append(Entry(name: head + name, isFolder: kind == S_IFDIR))
-                if kind == S_IFDIR, depth < Self.depthMax, enters(head + name) {
+                if kind == S_IFDIR, depth < Self.depthMax, !isExcluded(head + name),
+                    enters(head + name)
+                {
                     collect(name, in: folder, head + name + "/", depth: depth + 1)
                 }
             }
@@ -78,15 +98,15 @@ package final class SafeFolder: Sendable {
         return found
     }
 
-    private static func names(in stream: OpaquePointer) -> [String] {
-        var names: [String] = []
+    private static func names(in stream: OpaquePointer) -> [(name: String, isText: Bool)] {
+        var names: [(name: String, isText: Bool)] = []
         while let entry = readdir(stream) {
-            names.append(
-                withUnsafePointer(to: &entry.pointee.d_name) { name in
-                    name.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-                })
+            let bytes = withUnsafeBytes(of: &entry.pointee.d_name) { Array($0.prefix { $0 != 0 }) }
+            let text = String(validating: bytes, as: UTF8.self)
+            names.append((text ?? String(decoding: bytes, as: UTF8.self), text != nil))
         }
-        return names.filter { isPlain($0) && !$0.hasPrefix(FilePlace.draftPrefix) }.sorted()
+        return names.filter { isPlain($0.name) && !$0.name.hasPrefix(FilePlace.draftPrefix) }
+            .sorted { $0.name < $1.name }
     }
 
     /// Whether a name can be that of a file below a folder: `sub/dow.yaml`, not `../x` nor `/x`.

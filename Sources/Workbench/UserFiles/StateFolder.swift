@@ -1,3 +1,5 @@
+import Foundation
+
 /// The folder in which a learner's progress, attempts, history and trash lie between runs.
 package enum StateFolder {
     /// `$KUBARIUM_STATE`, `$XDG_STATE_HOME/kubarium`, or `~/.local/state/kubarium`; nil without any.
@@ -9,5 +11,10 @@ package enum StateFolder {
         }
         guard let home = environment["HOME"], !home.isEmpty else { return nil }
         return home + "/.local/state/kubarium"
+    }
+
+    /// This user's folder among the temporary files for what the folder of state cannot take.
+    package static func temporary(_ purpose: String) -> String {
+        FileManager.default.temporaryDirectory.path + "/kubarium-\(purpose)-\(geteuid())"
     }
 }

@@ -45,9 +45,11 @@ package struct Trash: Sendable {
     package static var standard: Trash {
         let environment = ProcessInfo.processInfo.environment
         let state = StateFolder.path(environment: environment).map { $0 + "/trash" }
-        let temporary = FileManager.default.temporaryDirectory.path + "/kubarium-trash-\(geteuid())"
-        return Trash(folders: (state.map { [$0] } ?? []) + [temporary])
+        return Trash(folders: (state.map { [$0] } ?? []) + [StateFolder.temporary("trash")])
     }
+
+    /// The folders that it may use.
+    package var paths: [String] { folders.map(\.path) }
 
     /// **Order**: oldest first.
     package var entries: [Entry] {
@@ -85,6 +87,8 @@ package struct Trash: Sendable {
         private let trash: Trash
         private let cause: String
         private var stocks: [PrivateFolder: Stock] = [:]
+        /// The numbers of the first and the last entry that it has added.
+        private(set) var numbers: ClosedRange<Int>?
         private lazy var lastNumber = trash.folders.flatMap(Trash.numbers).max() ?? 0
 
         var limits: Limits { trash.limits }
@@ -116,6 +120,7 @@ package struct Trash: Sendable {
             guard stock.own.bytes + bytes.count <= limits.bytes, stock.own.count < limits.entries
             else { throw .tooBig }
             lastNumber = try folder.add(bytes, from: lastNumber + 1) { String($0) }
+            numbers = (numbers?.lowerBound ?? lastNumber)...lastNumber
             stock.own = (stock.own.count + 1, stock.own.bytes + bytes.count)
             stock.dropOldest(in: folder, downTo: limits)
         }

@@ -15,7 +15,8 @@ package struct TypedWork: Sendable {
 
     private let log: EffectLog
     private let trail: Trail
-    private let command: Int
+    /// The command's id in the `History`; a later command has a larger one.
+    package let command: Int
     private let terminal: String
     private var host: String
     private var program = ""

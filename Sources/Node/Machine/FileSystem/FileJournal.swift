@@ -31,6 +31,9 @@ package final class FileJournal: Sendable {
         var newlyRead: [UInt64] = []
         var isPaused = false
         var takesOnlyTypedWork = false
+        /// The ids of the commands whose changes are not recorded.
+        var distrusted: [Range<Int>] = []
+        var hasIgnoredChange = false
     }
 
     private let directory: String
@@ -79,9 +82,26 @@ package final class FileJournal: Sendable {
     /// From now on records only the changes that typed commands make.
     package func takeOnlyTypedWork() { state.value.takesOnlyTypedWork = true }
 
+    /// Records no change that the commands with these ids make, also through jobs that they have left running.
+    ///
+    /// A range replaces an earlier one with the same start.
+    package func distrust(commands: Range<Int>) {
+        state.value.distrusted.removeAll { $0.lowerBound == commands.lowerBound }
+        state.value.distrusted.append(commands)
+    }
+
+    /// Whether a change has been left unrecorded since the last call because of who made it.
+    package func takeIgnoredChange() -> Bool {
+        exchange(&state.value.hasIgnoredChange, with: false)
+    }
+
     func note(_ kind: FileOperation.Kind, at path: [String]) {
         guard path.count > 1, path[0] == directory, !state.value.isPaused else { return }
-        if state.value.takesOnlyTypedWork, TypedWork.current == nil { return }
+        let isIgnored =
+            TypedWork.current.map { work in
+                state.value.distrusted.contains { $0.contains(work.command) }
+            } ?? state.value.takesOnlyTypedWork
+        if isIgnored { return state.value.hasIgnoredChange = true }
         state.value.operations.insert(FileOperation(kind, path.dropFirst().joined(separator: "/")))
     }
 

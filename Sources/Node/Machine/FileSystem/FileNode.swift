@@ -31,6 +31,8 @@ struct FileNode: Sendable {
     var group: Int32 = 0
     var number: UInt64
     var modified: SimulatedInstant
+    /// Counts the content of a `file` that did not come from outside.
+    var share: ByteBudget.Share?
 
     init(_ kind: Kind, mode: UInt16, number: UInt64, modified: SimulatedInstant) {
         (self.kind, self.mode, self.number, self.modified) = (kind, mode, number, modified)

@@ -201,16 +201,23 @@ package final class FileSystem: Sendable {
                 TypedWork.report(.change(.file))
             }
         }
+        let (budget, isPostponed) = (simulation.fileBytes, state.value.backdate != nil)
         try change(target) { node throws(FileError) in
             if replaces, case .zeros = node.kind { node.kind = .file([]) }
             switch node.kind {
             case .file(var bytes):
                 node.kind = .null  // lets go of the bytes, so that they are changed in place
+                node.share = nil
+                let before = replaces ? 0 : bytes.count
                 edit(&bytes)
                 node.isInvented = TypedWork.isInventing && (replaces || node.isInvented)
-                let isTooBig = bytes.count > Defaults.fileSizeMaxBytes
-                if isTooBig { bytes.removeLast(bytes.count - Defaults.fileSizeMaxBytes) }
-                node.kind = .file(bytes)
+                let room =
+                    isPostponed ? .max : max(before, Self.room(forFileOf: bytes.count, in: budget))
+                let most = min(room, Defaults.fileSizeMaxBytes)
+                let isTooBig = bytes.count > most
+                // A shortened array would keep its memory.
+                if isTooBig { bytes = Array(bytes[..<most]) }
+                (node.kind, node.share) = (.file(bytes), budget.share(bytes.count))
                 (node.modified, isWritten) = (now, true)
                 if let mode { node.mode = mode }
                 if isTooBig { throw .noSpace }
@@ -221,6 +228,12 @@ package final class FileSystem: Sendable {
             case .link: throw .notFound
             }
         }
+    }
+
+    /// How many bytes a file may have that asks for `count`.
+    private static func room(forFileOf count: Int, in budget: ByteBudget) -> Int {
+        let reserve = count <= Defaults.smallFileBytes ? Defaults.smallFilesReserveBytes : 0
+        return max(0, Defaults.allFilesMaxBytes + reserve - budget.used)
     }
 
     /// Makes an outside file one of the machine's own, before it is written to: a later read is then
@@ -408,8 +421,17 @@ package final class FileSystem: Sendable {
         let (parent, name) = try placeForNew(path, followsLast: followsLast)
         if parent.node[name] != nil { throw .exists }
         if parent.isReadOnly { throw .readOnly }
+        var share: ByteBudget.Share?
+        if case .file(let bytes) = kind {
+            let budget = simulation.fileBytes
+            // A postponed change must not fail.
+            let fits = bytes.count <= Self.room(forFileOf: bytes.count, in: budget)
+            guard fits || state.value.backdate != nil else { throw .noSpace }
+            share = budget.share(bytes.count)
+        }
         let number = parent.owner.takeNumber()
         var node = FileNode(kind, mode: mode, number: number, modified: now)
+        node.share = share
         node.isInvented = TypedWork.isInventing
         // A new entry in a setgid directory inherits the directory's group.
         if parent.node.mode & 0o2000 != 0 {

@@ -3,7 +3,8 @@ package import Simulation
 /// The disk that a host shares with its containers and their volumes.
 ///
 /// Differs: only files made by `fallocate`, or by `dd` from `/dev/zero`, take disk space; other files
-/// hold at most 64 MiB and are not counted.
+/// are not counted there. Each holds at most 64 MiB, and those of all machines and containers together 512 MiB; beyond
+/// that a write fails with "No space left on device".
 package final class HostDisk: Sendable {
     /// **Unit**: bytes, as all amounts here.
     package static let capacity = 100 << 30

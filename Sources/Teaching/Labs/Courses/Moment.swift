@@ -33,8 +33,9 @@ package struct Moment: Codable, Sendable {
             try folder.bytes(path + "/" + file), try folder.text(path + "/" + sessionFile)
         )
         guard let moment = try? JSONDecoder().decode(Moment.self, from: Data(bytes)),
-            let recording = try? RecordingText.parse(text)
+            var recording = try? RecordingText.parse(text)
         else { throw LabError("\(folder.path(of: path)) is damaged; delete it") }
+        recording.continueInThisRelease()
         var lab = Lab(
             number: 0, name: "", title: moment.title, section: "", seed: recording.seed, points: 10,
             format: 3,

@@ -51,6 +51,7 @@ extension Texts {
                 pick(
                     "the script was stopped, since it never waits; a loop needs a sleep",
                     "脚本从不等待，已被终止；循环里需要 sleep")
+            case .interrupted: pick("Ctrl-C has ended the script", "脚本已被 Ctrl-C 终止")
             case .goesOn:
                 pick("the script has not ended after five minutes, and goes on", "脚本五分钟后仍未结束，将继续运行")
             }

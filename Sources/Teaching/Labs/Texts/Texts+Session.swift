@@ -207,7 +207,7 @@ extension Texts {
         reset cluster     outside a lab: back to a fresh cluster
         progress          labs, steps and points
         submit [N]        in a class: hand in your best attempt; elsewhere: how to hand in
-        save FILE         write a proof of this session into the workspace folder
+        save FILE         write a proof of this session into the workspace folder; save - prints it
         clock             the cluster's time; clock pace instant|real|step; clock advance 1h
         why KIND/NAME     what led to an object's state, and the cause of its trouble
         why               why your last request or connection has failed
@@ -247,7 +247,7 @@ extension Texts {
         reset cluster     在实验之外：回到全新的集群
         progress          实验，步骤和得分
         submit [N]        在课堂中：提交最好的一次尝试；其他情况：说明如何提交
-        save FILE         把本次会话的证明写入工作目录
+        save FILE         把本次会话的证明写入工作目录；save - 直接显示
         clock             集群时间；clock pace instant|real|step；clock advance 1h
         why KIND/NAME     对象当前状态的来龙去脉，以及故障的原因
         why               上一个失败的请求或连接为何失败

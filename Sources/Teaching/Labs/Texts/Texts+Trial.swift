@@ -11,8 +11,8 @@ extension Texts {
 
     package func failedSetUp(_ reason: String) -> String {
         pick(
-            "the hidden set-up has failed, so this step cannot be done; try undo or reset lab: ",
-            "隐藏的准备脚本失败了，这一步无法完成；请试试 undo 或 reset lab：") + reason
+            "the hidden set-up has failed, so this step cannot be done; try undo, or open the lab again: ",
+            "隐藏的准备脚本失败了，这一步无法完成；请试试 undo，或重新打开本实验：") + reason
     }
 
     package func countsAsHint(_ insight: Spent.Insight) -> String {

@@ -15,6 +15,8 @@ import UserFiles
 /// A session's file has a line of JSON with its `Summary`, one with its mirror's memory, and then its
 /// recording. The files of releases 1 and 2 stay in `sessions/`, and count as attempt 0.
 ///
+/// A proof that this folder cannot take goes to the store's spare folder, and counts like the others.
+///
 /// **Invariants**
 /// 1. A proof is never replaced or removed, so the best one cannot get worse.
 /// 2. A session's file is replaced only by the process that has made it, and never removed.
@@ -26,7 +28,7 @@ package struct Attempts: Sendable {
         package var commands = 0
         package var steps = 0
         package var isFinished = false
-        /// Whether nothing was changed or reached; a look hides no earlier attempt.
+        /// Whether nothing was changed or reached here, as in an imported attempt; a look hides no earlier attempt.
         package var isLook = false
         /// Whether the seed comes from `--learner` and `--class`.
         package var hasLearnersSeed = false
@@ -46,6 +48,7 @@ package struct Attempts: Sendable {
         let serial: Int
         package let steps: Int?
         package let points: Int?
+        fileprivate var isSpare = false
 
         fileprivate var fileName: String {
             "\(attempt)-\(serial)-steps-\(steps ?? 0)-points-\(points ?? 0).proof"
@@ -56,6 +59,7 @@ package struct Attempts: Sendable {
     private let store: ProgressStore
     private let folder: PrivateFolder
     private let earlier: PrivateFolder
+    private var spare: PrivateFolder? { store.spare?.folder(name) }
 
     init(name: String, in store: ProgressStore) {
         (self.name, self.store) = (name, store)
@@ -87,7 +91,7 @@ package struct Attempts: Sendable {
         for number in numbers.reversed() {
             guard let summary = summary(of: number) else { continue }
             guard summary.isLook else { return summary.isFinished ? look : number }
-            look = look ?? number
+            if !summary.isFinished { look = look ?? number }
         }
         return look
     }
@@ -114,15 +118,15 @@ package struct Attempts: Sendable {
         } catch { throw ProgressStore.Failure(description: "\(path): \(error)") }
     }
 
-    /// Saves the attempt with this `number`, or as a new one; returns its number.
+    /// Saves the attempt with this `number`, or as a new one; returns its number. `text` is its recording.
     func save(
-        _ recording: SessionRecording, _ summary: Summary, mirror: Mirror.Memory?, as number: Int?
+        _ text: String, _ summary: Summary, mirror: Mirror.Memory?, as number: Int?
     ) throws(ProgressStore.Failure) -> Int {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         let lines = [try? encoder.encode(summary), try? encoder.encode(mirror)]
         let bytes =
-            lines.flatMap { Array($0 ?? Data()) + [10] } + RecordingText(recording).rendered.utf8
+            lines.flatMap { Array($0 ?? Data()) + [10] } + text.utf8
         do {
             guard let number else {
                 return try folder.add(bytes, from: (numbers.last ?? 0) + 1) { "\($0).session" }
@@ -136,12 +140,14 @@ package struct Attempts: Sendable {
 
     /// **Order**: oldest first.
     package var proofs: [Proof] {
-        let own = folder.names.compactMap { name -> Proof? in
+        let names = folder.names.map { ($0, false) } + (spare?.names ?? []).map { ($0, true) }
+        let own = names.compactMap { name, isSpare -> Proof? in
             guard let match = name.wholeMatch(of: /(\d+)-(\d+)-steps-(\d+)-points-(\d+)\.proof/),
                 let attempt = Int(match.1), let serial = Int(match.2)
             else { return nil }
             return Proof(
-                attempt: attempt, serial: serial, steps: Int(match.3), points: Int(match.4))
+                attempt: attempt, serial: serial, steps: Int(match.3), points: Int(match.4),
+                isSpare: isSpare)
         }
         let old = Proof(attempt: 0, serial: 0, steps: nil, points: nil)
         return (earlier.names.contains(name + ".proof") ? [old] : [])
@@ -152,17 +158,36 @@ package struct Attempts: Sendable {
     func text(of proof: Proof, count: Int = .max) -> String? {
         let place =
             proof.attempt == 0
-            ? try? earlier.place(name + ".proof") : try? folder.place(proof.fileName)
+            ? try? earlier.place(name + ".proof")
+            : try? (proof.isSpare ? spare : folder)?.place(proof.fileName)
         return (try? place?.head(count)).map { String(decoding: $0, as: UTF8.self) }
     }
 
     func add(
         _ text: String, steps: Int, points: Int, to attempt: Int
     ) throws(ProgressStore.Failure) {
-        do {
-            try folder.add(Array(text.utf8), from: (proofs.last?.serial ?? 0) + 1) {
-                Proof(attempt: attempt, serial: $0, steps: steps, points: points).fileName
-            }
-        } catch { throw store.failure(error) }
+        do { _ = try add(text, steps, points, attempt, in: folder) } catch {
+            throw store.failure(error)
+        }
+    }
+
+    /// Adds a proof in the spare folder; returns its path, or nil if that cannot take it either.
+    func addSpare(_ text: String, steps: Int, points: Int, to attempt: Int?) -> String? {
+        store.makeSpare()
+        guard let spare else { return nil }
+        return try? add(text, steps, points, attempt ?? (numbers.last ?? 0) + 1, in: spare)
+    }
+
+    private func add(
+        _ text: String, _ steps: Int, _ points: Int, _ attempt: Int, in folder: PrivateFolder
+    )
+        throws(FileProblem) -> String
+    {
+        func name(_ serial: Int) -> String {
+            Proof(attempt: attempt, serial: serial, steps: steps, points: points).fileName
+        }
+        let serial = try folder.add(
+            Array(text.utf8), from: (proofs.last?.serial ?? 0) + 1, name: name)
+        return folder.path + "/" + name(serial)
     }
 }

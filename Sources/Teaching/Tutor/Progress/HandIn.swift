@@ -63,6 +63,13 @@ extension Attempts {
         return ranked.joined().filter { seen.insert($0).inserted }
     }
 
+    /// Whether `seed` came from `--learner` and `--class`.
+    func isLearners(_ seed: UInt64) -> Bool {
+        proofs.contains {
+            self.seed(of: $0) == seed && summary(of: $0.attempt)?.hasLearnersSeed == true
+        }
+    }
+
     /// The proof from `seed` to which `judge` gives the most points; nil if there is none.
     ///
     /// No proof is worth more than the prompt said, so usually only one is judged.

@@ -9,8 +9,10 @@ extension LabWorkbench {
         guard recording.seed == lab.seed else {
             return Finding(line: 2, message: texts.otherSeed(lab.seed), next: nil)
         }
-        let nodes = (lab.profile?.topology ?? topology).nodes.count
-        guard recording.nodeCount == nodes, recording.profile == lab.profile else {
+        let nodes = lab.start.nodeCount
+        guard recording.nodeCount == nodes, recording.profile == lab.profile,
+            !lab.isStaged || recording.options == lab.start.options
+        else {
             return Finding(line: 3, message: texts.otherCluster(nodes), next: nil)
         }
         guard recording.etcdMembers == lab.etcdMembers else {
@@ -20,12 +22,9 @@ extension LabWorkbench {
         guard recording.entries.starts(with: lab.prelude?.entries ?? []) else {
             return Finding(line: first, message: texts.headDeparts, next: nil)
         }
-        let start = Simulation(seed: lab.seed).now
-        let last = recording.entries.last?.instant ?? start
-        guard last <= start.advanced(by: Session.Defaults.recordingSpan) else {
-            return Finding(line: first, message: texts.headDeparts, next: nil)
+        if Excess(of: recording) == .span {
+            return Finding(line: first, message: texts.limit(.span), next: nil)
         }
         return nil
     }
-
 }

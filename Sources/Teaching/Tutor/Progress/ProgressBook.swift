@@ -60,6 +60,13 @@ package struct ProgressBook: Sendable, Hashable {
         }
     }
 
+    /// The same book without anything about `lab`.
+    func without(_ lab: Lab) -> ProgressBook {
+        var book = self
+        (book.labs[lab.name], book.understood[lab.name], book.seen[lab.name]) = (nil, nil, nil)
+        return book
+    }
+
     package func mark(_ step: Lab.Step, of lab: Lab) -> Mark? { labs[lab.name]?[step.name] }
 
     package func doneSteps(of lab: Lab) -> Int {
@@ -77,7 +84,9 @@ package struct ProgressBook: Sendable, Hashable {
 
     // MARK: - As a file
 
-    package var rendered: String {
+    package var rendered: String { String(decoding: JSONWriter.pretty(json), as: UTF8.self) }
+
+    var json: Value {
         var all = Object()
         for (lab, steps) in labs.sorted(by: { $0.key < $1.key }) {
             var marks = Object()
@@ -93,7 +102,7 @@ package struct ProgressBook: Sendable, Hashable {
             book[key] = .object(
                 Object(sets.sorted { $0.key < $1.key }.map { ($0, Value(texts: $1.sorted())) }))
         }
-        return String(decoding: JSONWriter.pretty(.object(book)), as: UTF8.self)
+        return .object(book)
     }
 
     /// An error in a progress file, with a message for the user.

@@ -1,13 +1,14 @@
 package import Labs
 import Encoding
 import Foundation
-import UserFiles
+package import UserFiles
 
 /// A learner's state between runs: `progress.json`, and the attempts at each lab.
 ///
 /// Only their owner can read them (`PrivateFolder`): the attempts hold all that was typed.
 package struct ProgressStore: Sendable {
     let folder: PrivateFolder
+    private let spareRoot: PrivateFolder?
 
     /// An error in reading or writing the learner's files, with a message for the user.
     package struct Failure: Error, Sendable, CustomStringConvertible {
@@ -17,7 +18,19 @@ package struct ProgressStore: Sendable {
     private static let progressFile = "progress.json"
     private static let nameFile = "name"
 
-    package init(folder: String) { self.folder = PrivateFolder(folder) }
+    /// `spareRoot` is a folder elsewhere for the proofs that `folder` cannot take.
+    package init(folder: String, spareRoot: String? = nil) {
+        (self.folder, self.spareRoot) = (PrivateFolder(folder), spareRoot.map { PrivateFolder($0) })
+    }
+
+    /// This store's part of `spareRoot`; nil until that is there, and if it is another user's.
+    var spare: PrivateFolder? {
+        guard let spareRoot, spareRoot.isOwn else { return nil }
+        let digest = Digest.sha256.hex(Array(FilePlace.absolute(folder.path).utf8))
+        return spareRoot.folder(String(digest.prefix(8)))
+    }
+
+    func makeSpare() { try? spareRoot?.make() }
 
     /// What is known of the learner. A damaged file is set aside, and `warning` says so.
     package func load() -> (book: ProgressBook, warning: String?) {
@@ -68,6 +81,26 @@ package struct ProgressStore: Sendable {
         }.get()
     }
 
+    /// Forgets the progress of `lab`, or all. The file as it was goes to `trash`; attempts stay.
+    ///
+    /// Returns the entry of the trash; nil if there was nothing to forget.
+    package func reset(_ lab: Lab?, trash: Trash = .standard) throws(Failure) -> String? {
+        try folder.whileLocked {
+            Result { () throws(Failure) in
+                let before = load().book
+                let after = lab.map(before.without) ?? ProgressBook()
+                if after == before { return nil }
+                var keeper = FileKeeper(cause: "kubarium progress --reset", trash: trash)
+                do throws(FileProblem) {
+                    try keeper.write(
+                        Array((after.rendered + "\n").utf8), to: folder.place(Self.progressFile),
+                        mode: 0o600)
+                } catch { throw failure(error) }
+                return keeper.keptEntries
+            }
+        }.get()
+    }
+
     /// The name that goes into the learner's proofs; nil until the learner has said it.
     package var learner: String? {
         (try? folder.read(Self.nameFile)).map { SavedText.text($0).trimmed }
@@ -79,6 +112,15 @@ package struct ProgressStore: Sendable {
 
     /// The attempts at `lab`; without a lab, the sessions of a seat's own cluster.
     package func attempts(at lab: Lab?) -> Attempts { Attempts(name: lab?.name ?? "own", in: self) }
+
+    /// The names of the labs that may have a proof. **Order**: sorted.
+    var attemptedLabs: [String] {
+        let earlier = folder.folder("sessions").names.filter { $0.hasSuffix(".proof") }
+        let names =
+            folder.folder("attempts").names + (spare?.names ?? [])
+            + earlier.map { $0.droppingSuffix(".proof") }
+        return Set(names).sorted()
+    }
 
     func write(_ text: String, to name: String) throws(Failure) {
         do { try folder.write(Array(text.utf8), to: name) } catch { throw failure(error) }

@@ -42,6 +42,11 @@ package struct SessionFile: Codable {
         last?.digest = Digest.sha256.hex(bytes)
     }
 
+    /// What is on disk; nil if it cannot be read.
+    var text: String? {
+        (try? FilePlace(path: path).read()).map { String(decoding: $0.contents, as: UTF8.self) }
+    }
+
     /// Removes the file, whose session has been saved in another form.
     package func discard() {
         guard let place = try? FilePlace(path: path) else { return }

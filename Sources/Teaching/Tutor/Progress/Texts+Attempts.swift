@@ -6,8 +6,10 @@ import Session
 extension Texts {
     // MARK: - Handing in
 
-    func howToSubmit(_ lab: Lab, _ library: LabLibrary?) -> String {
-        let command = "kubarium submit \(library?.argument(for: lab) ?? lab.name)"
+    func howToSubmit(_ lab: Lab, _ library: LabLibrary?, seed: UInt64?) -> String {
+        let command =
+            "kubarium submit \(library?.argument(for: lab) ?? lab.name)"
+            + (seed.map { " --seed \($0)" } ?? "")
         return pick(
             "to hand in, leave Kubarium and type: \(command)", "如需提交，请退出 Kubarium 后输入：\(command)")
     }
@@ -20,6 +22,79 @@ extension Texts {
         pick(
             "a lab on a kept cluster cannot be handed in; do it without --data-dir and --store",
             "在持久化集群上完成的实验无法提交；请不带 --data-dir 和 --store 重新完成")
+    }
+    func otherClusterHasNoProof(_ reason: String) -> String {
+        pick(
+            "work on this cluster cannot be handed in; for that, start without --nodes and --etcd-members: \(reason)",
+            "在这个集群上的操作无法提交；如需提交，请不带 --nodes 和 --etcd-members 启动：\(reason)")
+    }
+    func limit(_ excess: Excess) -> String {
+        let (days, entries, mebibytes) = (
+            Session.Defaults.recordingSpan.components.seconds / 86400,
+            Session.Defaults.recordingEntries,
+            Session.Defaults.proofBytes >> 20
+        )
+        return switch excess {
+        case .span:
+            pick("a proof may cover \(days) days of the cluster's time", "一份证明最多涵盖集群的 \(days) 天")
+        case .entries: pick("a proof may have \(entries) entries", "一份证明最多有 \(entries) 条记录")
+        case .bytes:
+            pick(
+                "a proof may have \(mebibytes) MiB, and holds each file of the workspace that a command has read",
+                "一份证明最多 \(mebibytes) MiB，且包含命令读取过的每个工作目录文件")
+        }
+    }
+    func outgrown(_ excess: Excess) -> String {
+        pick(
+            "the proof has grown too large, so further steps cannot be handed in: \(limit(excess)). "
+                + "Type undo until the command that caused this is taken back",
+            "证明过大，之后的步骤无法提交：\(limit(excess))。请输入 undo，直到撤销导致此问题的命令")
+    }
+    func proofIsSpare(_ path: String) -> String {
+        pick(
+            "the proof is in \(path) instead, where `kubarium submit` finds it; hand it in before this computer restarts",
+            "证明已改存到 \(path)，`kubarium submit` 能在那里找到它；请在这台电脑重启之前提交")
+    }
+    func proofIsNowhere(hasWorkspace: Bool) -> String {
+        pick(
+            "the proof of your last steps is not on disk, and is lost when Kubarium ends. Make room, and type submit; "
+                + "or type `save -` to print the proof for copying"
+                + (hasWorkspace ? ", or `save FILE` to write it into the workspace" : ""),
+            "最近几步的证明没有写入磁盘，Kubarium 结束时就会丢失。请腾出空间后输入 submit；或输入 `save -` 显示证明以便复制"
+                + (hasWorkspace ? "，或输入 `save 文件` 把它写入工作目录" : ""))
+    }
+    var judgingInterrupted: String {
+        pick(
+            "Ctrl-C has ended the check of your proof; type submit to see what your teacher will see",
+            "对证明的检查已被 Ctrl-C 终止；输入 submit 可查看老师将看到的得分")
+    }
+    package var judging: String { pick("checking your proof", "正在检查你的证明") }
+    var skipInterrupted: String {
+        pick("Ctrl-C has ended skip; the step is still open", "skip 已被 Ctrl-C 终止；这一步仍未完成")
+    }
+    func noStamp(_ lab: Lab, with options: String) -> String {
+        pick(
+            "a stamp cannot hold \(options); in place of this screen, hand in the file that `kubarium submit \(lab.label)` writes",
+            "stamp 无法包含 \(options)；请提交 `kubarium submit \(lab.label)` 生成的文件，不要提交屏幕内容")
+    }
+    package func noProofYet(_ lab: String, doneSteps: Int) -> String {
+        guard doneSteps > 0 else {
+            return pick(
+                "no step of lab \(lab) was done here yet; start with: kubarium run \(lab)",
+                "这里还没有完成实验 \(lab) 的任何步骤；请先运行：kubarium run \(lab)")
+        }
+        return pick(
+            "your progress has \(counted(doneSteps, "step")) of lab \(lab), but there is no proof of them here. "
+                + "An export of release 3 or earlier holds no proofs, and work with --cluster, --data-dir or --store gives none. "
+                + "Export again where you did the lab, or do it again: kubarium run \(lab)",
+            "你的进度中有实验 \(lab) 的 \(doneSteps) 步，但这里没有它们的证明。第 3 版及更早版本导出的文件不含证明，"
+                + "使用 --cluster、--data-dir 或 --store 时也不生成证明。请在完成实验的电脑上重新导出，或重做一次：kubarium run \(lab)"
+        )
+    }
+    package func replacedOtherProof(_ path: String, of lab: String) -> String {
+        pick(
+            "\(path) held a proof of lab \(lab), which is now in the trash (kubarium restore)",
+            "\(path) 中原有实验 \(lab) 的证明，现已放入回收站（kubarium restore）")
     }
     var nothingIsKept: String {
         pick(
@@ -55,8 +130,8 @@ extension Texts {
             "课程不会往你的工作目录里放文件；你修改或复制某个文件后，它才会出现在那里")
     }
 
-    package func teacherSees(_ handIn: HandIn) -> String {
-        let points = points(handIn.points, of: handIn.lab.points)
+    package func teacherSees(_ earned: Int, in lab: Lab) -> String {
+        let points = points(earned, of: lab.points)
         return pick("your teacher will see: \(points)", "老师将看到：\(points)")
     }
     package func holdsFiles(_ names: [String]) -> String {
@@ -107,6 +182,13 @@ extension Texts {
             "上次的会话过大，无法恢复；这是一个新集群，你的得分不受影响")
     }
     var backAtFreshCluster: String { pick("back at a fresh cluster", "回到全新的集群") }
+
+    package func progressIsReset(restoredBy entries: String?) -> String {
+        guard let entries else { return pick("there is no such progress to reset", "没有可重置的进度") }
+        return pick(
+            "the progress is reset; your attempts and their proofs stay. To get it back: kubarium restore \(entries)",
+            "进度已重置；你的尝试及其证明仍然保留。如需恢复：kubarium restore \(entries)")
+    }
 
     // MARK: - The trash
 

@@ -42,6 +42,8 @@ package final class LabProgress: Sendable {
     package var step: Lab.Step? { state.value.scorecard?.step }
     /// The place of the open step among the lab's; their number once all are done.
     package var stepIndex: Int { state.value.scorecard?.stepIndex ?? 0 }
+    /// Whether the open step cannot be done, because its hidden set-up has failed.
+    var hasFailedSetUp: Bool { state.value.scorecard?.failedSetUp != nil }
     /// What has been done in this session.
     package var book: ProgressBook { state.value.book }
     /// **Order**: sorted.

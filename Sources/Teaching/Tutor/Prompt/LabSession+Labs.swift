@@ -28,7 +28,9 @@ extension LabSession {
 
     /// Gives `lab` a cluster of its own. A task of an exam always goes on where it was.
     func switchTo(_ lab: Lab, asks: Bool = true) {
-        if lab.name == progress.lab?.name, progress.step != nil || lab.isExam {
+        let isOpen = lab.name == progress.lab?.name
+        let startsAgain = isOpen && !lab.isExam && progress.hasFailedSetUp
+        if isOpen, !startsAgain, progress.step != nil || lab.isExam {
             return remindOfTask()
         }
         save()
@@ -38,7 +40,8 @@ extension LabSession {
         var start = lab.start
         start.pace = session.control.pace
         start.seed = seed(for: lab)
-        if let number = lab.isExam ? attempts?.numbers.last : attempts?.unfinished,
+        if !lab.isStaged { start.options = (aside ?? state).plan.options }
+        if let number = lab.isExam ? attempts?.numbers.last : attempts?.unfinished, !startsAgain,
             lab.isExam || !asks || ask?(question) ?? false, goOn(with: number, at: lab)
         {
             remindOfTask()
@@ -70,14 +73,11 @@ extension LabSession {
 
     /// Carries on `attempt`, whose recording this session has just replayed, as a new attempt.
     package func resume(_ attempt: Attempts.Kept) {
-        // The digests that are written now are this release's; the cluster acts as it did.
-        if (2..<Session.Defaults.release).contains(state.plan.release) {
-            state.plan.firstRelease = state.plan.behavior
-            state.plan.release = Session.Defaults.release
-        }
+        state.plan.continueInThisRelease()
         if attempt.hasLearnersSeed { noteLearnersSeed() }
         session.endOutsideCalls()
         resumeWorkspace(remembering: attempt.mirror)
+        announceIfWithoutProof()
         guard let lab = progress.lab, let attempts = store?.attempts(at: lab) else { return }
         let others = attempts.numbers.compactMap { number in
             attempts.summary(of: number).flatMap { $0.isFinished ? nil : (number, $0.steps) }
@@ -128,39 +128,45 @@ extension LabSession {
     package func showTask() {
         guard progress.lab != nil else { return say("## \(texts.noLab)\n") }
         say(progress.active.taskText(texts, in: SessionConsole(session)))
+        sayHandInIfDone()
     }
 
     /// The same, unless a page shows it.
     func remindOfTask() { if !texts.isBesideLesson { showTask() } }
 
-    /// If the lab has just been finished, says how to hand it in, and where to go from here.
+    /// If the lab has just been finished, says what it earns, how to hand it in, and where to go from here.
     func sayEndOfLab() {
         guard progress.hasJustEnded, !isReplaying, let lab = progress.lab else { return }
         let lines: [String?]
         if lab.isExam {
             save()
-            lines = [examDesk?.afterTask]
+            lines = troubles + [examDesk?.afterTask]
         } else if isOnRealCluster {
             lines = [
                 texts.realHasNoProof, lab.optionalPart.map { texts.offerOptional($0.steps.count) },
             ]
         } else if let drill = lab.drill {
-            lines = [texts.offerDrill(after: drill.name), aside.map { _ in texts.exitBringsBack }]
+            save()
+            lines =
+                troubles + [
+                    texts.offerDrill(after: drill.name), aside.map { _ in texts.exitBringsBack },
+                ]
         } else {
             let hasDrill =
                 workbench.library?.names.contains(lab.name) == true
                 && (try? workbench.library?.faultCatalog())?.faults.contains {
                     $0.labs.contains(lab.number)
                 } == true
-            lines = [
-                howToHandIn(lab), lab.optionalPart.map { texts.offerOptional($0.steps.count) },
-                hasDrill ? texts.offerDrill(lab) : nil,
-                workbench.library?.siblings(of: lab).first { $0.number > lab.number }.map(
-                    texts.nextLab),
-                aside.map { _ in texts.exitBringsBack },
-            ]
+            lines =
+                handInLines(lab) + [
+                    lab.optionalPart.map { texts.offerOptional($0.steps.count) },
+                    hasDrill ? texts.offerDrill(lab) : nil,
+                    workbench.library?.siblings(of: lab).first { $0.number > lab.number }.map(
+                        texts.nextLab),
+                    aside.map { _ in texts.exitBringsBack },
+                ]
         }
-        say(lines.compactMap { $0.map { "## \($0)\n" } }.joined())
+        say(lines: lines.compactMap(\.self))
     }
 
     /// Opens the lab behind the open one; without one, the first that is not done. After a drill it

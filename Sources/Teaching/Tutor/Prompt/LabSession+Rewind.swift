@@ -43,8 +43,8 @@ extension LabSession {
     func undo() {
         let first = state.labStart?.index ?? 0
         let commands = state.follower.marks.filter { !$0.isOwn && $0.index >= first }
-        // Looks change nothing; they go with the command before them.
-        let typed = commands.last(where: \.mayHaveChanged)
+        // Looks change nothing; they go with the command before them. But a look can make the proof too large.
+        let typed = commands.last { $0.mayHaveChanged || $0.index == state.attempt.excessEntry }
         if let change = outsideChange(after: typed?.index) {
             return rewind(
                 to: change.entry, change.instant, saying: texts.fromOutside(change.text),

@@ -3,6 +3,7 @@ import Labs
 import Cluster
 import Session
 import UserFiles
+import Encoding
 
 /// What is written when a command has ended.
 ///
@@ -20,7 +21,11 @@ extension LabSession {
         /// Why the last save failed; a problem is said again only after it has gone away.
         var problems: Set<String> = []
         var file: SessionFile?
-        var isFileSaved = true
+        /// Why the folder of state, and why `file`, could not be written the last time.
+        var storeProblem: String?
+        var fileProblem: String?
+        /// Where the last proof is that the folder of state could not take; nil if it is nowhere.
+        var sparePath: String?
         /// The drills of this run, where there is no store for them.
         var drills: [Practice.Outcome] = []
     }
@@ -32,72 +37,125 @@ extension LabSession {
     }
 
     /// False if `file` could not be written the last time.
-    package var isFileSaved: Bool { kept.isFileSaved }
+    package var isFileSaved: Bool { kept.fileProblem == nil }
 
     /// Writes all that the last command has changed.
     package func save() {
         giveFilesOut()
         var problems = session.cluster.saveDisks().map { [$0] } ?? []
+        let draft = draft
+        noteExcess(draft?.excess)
+        kept.storeProblem = nil
         do {
-            try saveAttempt()
+            if let draft { try saveAttempt(draft) }
             try savePractice()
             if let warning = try store?.merge(progress.book) { say("## \(warning)\n") }
-        } catch { problems.append(error.description) }
-        kept.isFileSaved = true
-        do { try saveFile() } catch {
-            kept.isFileSaved = false
-            problems.append("\(kept.file?.path ?? "") cannot be written: \(error)")
+        } catch { kept.storeProblem = error.description }
+        kept.fileProblem = nil
+        do { if draft?.excess == nil { try saveFile() } } catch {
+            kept.fileProblem = "\(kept.file?.path ?? "") cannot be written: \(error)"
         }
-        for problem in problems where !kept.problems.contains(problem) { say("## \(problem)\n") }
+        problems += [kept.storeProblem, kept.fileProblem].compactMap(\.self)
+        say(lines: problems.filter { !kept.problems.contains($0) })
         kept.problems = Set(problems)
     }
 
     /// Keeps what an open editor has saved. The next `save` reports a failure.
     func saveWhileEditing() {
-        guard !state.storage.isKept, progress.lab != nil || seat != nil,
-            let attempts = store?.attempts(at: progress.lab)
-        else { return }
-        _ = try? saveSession(to: attempts)
+        guard let draft, let attempts = store?.attempts(at: progress.lab) else { return }
+        _ = try? saveSession(draft, to: attempts)
     }
 
-    private func saveAttempt() throws(ProgressStore.Failure) {
+    /// The session as it would be saved now.
+    private struct Draft {
+        let text: String
+        let excess: Excess?
+    }
+
+    /// Nil for a session that is no attempt.
+    private var draft: Draft? {
+        guard !state.storage.isKept, progress.lab != nil || seat != nil,
+            store != nil || kept.file != nil || seat != nil || streamsProof
+        else { return nil }
+        let recording = recording
+        let text = RecordingText(recording).rendered
+        return Draft(text: text, excess: Excess(of: recording, plainBytes: text.utf8.count))
+    }
+
+    /// Says so at the command that has made the session too large, and lets `undo` take that one back.
+    private func noteExcess(_ excess: Excess?) {
+        state.excess = progress.lab == nil ? nil : excess
+        let marks = state.follower.marks
+        guard let excess = state.excess else { return state.attempt.excessEntry = nil }
+        if marks.contains(where: { $0.index == state.attempt.excessEntry }) { return }
+        state.attempt.excessEntry = (marks.last { !$0.isOwn } ?? marks.last)?.index
+        say("## \(texts.outgrown(excess))\n")
+    }
+
+    private func saveAttempt(_ draft: Draft) throws(ProgressStore.Failure) {
         let lab = progress.lab
-        let hasBegun = !commands.isEmpty || state.attempt.goesOn || state.attempt.number != nil
-        guard !state.storage.isKept, lab != nil || seat != nil, hasBegun else { return }
+        guard !commands.isEmpty || state.attempt.goesOn || state.attempt.number != nil else {
+            return
+        }
         let steps = lab.map(progress.book.doneSteps) ?? 0
         let answers = progress.understanding?.understood ?? 0
         let isFurther =
             steps > state.attempt.provedSteps || steps > 0 && answers > state.attempt.provedAnswers
-        let text = isFurther ? proof.rendered : nil
-        if let text, let lab { handInStep(text, of: lab) }
+        let text = isFurther && draft.excess == nil ? proof.rendered : nil
+        if let text, let lab, state.attempt.unsavedSteps != steps { handInStep(text, of: lab) }
         if let attempts = store?.attempts(at: lab) {
+            if let text, let lab { try saveProof(text, draft, of: lab, to: attempts) }
             // The proof is written first: a session that is finished cannot be continued to make it.
+            try saveSession(draft, to: attempts)
+        }
+        if text != nil {
+            (state.attempt.provedSteps, state.attempt.provedAnswers) = (steps, answers)
+        }
+    }
+
+    /// If the folder of state cannot take the proof, it goes among the temporary files, once for each step.
+    private func saveProof(_ text: String, _ draft: Draft, of lab: Lab, to attempts: Attempts)
+        throws(ProgressStore.Failure)
+    {
+        let (steps, points) = (progress.book.doneSteps(of: lab), progress.book.points(of: lab))
+        do {
             let number =
                 if let number = state.attempt.number { number } else {
-                    try saveSession(to: attempts)
+                    try saveSession(draft, to: attempts)
                 }
-            if let text, let lab {
-                try attempts.add(
-                    text, steps: steps, points: progress.book.points(of: lab), to: number)
+            try attempts.add(text, steps: steps, points: points, to: number)
+            (state.attempt.unsavedSteps, kept.sparePath) = (nil, nil)
+        } catch {
+            guard exchange(&state.attempt.unsavedSteps, with: steps) != steps else { throw error }
+            kept.sparePath = attempts.addSpare(
+                text, steps: steps, points: points, to: state.attempt.number)
+            kept.problems.insert(error.description)
+            // The end of the lab says it for the last step.
+            if steps < lab.steps.count {
+                say(lines: [error.description, wayOut].compactMap(\.self))
             }
-            try saveSession(to: attempts)
+            throw error
         }
-        (state.attempt.provedSteps, state.attempt.provedAnswers) = (steps, answers)
     }
 
     @discardableResult
-    private func saveSession(to attempts: Attempts) throws(ProgressStore.Failure) -> Int {
+    private func saveSession(_ draft: Draft, to attempts: Attempts) throws(ProgressStore.Failure)
+        -> Int
+    {
+        // A file that cannot be read back would cost the work before it, too.
+        if draft.excess?.canBeRead == false, let number = state.attempt.number { return number }
         let typed = state.follower.marks.filter { !$0.isOwn }
         var summary = Attempts.Summary()
         summary.commands = commands.count
         summary.steps = progress.lab.map(progress.book.doneSteps) ?? 0
-        summary.isFinished = progress.lab != nil && progress.step == nil
+        // Work that cannot be handed in can go on, to be taken back.
+        summary.isFinished = progress.lab != nil && progress.step == nil && draft.excess == nil
         summary.isLook =
             summary.steps == 0 && !state.attempt.goesOn
             && typed.allSatisfy { !$0.isLine || $0.text == "exit" || !$0.mayHaveChanged }
         summary.hasLearnersSeed = state.attempt.hasLearnersSeed
         let number = try attempts.save(
-            recording, summary, mirror: state.mirror?.memory, as: state.attempt.number)
+            draft.text, summary, mirror: state.mirror?.memory, as: state.attempt.number)
         state.attempt.number = number
         return number
     }
@@ -114,17 +172,5 @@ extension LabSession {
             points: progress.lab.map(progress.book.points) ?? 0)
         let text = proof.rendered
         try kept.file?.save(text, as: version)
-    }
-
-    /// What to say about handing in, at the end of a lab and for `submit`.
-    func howToHandIn(_ lab: Lab) -> String? {
-        if lab.isExam, seat?.deliver == nil { return texts.howToSubmitExam }
-        if seat?.deliver != nil { return texts.handedInByItself }
-        if let file = kept.file, file.keptLab(during: lab.name) == nil {
-            return texts.handIn(file.path)
-        }
-        if store == nil { return nil }
-        return state.storage.isKept
-            ? texts.keptClusterHasNoProof : texts.howToSubmit(lab, workbench.library)
     }
 }

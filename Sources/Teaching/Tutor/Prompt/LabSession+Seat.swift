@@ -14,14 +14,10 @@ package struct ClassSeat {
         case nothing(Lab?)
     }
 
-    let judge: HandIn.Judge
     /// Nil for `kubarium web`, which has no class to hand in to.
     let deliver: ((Delivery) -> Void)?
 
-    /// `judge` gives a proof the verdict that the teacher will get.
-    package init(judge: @escaping HandIn.Judge, deliver: ((Delivery) -> Void)?) {
-        (self.judge, self.deliver) = (judge, deliver)
-    }
+    package init(deliver: ((Delivery) -> Void)?) { self.deliver = deliver }
 }
 
 /// A session in a class: it hands in each step, and comes back after a restart as it was.
@@ -77,12 +73,14 @@ extension LabSession {
         if let word, let library = workbench.library {
             do { lab = try library.lab(word) } catch { return say("## submit: \(error)\n") }
         }
-        guard let seat, let deliver = seat.deliver else {
-            let advice = lab.map { howToHandIn($0) ?? texts.nothingIsKept } ?? texts.noLab
-            return say("## \(advice)\n")
+        guard let deliver = seat?.deliver else {
+            let lines = lab.map(handInLines) ?? [texts.noLab]
+            return say(lines: lines.isEmpty ? [texts.nothingIsKept] : lines)
         }
         let best = lab.flatMap { lab in
-            store?.attempts(at: lab).best(of: lab, seed: seed(for: lab), judge: seat.judge)
+            judge.flatMap {
+                store?.attempts(at: lab).best(of: lab, seed: seed(for: lab), judge: $0)
+            }
         }
         deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))
         if let loss = best?.loss { say("## \(texts.lost(loss))\n") }

@@ -47,19 +47,23 @@ extension LabSession {
         let rest = solution.rest(of: step, from: progress.commandIndex) { terminal in
             session.existingTerminal(terminal)?.prompt ?? ""
         }
-        // What a course has Kubarium type is the course's work, and stays out of the workspace.
-        if lab.course != nil { shieldWorkspace() }
-        isCourseTyping = lab.course != nil
+        giveFilesOut()
+        isSkipping = true
         defer {
             giveFilesOut()
-            isCourseTyping = false
+            isSkipping = false
         }
+        // What a course has Kubarium type is the course's work, and stays out of the workspace.
+        if lab.course != nil { feed(.courseTypes(true), to: "") }
+        var isWhole = true
         whilePlaying {
             // A solution of its own begins on the master; a walk through the text goes on wherever it is.
             if !step.solutionText.isEmpty { leaveNestedShells(at: "") }
-            for command in rest { play(command) }
-            if step.isJudgedOnRequest { askForCheck(of: step, at: index) }
+            isWhole = rest.allSatisfy(play)
+            if isWhole, step.isJudgedOnRequest { askForCheck(of: step, at: index) }
         }
+        if lab.course != nil { feed(.courseTypes(false), to: "") }
+        guard isWhole else { return say("## \(texts.skipInterrupted)\n") }
         let limit = step.waits.map(\.limit).max() ?? Session.Defaults.conditionLimit
         let end = session.simulation.now.advanced(by: limit)
         while progress.stepIndex == index, !step.isJudgedOnRequest, session.simulation.now < end {
@@ -80,7 +84,7 @@ extension LabSession {
         for pause in step.checker == nil ? [0] : [5, 10, 20, 60]
         where progress.active.stepIndex == index {
             session.advance(until: { false }, limit: .seconds(pause))
-            play(ConsoleCommand(input: ["check"]).asTyped(in: step))
+            guard play(ConsoleCommand(input: ["check"]).asTyped(in: step)) else { return }
         }
     }
 
@@ -114,31 +118,43 @@ extension LabSession {
             ? nil : zip(lab.steps, lab.pointsOfSteps).first { $0.0.name == step.name }?.1
     }
 
-    package func play(_ command: Transcript.Command) {
+    /// Types `command`; returns false if the learner's Ctrl-C has ended it.
+    @discardableResult
+    package func play(_ command: Transcript.Command) -> Bool {
         let name = command.prompt.terminal
         // A nested shell is left where the text goes on at the master's prompt.
         if command.prompt.isHost { leaveNestedShells(at: name) }
         session.terminal(name).prepareEditor(command.isEditor ? command.output : nil)
-        for line in command.input { press(.line(line), at: name) }
-        session.existingTerminal(name)?.prepareEditor(nil)
+        defer { session.existingTerminal(name)?.prepareEditor(nil) }
+        return command.input.allSatisfy { press(.line($0), at: name) }
     }
 
     private func leaveNestedShells(at name: String) {
         for _ in 0..<4 where session.terminal(name).reader == .shellElsewhere {
-            press(.endOfFile, at: name)
+            _ = press(.endOfFile, at: name)
         }
     }
 
-    /// Types as fast as a person can, and waits for the next prompt.
-    private func press(_ input: SessionInput, at name: String) {
+    /// Types as fast as a person can, and waits for the next prompt. Returns false after the learner's Ctrl-C.
+    private func press(_ input: SessionInput, at name: String) -> Bool {
         session.advance(until: { false }, limit: Session.Defaults.typingPause)
         feed(input, to: name)
-        guard let terminal = session.existingTerminal(name) else { return }
+        guard let terminal = session.existingTerminal(name) else { return true }
         let isDone = { terminal.isWaiting || terminal.hasEnded }
-        if !session.advance(until: isDone, limit: Session.Defaults.commandLimit) {
+        var isInterrupted = false
+        func isOver() -> Bool {
+            isInterrupted = isInterrupted || takeInterrupt?() == true
+            return isInterrupted || isDone()
+        }
+        session.advance(until: isOver, limit: Session.Defaults.commandLimit)
+        if !isDone() {
             feed(.interrupt, to: name)
             session.advance(until: isDone, limit: Session.Defaults.interruptLimit)
         }
+        let count = session.inputLog.count
         if state.follower.isDue(at: terminal) { feed(.told, to: name) }
+        // A script that the command has set off may have taken the Ctrl-C.
+        return !isInterrupted
+            && !session.inputLog.dropFirst(count).contains { $0.input == .interrupt }
     }
 }

@@ -57,6 +57,7 @@ extension LabSession {
             stumble(.error, over: progress.standing.goals?.sentences ?? [], at: step)
         }
         noteStart()
+        if progress.stepIndex == step, news.isEmpty { sayHandInIfDone() }
         sayEndOfLab()
     }
 
@@ -111,6 +112,7 @@ extension LabSession {
     }
 
     private func save(_ file: String) {
+        if file == "-" { return showAsItIs(proof.rendered) }
         guard let workspace else { return say("## \(texts.noWorkspace)\n") }
         let problem = workspace.save(Array(proof.rendered.utf8), as: file)
         say("## " + (problem ?? texts.saved(file)) + "\n")

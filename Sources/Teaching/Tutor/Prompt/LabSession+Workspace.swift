@@ -38,22 +38,24 @@ extension LabSession {
     /// Does in the folder what commands have done in the home.
     func giveFilesOut(cause: String? = nil) {
         let (operations, files) = (session.home.takeOperations(), session.master.files)
-        if isCourseTyping { return }
-        let cause = cause ?? commands.last ?? ""
-        withMirror { $0.carryOut(operations, from: files, cause: cause) }
+        let (cause, labFiles) = (cause ?? commands.last ?? "", progress.lab?.files ?? [:])
+        withMirror { mirror in
+            guard isSkipping else { return mirror.carryOut(operations, from: files, cause: cause) }
+            mirror.carryOutSolution(operations, from: files, labFiles: labFiles)
+        }
     }
 
     /// Before a hidden script: gives out the learner's work, which the script might replace.
     func shieldWorkspace() {
         if isReplaying { return }
         giveFilesOut()
-        state.mirror?.expectHiddenScript()
     }
 
     /// Brings what has changed in the folder to the master.
     func takeFilesIn() {
         giveFilesOut()
         withMirror { mirror in
+            if session.home.takeHiddenChange() { mirror.expectHiddenScript() }
             mirror.takeIn(to: session.master.files) { feed(.outside(path: $0, $1), to: "") }
         }
     }

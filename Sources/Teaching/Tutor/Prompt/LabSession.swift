@@ -65,8 +65,16 @@ package final class LabSession {
     /// **Unit**: seconds since 1970.
     package var wallClock: (() -> Int)?
     var isReplaying = false
-    /// Whether `skip` types the solution of a course's lab.
-    var isCourseTyping = false
+    /// Whether `skip` types a solution.
+    var isSkipping = false
+    /// Says whether Ctrl-C was pressed since the last call; nil where there is no keyboard.
+    package var takeInterrupt: (() -> Bool)?
+    /// Gives a proof the verdict that the teacher will get; nil where nothing is handed in.
+    package var judge: HandIn.Judge?
+    /// The last proof that `judge` has finished, and its verdict.
+    var lastJudged: (text: String, verdict: Verdict)?
+    /// Whether the proof goes to a device when the session ends: `--proof /dev/stdout`.
+    package var streamsProof = false
     private var onShown: @Sendable (Shown) -> Void
     private var editor: SessionEditor.Edit?
 
@@ -97,8 +105,8 @@ package final class LabSession {
 
     /// Makes the session, and replays what `recording` has.
     ///
-    /// `fresh` saves the boot, unless the recording began in an earlier release; it must have the
-    /// recording's seed and cluster. `known` is a lab that
+    /// `fresh` saves the boot, unless the recording has options or an earlier release's cluster; it must have
+    /// the recording's seed and cluster. `known` is a lab that
     /// need not be read again if the recording opens it.
     ///
     /// **Throws** a sentence if the cluster cannot be made.
@@ -112,7 +120,9 @@ package final class LabSession {
         (texts, self.known) = (workbench.texts, known)
         (self.workspace, self.store, self.onShown) = (workspace, store, onShown)
         let made: LabWorkbench.FreshSession
-        if let fresh, fresh.session.cluster.topology.behavior == workbench.topology.behavior {
+        if let fresh, recording.options.isEmpty,
+            fresh.session.cluster.topology.behavior == workbench.topology.behavior
+        {
             fresh.session.control.pace = recording.pace
             fresh.progress.spent = recording.spent
             made = fresh
@@ -191,6 +201,9 @@ package final class LabSession {
         for terminal in session.openTerminals { attach(terminal) }
         session.onTerminal = { [weak self] terminal in self?.attach(terminal) }
         session.onHiddenScript = { [weak self] in self?.shieldWorkspace() }
+        session.takeInterrupt = { [weak self] in
+            self?.isReplaying == false && self?.takeInterrupt?() == true
+        }
         useEditor(editor)
         let place = session.cluster.topology.hostSecondsFromUTC
         session.simulation.onEndlessWork { [onShown] work in
@@ -291,7 +304,8 @@ package final class LabSession {
             if let request = PromptCommands.request(in: line, for: .shellElsewhere) {
                 grant(request, after: "")
             }
-        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language, .knock:
+        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language, .knock,
+            .courseTypes:
             break
         }
         for miss in progress.takeMisses() { stumble(.answer, over: [miss.text], at: miss.place) }
@@ -304,6 +318,7 @@ package final class LabSession {
         known = lab
         feed(.lab(lab.name), to: "")
         spendSeenSolutions()
+        announceIfWithoutProof()
         if lab.drill != nil { save() }
         return OwnLines.wrapped(progress.introduction(texts), to: columns())
     }
@@ -311,11 +326,11 @@ package final class LabSession {
     /// Opens a lab: its files are in the master's home then.
     func begin(_ lab: Lab) {
         session.control.isInExam = lab.isExam
+        session.mayInterruptScripts = lab.course != nil
         if lab.course != nil { session.home.trustOnlyTypedWork() }
         say(progress.open(lab, texts, in: SessionConsole(session)))
         state.stamper = Stamper()
         passOverSetUp()
-        if lab.etcdMembers != state.plan.etcdMembers { say("## \(texts.otherEtcd(lab))\n") }
         state.labStart = nil
         noteStart()
         if !isReplaying { layOutLabFiles(missingToo: true) }
@@ -465,6 +480,11 @@ package final class LabSession {
         onShown(.own(OwnLines.wrapped(text, to: columns())))
         listener(for: session.control.terminal)(Array(text.utf8), false)
     }
+
+    /// Shows `text` without marks, and without wrapping it.
+    func showAsItIs(_ text: String) { onShown(.output(Array(text.utf8))) }
+
+    func say(lines: [String]) { say(lines.map { "## \($0)\n" }.joined()) }
 
     /// Types for the learner: what is typed is shown then.
     package func whilePlaying(_ body: () -> Void) {

@@ -22,15 +22,10 @@ package struct LabWorkbench: Sendable {
     /// The same for the cluster that a recording was made on.
     package func fitting(_ recording: SessionRecording) -> LabWorkbench {
         var workbench = self
-        workbench.topology =
-            recording.profile?.topology
-            ?? Topology(nodeCount: recording.nodeCount, etcdMembers: recording.etcdMembers)
-        workbench.topology.addOns = topology.addOns
-        if recording.behavior < Session.Defaults.release {
-            workbench.topology.behavior = recording.behavior
-        }
-        workbench.topology.enableAdmissionPlugins = topology.enableAdmissionPlugins
-        workbench.topology.disableAdmissionPlugins = topology.disableAdmissionPlugins
+        workbench.topology = recording.options.applied(
+            to: recording.profile?.topology
+                ?? Topology(nodeCount: recording.nodeCount, etcdMembers: recording.etcdMembers))
+        if recording.hasEarlierCluster { workbench.topology.behavior = recording.behavior }
         return workbench
     }
 

@@ -28,6 +28,8 @@ struct SessionState {
     let playing: Confined<Bool>
     var mirror: Mirror?
     var attempt: Attempt
+    /// Set while the session, as it was last saved, is beyond what a judge takes.
+    var excess: Excess?
 
     /// A place in the recording.
     struct Start {
@@ -49,6 +51,10 @@ struct SessionState {
         var provedSteps = 0
         /// How many questions were understood then.
         var provedAnswers = 0
+        /// How many steps were done at the last proof that the folder of state could not take.
+        var unsavedSteps: Int?
+        /// The first entry of the command since which the session has an `Excess`.
+        var excessEntry: Int?
         /// Whether it carries on an earlier attempt, and so is more than a look.
         var goesOn = false
         var hasLearnersSeed = false

@@ -82,7 +82,9 @@ package struct Stamp: Equatable, Sendable {
     static func isOnTick(_ input: SessionInput) -> Bool {
         switch input {
         case .line, .word, .endOfFile, .interrupt, .suspend, .told: true
-        case .open, .editor, .editorFile, .outside, .file, .lab, .labFile, .language, .knock: false
+        case .open, .editor, .editorFile, .outside, .file, .lab, .labFile, .language, .knock,
+            .courseTypes:
+            false
         }
     }
 

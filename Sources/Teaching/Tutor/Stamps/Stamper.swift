@@ -1,5 +1,6 @@
 import Labs
 import Session
+import Cluster
 
 /// Makes the stamps of one attempt.
 struct Stamper {
@@ -25,9 +26,13 @@ struct Stamper {
         steps = progress.stepIndex
         if isBroken { return nil }
         // A screen cannot tell that its cluster acts like an earlier release's.
-        if plan.behavior < Session.Defaults.release {
+        if plan.hasEarlierCluster {
             isBroken = true
             return "## \(texts.noStampAfterUpdate(lab))\n"
+        }
+        if !plan.options.isEmpty {
+            isBroken = true
+            return "## \(texts.noStamp(lab, with: plan.options.asTyped))\n"
         }
         if session.calls.knocks > 0 {
             isBroken = true
@@ -64,7 +69,7 @@ struct Stamper {
         case .line(let line):
             return .line(Stamp.Text(Array(line.utf8), isShown: !PromptCommands.isWord(line)))
         case .word(let line): return .word(Stamp.Text(Array(line.utf8), isShown: false))
-        case .outside, .file, .labFile, .editorFile, .knock: return nil
+        case .outside, .file, .labFile, .editorFile, .knock, .courseTypes: return nil
         case .editor(let saved):
             edits += 1
             return .editor(saved.flatMap { edit(from: editor.openedFiles[edits - 1], to: $0) })

@@ -268,11 +268,10 @@ package final class PageFeed {
     }
 
     /// How the session hands in to the class; nil unless `isSeat`.
-    func seat(on workbench: LabWorkbench) -> ClassSeat? {
+    var seat: ClassSeat? {
         guard isSeat else { return nil }
-        let judge: HandIn.Judge = { FileJudge($1, workbench).verdict(ofProof: $0) }
-        if isAlone { return ClassSeat(judge: judge, deliver: nil) }
-        return ClassSeat(judge: judge) { [link] delivery in
+        if isAlone { return ClassSeat(deliver: nil) }
+        return ClassSeat { [link] delivery in
             switch delivery {
             case .proof(let handIn, let isAsked):
                 link.send([

@@ -32,24 +32,24 @@ struct HiddenScript {
             workingDirectory: folder,
             streams: Process.Streams(input: FixedSource(simulation), output: sink, error: sink),
             on: master)
-        let wait: @Sendable () async -> Int32? = {
-            var status: Int32?
-            await simulation.reconciles.whileOpen { status = try? await process.wait() }
-            return status
+        let exit = Confined<Int32?>(simulation, nil)
+        let wait: @Sendable () async -> Void = {
+            await simulation.reconciles.whileOpen { exit.value = try? await process.wait() }
         }
-        let status: Int32? = session.home.keepingFromWorkspace {
+        let hasWaited = session.home.keepingFromWorkspace {
             guard letsClientsIn else {
-                return try? simulation.run(limit: Defaults.hiddenScriptLimit, wait)
+                return session.runUntilInterrupt(limit: Defaults.hiddenScriptLimit, wait)
             }
-            let status = Confined<Int32?>(simulation, nil)
-            simulation.spawn("hidden script") { status.value = await wait() }
-            session.advanceWithClients(limit: Defaults.hiddenScriptLimit) { status.value != nil }
-            return status.value
+            simulation.spawn("hidden script", wait)
+            return session.advanceWithClients(limit: Defaults.hiddenScriptLimit) {
+                exit.value != nil
+            }
         }
-        guard let status else {
-            process.signal(.kill)
-            return
-                "it has not ended after \(Defaults.hiddenScriptLimit.components.seconds / 60) minutes"
+        guard let status = exit.value else {
+            process.killWithDescendants()
+            return hasWaited
+                ? "it has not ended after \(Defaults.hiddenScriptLimit.components.seconds / 60) minutes"
+                : "Ctrl-C has ended it"
         }
         if status == 0 { return nil }
         return SessionConsole.lines(Array(sink.text.utf8)).last ?? "exit code \(status)"

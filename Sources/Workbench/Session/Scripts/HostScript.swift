@@ -27,6 +27,8 @@ package struct HostScript: Hashable, Sendable {
             case unfinished
             /// The same, since it computed without ever waiting.
             case busy
+            /// The learner has pressed Ctrl-C.
+            case interrupted
             /// A background script is still at the command.
             case goesOn
         }

@@ -11,8 +11,7 @@ extension LearnerSession {
     func run(checker: HostScript) -> HostScript.Outcome {
         hiding {
             let run = ScriptRun(checker, on: master)
-            wait(for: [run])
-            run.stop(because: .unfinished)
+            run.stop(because: wait(for: [run]) ? .unfinished : .interrupted)
             return run.outcome
         }
     }
@@ -20,7 +19,7 @@ extension LearnerSession {
     /// Lays out a page's assets, and runs its two scripts side by side.
     ///
     /// Differs: the learner gets the prompt when a scenario's scripts have ended. After five minutes the
-    /// foreground script is stopped, and the background script goes on alone.
+    /// foreground script is stopped, and the background script goes on alone. Ctrl-C does the same at once.
     func open(_ page: PageScripts) -> PageScripts.Outcome {
         hiding {
             var outcome = PageScripts.Outcome()
@@ -35,10 +34,12 @@ extension LearnerSession {
             let hasFailed: @Sendable () -> Bool = {
                 background.map { !$0.isRunning && $0.status != 0 } ?? false
             }
-            wait(for: runs, unless: hasFailed)
-            wait(for: runs, within: Defaults.foregroundGrace)
+            let hasWaited =
+                wait(for: runs, unless: hasFailed)
+                && wait(for: runs, within: Defaults.foregroundGrace)
             if let background {
-                outcome.failures += background.outcome.failures + background.standing
+                outcome.failures +=
+                    background.outcome.failures + (hasWaited ? background.standing : [])
                 try? master.files.put(
                     "/var/log/killercoda/background.log",
                     background.outcome.output.map { $0 + "\n" }.joined())
@@ -47,12 +48,12 @@ extension LearnerSession {
                 let reading = ScriptRun(
                     HostScript(file: ".bashrc", text: ". " + Self.bashrc), on: master,
                     after: [Self.profile])
-                wait(for: [reading], within: Defaults.foregroundGrace)
+                _ = wait(for: [reading], within: Defaults.foregroundGrace)
                 reading.stop(because: .unfinished)
                 existingTerminal("")?.inherit(from: reading)
             }
             guard let foreground else { return outcome }
-            foreground.stop(because: .unfinished)
+            foreground.stop(because: hasWaited ? .unfinished : .interrupted)
             outcome.output = foreground.outcome.output.suffix(Defaults.foregroundLines)
             if !hasFailed() { outcome.failures += foreground.outcome.failures }
             existingTerminal("")?.inherit(from: foreground)
@@ -77,6 +78,33 @@ extension LearnerSession {
         } catch { return failure(error.text) }
     }
 
+    /// Runs `body`, which waits for a script, for at most `limit`. Returns false if Ctrl-C has ended it.
+    func runUntilInterrupt(limit: Duration, _ body: @escaping @Sendable () async -> Void) -> Bool {
+        var isInterrupted = false
+        func isGivenUp() -> Bool {
+            isInterrupted = takeScriptInterrupt()
+            return isInterrupted
+        }
+        try? simulation.run(limit: limit, unless: isGivenUp, body)
+        return !isInterrupted
+    }
+
+    /// Whether Ctrl-C ends the script that runs now, live or in a replay; if so, it is noted in the log.
+    ///
+    /// A Ctrl-C for a later command is never due while a script still runs.
+    func takeScriptInterrupt() -> Bool {
+        guard mayInterruptScripts else { return false }
+        // The stamps of a screen have a lab's files before its set-up.
+        let next = upcoming.firstIndex { if case .labFile = $0.input { false } else { true } }
+        if let next, upcoming[next].input == .interrupt, upcoming[next].instant <= simulation.now {
+            upcoming.remove(at: next)
+        } else if takeInterrupt?() != true {
+            return false
+        }
+        log.append(.interrupt, terminal: "")
+        return true
+    }
+
     private func hiding<Result>(_ body: () -> Result) -> Result {
         onHiddenScript?()
         return home.keepingFromWorkspace(body)
@@ -84,12 +112,14 @@ extension LearnerSession {
 
     /// Lets the cluster go on until `runs` have ended. Each time that they have computed for
     /// `Defaults.scriptWorkLimit`, the first that still runs is stopped.
+    ///
+    /// Returns false if Ctrl-C has ended the wait.
     private func wait(
         for runs: [ScriptRun], within limit: Duration = Defaults.scenarioScriptLimit,
         unless isInVain: @escaping @Sendable () -> Bool = { false }
-    ) {
+    ) -> Bool {
         let end = simulation.now.advanced(by: limit)
-        try? simulation.run(limit: limit + .seconds(1)) { [simulation] in
+        return runUntilInterrupt(limit: limit + .seconds(1)) { [simulation] in
             await simulation.reconciles.whileOpen {
                 var work = simulation.workTime
                 while let first = runs.first(where: \.isRunning), !isInVain(), simulation.now < end,

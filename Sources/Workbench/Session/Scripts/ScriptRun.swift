@@ -79,12 +79,7 @@ final class ScriptRun: Program, Sendable {
         guard let root = state.value.process, isRunning else { return }
         state.value.failures.append(failure(kind))
         state.value.isStopped = true
-        let table = root.process.machine.processes
-        var family = [root.process.id]
-        while let id = family.popLast() {
-            family += table.all.filter { $0.parent == id }.map(\.id)
-            _ = table.signal(id, .kill)
-        }
+        root.killWithDescendants()
     }
 
     /// Where it stands, if it still runs.
@@ -127,6 +122,18 @@ final class ScriptRun: Program, Sendable {
         private static func add(_ bytes: [UInt8], to tail: inout [UInt8]) {
             tail += bytes
             if tail.count > 2 * mostBytes { tail = Array(tail.suffix(mostBytes)) }
+        }
+    }
+}
+
+extension RunningProcess {
+    /// Kills a script's shell and all that it has started.
+    func killWithDescendants() {
+        let table = process.machine.processes
+        var family = [process.id]
+        while let id = family.popLast() {
+            family += table.all.filter { $0.parent == id }.map(\.id)
+            _ = table.signal(id, .kill)
         }
     }
 }

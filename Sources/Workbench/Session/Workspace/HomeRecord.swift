@@ -18,6 +18,8 @@ package final class HomeRecord {
     private var placeholders: Set<String> = []
     /// The names at the top of the home that only a hidden script has made.
     private var hiddenNames: Set<String> = []
+    /// The id of the first command that a course has typed the last time.
+    private var firstOfCourse = 0
 
     /// Starts to record.
     init(_ files: FileSystem, _ simulation: Simulation) {
@@ -77,6 +79,16 @@ package final class HomeRecord {
 
     /// From now on only what typed commands do is an operation: not what a pod does, nor a script's child.
     package func trustOnlyTypedWork() { journal.takeOnlyTypedWork() }
+
+    /// Notes that a course begins, or ceases, to type. What its commands do is no operation, not even later.
+    func noteCourseTypes(_ begins: Bool, nextCommand: Int) {
+        if begins { firstOfCourse = nextCommand }
+        journal.distrust(commands: min(firstOfCourse, nextCommand)..<(begins ? .max : nextCommand))
+    }
+
+    /// Whether a script, a pod or a course's command has changed the home since the last call, without
+    /// that being an operation.
+    package func takeHiddenChange() -> Bool { journal.takeIgnoredChange() }
 
     // MARK: - Files from outside
 

@@ -1,5 +1,6 @@
 package import Machine
 import UserFiles
+import Encoding
 
 /// From the folder to the session.
 extension Mirror {
@@ -18,16 +19,25 @@ extension Mirror {
         }
         var keeper = FileKeeper(cause: "--workspace", trash: workspace.trash)
         for name in present.keys.sorted() {
-            guard let presence = present.removeValue(forKey: name) else { continue }
-            bring(name, presence, to: files, &keeper, feed)
+            guard case .read(let presence, let known)? = present.removeValue(forKey: name) else {
+                continue
+            }
+            bring(name, presence, known, to: files, &keeper, feed)
         }
         (isAttached, mayBeScripted) = (true, false)
         sayWhatIsLeftOut()
     }
 
+    /// What `look` has found under a name.
+    private enum Sight {
+        case read(Workspace.Presence, Known?)
+        /// A file that the session has already. It was not read.
+        case unchanged
+    }
+
     /// The folder's files and folders that are to be mirrored. Those that are mirrored already come
     /// first: a new one never takes the place of another.
-    private mutating func look() -> [String: Workspace.Presence] {
+    private mutating func look() -> [String: Sight] {
         let entries = workspace.folder.entries(limit: Defaults.workspaceNames) {
             Direction(ofFolder: $0) == .both
         }
@@ -35,7 +45,11 @@ extension Mirror {
         var count = memory.known.values.count { $0 != .folder }
         for entry in entries where memory.known[entry.name] == nil {
             let name = entry.name
-            if (entry.isFolder ? Direction(ofFolder: name) : Direction(ofFile: name)) == .neither {
+            if !entry.hasTextName {
+                leftOut[name] = "only names in UTF-8 are mirrored, so rename it"
+            } else if (entry.isFolder ? Direction(ofFolder: name) : Direction(ofFile: name))
+                == .neither
+            {
                 leftOut[name] = "dot folders and a shell's start-up files are not mirrored"
             } else if count >= Defaults.workspaceFiles || names.count >= Defaults.mirroredFiles {
                 leftOut[name] = "at most \(Defaults.workspaceFiles) files are mirrored"
@@ -44,25 +58,47 @@ extension Mirror {
                 if !entry.isFolder { count += 1 }
             }
         }
-        var present: [String: Workspace.Presence] = [:]
+        var present: [String: Sight] = [:]
+        let before = exchange(&lastRead, with: [:])
         for name in names where !memory.refused.contains(name) {
-            switch workspace.presence(name) {
-            case .absent: break
-            case .other(let problem): leftOut[name] = Self.reason(problem)
-            // A proof that came into the session could be in the next proof again.
-            case .file(let contents, _) where RecordingText.begins(contents):
-                leftOut[name] = Self.savedSession
-            case let presence: present[name] = presence
-            }
+            present[name] = sight(of: name, after: before[name])
         }
         return present
     }
 
+    /// Nil if there is nothing to mirror.
+    private mutating func sight(of name: String, after last: (version: FileVersion, known: Known?)?)
+        -> Sight?
+    {
+        let version = workspace.settledVersion(of: name)
+        if let last, last.version == version,
+            last.known == nil || isAttached && last.known == memory.known[name]
+        {
+            lastRead[name] = last
+            if last.known == nil { leftOut[name] = Self.savedSession }
+            return last.known == nil ? nil : .unchanged
+        }
+        switch workspace.presence(name) {
+        case .absent: return nil
+        case .other(let problem):
+            leftOut[name] = Self.reason(problem)
+            return nil
+        // A proof that came into the session could be in the next proof again.
+        case .file(let contents, _) where RecordingText.begins(contents):
+            (leftOut[name], lastRead[name]) = (Self.savedSession, version.map { ($0, nil) })
+            return nil
+        case let presence:
+            let known = Known(presence)
+            lastRead[name] = version.map { ($0, known) }
+            return .read(presence, known)
+        }
+    }
+
     private mutating func bring(
-        _ name: String, _ outside: Workspace.Presence, to files: FileSystem,
+        _ name: String, _ outside: Workspace.Presence, _ new: Known?, to files: FileSystem,
         _ keeper: inout FileKeeper, _ feed: (String, OutsideFile) -> Void
     ) {
-        let (old, new) = (memory.known[name], Known(outside))
+        let old = memory.known[name]
         if old == new, isAttached { return }
         let inside = files.presence(name)
         var file = OutsideFile.folder
@@ -113,7 +149,7 @@ extension Mirror {
         switch problem {
         case .tooBig: "a mirrored file has at most \(Defaults.workspaceFileBytes >> 20) MiB"
         case .linkInTheWay, .notAFile: "only regular files are mirrored, no links"
-        case .notKept, .system: problem.description
+        case .ownFolder, .notKept, .system: problem.description
         }
     }
 

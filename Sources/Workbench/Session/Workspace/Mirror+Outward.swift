@@ -18,6 +18,20 @@ extension Mirror {
         memory.refused = memory.refused.filter { files.presence($0) != .absent }
     }
 
+    /// The same for what `skip` has typed. It adds files, and changes those that are still as in
+    /// `labFiles`. Any other file of the folder is the learner's, and stays.
+    package mutating func carryOutSolution(
+        _ operations: [FileOperation], from files: FileSystem, labFiles: [String: [UInt8]]
+    ) {
+        solutionMayChange = labFiles
+        defer { solutionMayChange = nil }
+        carryOut(operations, from: files, cause: "skip")
+    }
+
+    private func isSpared(_ name: String, holding contents: [UInt8]) -> Bool {
+        solutionMayChange.map { $0[name] != contents } ?? false
+    }
+
     /// Does in the folder what `undo` did in the session: `names` are as they were before the command.
     ///
     /// `spared` are the names that were changed from outside since the command began.
@@ -75,6 +89,8 @@ extension Mirror {
         do throws(FileProblem) {
             if old == .folder {
                 try keeper.removeEmptyFolder(workspace.folder.place(name))
+            } else if let contents = present.contents, isSpared(name, holding: contents) {
+                notes.append(stays + "skip removes no file of yours")
             } else if let contents = present.contents, old?.has(contents) == true {
                 let place = try workspace.folder.place(name)
                 if let file = try place.read() { remember(file.mode, of: contents) }
@@ -136,6 +152,11 @@ extension Mirror {
             let mode = memory.modes.isEmpty ? nil : memory.modes[Digest.sha256.hex(contents)]
             try keeper.write(contents, to: workspace.folder.place(name, creating: true), mode: mode)
             accept(name, .file(contents, isExecutable: (mode ?? 0) & 0o100 != 0))
+        case .file(let present, _)
+        where old?.has(present) == true && isSpared(name, holding: present):
+            notes.append(
+                "skip leaves your \(name) in the workspace \(workspace.folder.path) as it is; "
+                    + "the session has the solution's, until you change one of the two")
         case .file(let present, let isExecutable) where old?.has(present) == true:
             try keeper.write(contents, to: workspace.folder.place(name))
             accept(name, .file(contents, isExecutable: old?.isExecutable ?? isExecutable))

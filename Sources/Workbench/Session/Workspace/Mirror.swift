@@ -30,6 +30,11 @@ package struct Mirror: Sendable {
     var isAttached = false
     /// Whether a hidden script has run since the last `takeIn`.
     var mayBeScripted = false
+    /// What each file was when it was read last. It is not read again while its version stays.
+    /// `known` is nil for a saved session.
+    var lastRead: [String: (version: FileVersion, known: Known?)] = [:]
+    /// Set while the work of `skip` is carried out: the only files that it may change, as the lab has them.
+    var solutionMayChange: [String: [UInt8]]?
     /// What is in the folder and not in the session, and why.
     var leftOut: [String: String] = [:]
     /// The notes that are not to be said again.
@@ -86,7 +91,7 @@ package struct Mirror: Sendable {
         }
     }
 
-    /// Says that a hidden script changes the home now. The next `takeIn` undoes that for the folder's files,
+    /// Says that a hidden script, or a course, changes the home. The next `takeIn` undoes that for the folder's files,
     /// or a later command would carry the script's work out.
     package mutating func expectHiddenScript() { (isAttached, mayBeScripted) = (false, true) }
 

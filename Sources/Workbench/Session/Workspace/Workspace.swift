@@ -16,8 +16,12 @@ package struct Workspace: Sendable {
         package var description: String
     }
 
-    /// `trash` takes what commands remove or replace. **Throws** unless `path` is a readable folder.
-    package init(path: String, trash: Trash = .standard) throws(Failure) {
+    /// `trash` takes what commands remove or replace. Kubarium's `ownFolders`, such as those of its state
+    /// and of a kept cluster, are left out.
+    ///
+    /// **Throws** unless `path` is a readable folder, and none of those.
+    package init(path: String, trash: Trash = .standard, ownFolders: [String] = []) throws(Failure)
+    {
         var isFolder: ObjCBool = false
         guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
             throw Failure(description: "the workspace \(path) does not exist")
@@ -25,8 +29,15 @@ package struct Workspace: Sendable {
         guard isFolder.boolValue, FileManager.default.isReadableFile(atPath: path) else {
             throw Failure(description: "the workspace \(path) is not a folder that can be read")
         }
-        guard let folder = SafeFolder(path: path) else {
+        let own = ownFolders + trash.paths
+        guard let folder = SafeFolder(path: path, ownFolders: own) else {
             throw Failure(description: "the workspace \(path) cannot be opened")
+        }
+        guard !own.map(FilePlace.absolute).contains(folder.path) else {
+            throw Failure(
+                description:
+                    "Kubarium keeps its own data in \(path), so it cannot be the workspace; "
+                    + "name another folder for one of the two")
         }
         (self.folder, self.trash) = (folder, trash)
     }
@@ -59,6 +70,11 @@ package struct Workspace: Sendable {
             if error.isAbsence || error == .system(ENOTDIR) { return .absent }
             return folder.isFolder(name) ? .folder : .other(error)
         }
+    }
+
+    /// Nil unless a regular file is there that has not changed a moment ago.
+    func settledVersion(of name: String) -> FileVersion? {
+        (try? folder.place(name))?.version.flatMap { $0.isSettled ? $0 : nil }
     }
 
     // MARK: - Single files

@@ -1,0 +1,120 @@
+import API
+package import Labs
+import Session
+import UserFiles
+
+/// What `kubarium progress --export` carries to another machine: the progress, and for each lab and
+/// seed the best proof.
+///
+/// It is a `ProgressBook`'s file with one more member, which earlier releases pass over:
+/// ```
+/// "proofs": [{"lab": "03-downward-env", "steps": 5, "points": 15, "finished": true,
+///             "learnersSeed": false, "text": "kubarium-session 4\n..."}]
+/// ```
+package struct ProgressExport {
+    private struct Proof {
+        let lab: String
+        var summary = Attempts.Summary()
+        let points: Int
+        let text: String
+    }
+
+    private let book: ProgressBook
+    private var proofs: [Proof] = []
+
+    /// All that `store` has. `judge` chooses the proofs, as it does for `kubarium submit`.
+    package init(of store: ProgressStore, library: LabLibrary?, judge: HandIn.Judge) {
+        book = store.book
+        for name in store.attemptedLabs {
+            let attempts = Attempts(name: name, in: store)
+            guard let lab = try? library?.lab(name), lab.name == name else {
+                proofs += Self.unjudged(attempts, of: name)
+                continue
+            }
+            // An import keeps this order, and `submit` prefers the newer of two seeds that are alike.
+            for seed in attempts.seeds(of: lab).reversed() {
+                guard let best = attempts.best(of: lab, seed: seed, judge: judge)?.handIn else {
+                    continue
+                }
+                var proof = Proof(lab: name, points: best.points, text: best.text)
+                (proof.summary.steps, proof.summary.isFinished) = (
+                    best.steps, best.steps == lab.steps.count
+                )
+                proof.summary.hasLearnersSeed = attempts.isLearners(seed)
+                proofs.append(proof)
+            }
+        }
+        // Release 3 saved proofs that are beyond the limits, and that no import could read.
+        proofs.removeAll { (try? RecordingText.parse($0.text)) == nil }
+    }
+
+    /// For a lab that is not at hand, such as one of a removed course: the best proof of each attempt, by the prompt's points.
+    private static func unjudged(_ attempts: Attempts, of name: String) -> [Proof] {
+        let byAttempt = Dictionary(grouping: attempts.proofs, by: \.attempt).sorted {
+            $0.key < $1.key
+        }
+        return byAttempt.compactMap { number, saved in
+            guard
+                let last = saved.max(by: {
+                    ($0.points ?? 0, $0.serial) < ($1.points ?? 0, $1.serial)
+                }),
+                let text = attempts.text(of: last)
+            else { return nil }
+            var proof = Proof(lab: name, points: last.points ?? 0, text: text)
+            proof.summary = attempts.summary(of: number) ?? Attempts.Summary()
+            proof.summary.steps = last.steps ?? 0
+            return proof
+        }
+    }
+
+    package var rendered: String {
+        var file = book.json
+        if !proofs.isEmpty {
+            file["proofs"] = .array(
+                proofs.map {
+                    [
+                        "lab": .string($0.lab), "steps": Value(count: $0.summary.steps),
+                        "points": Value(count: $0.points), "finished": .bool($0.summary.isFinished),
+                        "learnersSeed": .bool($0.summary.hasLearnersSeed), "text": .string($0.text),
+                    ]
+                })
+        }
+        return String(decoding: JSONWriter.pretty(file), as: UTF8.self)
+    }
+
+    /// **Throws** if `text` is no export, or if one of its proofs is damaged.
+    package init(parsing text: String) throws(ProgressBook.Damage) {
+        book = try ProgressBook(parsing: text)
+        for (index, entry) in ((try? JSONParser.parse(text))?.list("proofs") ?? []).enumerated() {
+            // The lab's name becomes that of a folder.
+            let lab = entry.text("lab")
+            guard SafeFolder.isInside(lab), !lab.contains("/"), let steps = entry["steps"].int,
+                let points = entry["points"].int, min(steps, points) >= 0,
+                let recording = try? RecordingText.parse(entry.text("text"))
+            else {
+                throw ProgressBook.Damage(description: "proofs[\(index)] is damaged; export again")
+            }
+            var proof = Proof(lab: lab, points: points, text: entry.text("text"))
+            (proof.summary.steps, proof.summary.isFinished) = (steps, entry["finished"] == true)
+            proof.summary.commands = recording.entries.count {
+                if case .line = $0.input { true } else { false }
+            }
+            (proof.summary.hasLearnersSeed, proof.summary.isLook) = (
+                entry["learnersSeed"] == true, true
+            )
+            proofs.append(proof)
+        }
+    }
+
+    /// Adds the progress to `store`, and each proof that it lacks as an attempt. Returns the warning of `merge`.
+    package func add(to store: ProgressStore) throws(ProgressStore.Failure) -> String? {
+        for proof in proofs {
+            let attempts = Attempts(name: proof.lab, in: store)
+            if attempts.proofs.contains(where: { attempts.text(of: $0) == proof.text }) { continue }
+            let number = try attempts.save(proof.text, proof.summary, mirror: nil, as: nil)
+            try attempts.add(
+                proof.text, steps: proof.summary.steps, points: proof.points, to: number)
+        }
+        return try store.merge(book)
+    }
+}

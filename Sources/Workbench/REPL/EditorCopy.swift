@@ -1,0 +1,94 @@
+import Foundation
+import Machine
+import UserFiles
+import Userland
+
+/// A simulated machine's file in a private folder of the learner's machine, where a real editor can
+/// open it. What the editor writes there is passed on to the session while the editor still runs.
+final class EditorCopy {
+    /// Of the copy.
+    let path: String
+    /// The file as the editor has saved it last.
+    private(set) var contents: [UInt8]
+    private let request: EditRequest
+    private let trash: Trash
+    private let folder: PrivateFolder
+    private let name: String
+    /// **Shape**: a name in the folder to its version at the last look, and to the version that was passed on.
+    private var seen: [String: FileVersion] = [:]
+    private var taken: [String: FileVersion] = [:]
+
+    /// Nil if the copy cannot be made.
+    init?(_ request: EditRequest, trash: Trash) {
+        var template = Array((NSTemporaryDirectory() + "/kubarium-XXXXXX").utf8CString)
+        guard mkdtemp(&template) != nil else { return nil }
+        folder = PrivateFolder(
+            String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self))
+        (self.request, self.trash) = (request, trash)
+        (name, contents) = (Path.name(request.path), request.contents ?? [])
+        path = folder.path + "/" + name
+        guard (try? folder.write(contents, to: name)) != nil else {
+            folder.removeWhole()
+            return nil
+        }
+    }
+
+    /// Where `kubarium restore` puts a simulated machine's file: into the folder that Kubarium was started in.
+    static func place(inTrashFor path: String) -> String { FilePlace.absolute(Path.name(path)) }
+
+    /// Passes on each file that has changed, and has then stayed as it is since the last call: the editor
+    /// may be in the middle of a write.
+    func takeWrites() {
+        let before = seen
+        seen = [:]
+        for file in savedFiles {
+            guard let version = (try? folder.place(file))?.version else { continue }
+            seen[file] = version
+            guard version == before[file], version != taken[file], version.isSettled else {
+                continue
+            }
+            taken[file] = version
+            _ = take(file)
+        }
+    }
+
+    /// Passes on the last writes, and removes the folder. Returns the paths that the machine could not
+    /// take; their contents are in the trash.
+    func close() -> [String] {
+        defer { folder.removeWhole() }
+        var keeper = FileKeeper(cause: "\(request.program) \(request.name)", trash: trash)
+        return savedFiles.filter { !take($0) }.map { file in
+            if let saved = try? folder.read(file) {
+                try? keeper.keep(saved, from: Self.place(inTrashFor: file))
+            }
+            return target(file)
+        }
+    }
+
+    /// The folder's names without the swap files and backups of vi and Emacs.
+    private var savedFiles: [String] {
+        folder.names.filter {
+            $0 == name || !$0.hasSuffix("~") && !$0.contains(/^\..*\.sw[a-z]$|^\.?#/)
+        }
+    }
+
+    private func target(_ file: String) -> String { Path.join(Path.parent(request.path), file) }
+
+    /// False if the machine cannot take `file`.
+    private func take(_ file: String) -> Bool {
+        guard let saved = try? folder.read(file) else { return file == name }
+        guard file != name else {
+            guard saved != contents else { return true }
+            guard request.canWrite(request.path) else { return false }
+            contents = saved
+            request.save(request.path, saved)
+            return true
+        }
+        // The editor has not seen the machine's other files, so it could not ask before replacing one.
+        guard request.canWrite(target(file)), request.read(target(file)) == nil else {
+            return false
+        }
+        request.save(target(file), saved)
+        return true
+    }
+}

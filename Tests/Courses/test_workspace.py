@@ -1,0 +1,30 @@
+"""What the mirror of `--workspace` leaves alone."""
+
+import os
+
+from teacher import InFolder
+
+
+class WorkspaceTests(InFolder):
+    def test_the_data_folder_and_the_state_folder_are_left_out(self):
+        words, state = ["--workspace", ".", "--data-dir", "sub/d"], "x/../state"
+        (self.folder / "sub").mkdir()
+        (self.folder / ".x").mkdir()
+        self.kubarium("run", 21, typed=["skip"], who=state)
+        typed = ["kubectl create namespace early", "rm -r *", "mkdir -p state; echo x > state/progress.json"]
+        shown = self.kubarium(*words, typed=[*typed, "kubectl create namespace later"], who=state)
+        self.assertIn("not in the session: state, sub/d of the workspace; Kubarium keeps its own data there", shown)
+        self.kubarium(*words, typed=["kubectl get namespace early later"], who=state)
+        self.assertRegex(self.kubarium("progress", who=state), "21-optimistic-locking +1/")
+        self.assertIn("cannot be the workspace", self.kubarium("--workspace", "sub", "--data-dir", "sub", code=1))
+
+    def test_skip_leaves_the_learner_s_file_and_the_step_still_passes(self):
+        self.write({"work/self.yaml": "my first try\n"})
+        shown = self.kubarium("run", 3, "--workspace", "work", typed=["skip"] * 5 + ["true"])
+        self.assertRegex(shown, "03-downward-env is done")
+        self.assertIn("skip leaves your self.yaml", shown)
+        self.assertEqual(self.files("work")["self.yaml"], b"my first try\n")
+
+    def test_a_file_whose_name_is_not_utf_8_is_reported(self):
+        self.write({"work/" + os.fsdecode("笔记.txt".encode("gbk")): "x"})
+        self.assertIn("only names in UTF-8", self.kubarium("--workspace", "work", typed=["ls"]))

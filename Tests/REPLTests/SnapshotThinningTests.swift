@@ -1,0 +1,23 @@
+import Testing
+
+@testable import REPL
+
+@Suite("Which snapshots stay")
+struct SnapshotThinningTests {
+    @Test("the newest stays, and the way to any moment is short compared with that moment's age")
+    func spacing() throws {
+        var works: [Int] = []
+        for now in 1...500 {
+            if works.count == Defaults.snapshotsMax {
+                works.remove(at: try #require(SnapshotThinning.leastNeeded(of: works, now: now)))
+                #expect(works.last == now - 1)
+            }
+            works.append(now)
+        }
+        for moment in 1...500 {
+            let start = works.last { $0 <= moment } ?? 0
+            #expect(moment - start <= 4 * (500 - moment), "\(works)")
+        }
+        #expect(SnapshotThinning.leastNeeded(of: [1], now: 2) == nil)
+    }
+}
