@@ -89,7 +89,7 @@ class GradebookTests(InFolder):
         )
         self.kubarium("grade", "in", "--fill", "canvas.csv", code=1)
         self.assertIn(
-            f'(77),{LAB},total\nPoints Possible,,,10,10,10\n"Lee, Ann",31,A,,10,10\n',
+            f'(77),{LAB},total\nPoints Possible,,,10,10,(read only)\n"Lee, Ann",31,A,,10,10\n',
             (self.folder / "canvas-graded.csv").read_text(),
         )
 

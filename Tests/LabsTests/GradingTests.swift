@@ -110,6 +110,14 @@ struct SubmissionTests {
         #expect(name.labNumber == lab)
     }
 
+    @Test("each lab's own solution is recognized as the model solution")
+    func modelSolutions() throws {
+        for lab in try RealLab.names.map({ try RealLab.lab($0) }) {
+            let screen = lab.steps.flatMap(Solution(lab).commands).map(\.rendered).joined()
+            #expect(ModelSolution(lab).isAll(of: screen), "\(lab.name)")
+        }
+    }
+
     @Test("the lab is told by the commands that no other lab has")
     func guess() throws {
         let labs = try RealLab.names.map { try RealLab.lab($0) }

@@ -91,13 +91,22 @@ package struct Grader {
             rows.append(row)
         }
         var report = GradeReport(rows: rows + missing(submissions))
-        report.rows.sort {
-            ($0.submission.learner, $0.submission.path) < (
-                $1.submission.learner, $1.submission.path
-            )
-        }
+        report.sort()
         report.findCopies(seedsDiffer: seedsDiffer)
+        report.rows = report.rows.flatMap(rowsOfMembers)
+        report.sort()
         return report
+    }
+
+    /// A group's file is judged once, and has a row for each member.
+    private func rowsOfMembers(_ row: GradeReport.Row) -> [GradeReport.Row] {
+        guard !row.submission.members.isEmpty else { return [row] }
+        return row.submission.members.map { member in
+            var own = row
+            own.submission.learner = member
+            own.remark(texts.ofGroup(row.submission.learner))
+            return own
+        }
     }
 
     /// Why it cannot be told which lab a file is of.
@@ -126,7 +135,7 @@ package struct Grader {
     private func missing(_ submissions: [Submission]) -> [GradeReport.Row] {
         var learners = Set(expected)
         if case .roster(let roster) = seeds { learners.formUnion(roster.seeds.keys) }
-        return learners.subtracting(submissions.map(\.learner)).sorted().map { learner in
+        return learners.subtracting(submissions.flatMap(\.owners)).sorted().map { learner in
             GradeReport.Row(
                 Submission(learner: learner, path: ""),
                 Verdict(.missing, reason: texts.nothingHandedIn))
@@ -252,12 +261,14 @@ package struct Grader {
         }
     }
 
-    /// Of the seeds that the spellings of a learner's name give, `claimed` counts.
+    /// Of the seeds that the spellings of a learner's name give, or a group's members have, `claimed` counts.
     private func seed(of submission: Submission, _ lab: Lab, claimed: UInt64?) -> UInt64 {
         if lab.hasFixedSeed { return lab.seed }
         switch seeds {
         case .lab: return lab.seed
-        case .roster(let roster): return (roster.seeds[submission.learner] ?? nil) ?? lab.seed
+        case .roster(let roster):
+            let own = submission.owners.map { (roster.seeds[$0] ?? nil) ?? lab.seed }
+            return own.first { $0 == claimed } ?? own[0]
         case .learner(let word):
             let own = (submission.spellings + [submission.learner]).map(word.seed)
             return own.first { $0 == claimed } ?? own[0]

@@ -21,6 +21,7 @@ extension Texts {
         case .empty: pick("the file is empty", "文件为空")
         case .binary: pick("this is not a text file", "不是文本文件")
         case .tooDeep: pick("this folder lies too deep; move its files up", "该文件夹层级太深；请把其中的文件移到上层")
+        case .link: pick("the learner has handed in a link; ask for the file", "学员提交的是链接；请让其提交文件")
         case .archive(let failure): failure.description
         case .large(let bytes):
             pick(
@@ -62,8 +63,40 @@ extension Texts {
     }
     func otherMaximum(_ own: String, than most: Int) -> String {
         pick(
-            "your table's maximum is \(own), and the labs have \(most) points; nothing was scaled",
-            "你的表格满分是 \(own)，而这些实验共 \(most) 分；得分未做换算")
+            "your table's maximum is \(own), and the labs have \(most) points; nothing was scaled, which --scale does",
+            "你的表格满分是 \(own)，而这些实验共 \(most) 分；得分未做换算，如需换算请加 --scale")
+    }
+    func scaled(_ most: Int, of labs: [String], to maximum: String) -> String {
+        pick(
+            "the \(most) points of \(labs.joined(separator: ", ")) are scaled to \(maximum)",
+            "\(labs.joined(separator: "、")) 的 \(most) 分已换算为 \(maximum) 分")
+    }
+    func went(_ file: String, toLine line: Int, of learner: String, _ result: String) -> String {
+        pick(
+            "\(file) -> line \(line), \(learner): \(result)",
+            "\(file) -> 第 \(line) 行，\(learner)：\(result)")
+    }
+    func wentNowhere(_ file: String, _ reason: String) -> String {
+        pick("\(file) -> no row: \(reason)", "\(file) -> 未填入任何行：\(reason)")
+    }
+    func unassigned(worth verdict: Verdict) -> String {
+        let points = points(verdict.points, of: verdict.mostPoints)
+        return pick("nobody gets its \(points)", "其 \(points)不计入任何人")
+    }
+    func ofGroup(_ name: String) -> String { pick("handed in for \(name)", "由 \(name) 共同提交") }
+    func numberDecides(over name: String) -> String {
+        pick(
+            "the file has this learner's number, but the name \(name)", "文件上是该学员的编号，但名字是 \(name)")
+    }
+    func namesakes(_ name: String) -> String {
+        pick(
+            "several people called \(name) have handed in, and the list has no numbers of the platform; use its own table",
+            "有多位名为 \(name) 的人提交，而名单中没有平台的编号；请使用平台导出的表格")
+    }
+    var anonymousIsNotOnList: String {
+        pick(
+            "anonymous, and not on the list; use the platform's own worksheet, or download again when the names are shown",
+            "匿名提交，且不在名单上；请使用平台导出的评分表，或在显示姓名后重新下载")
     }
     var isModelSolution: String {
         pick("exactly the commands of the model solution", "命令与参考解答完全相同")
@@ -82,14 +115,14 @@ extension Texts {
             "this is no proof; ask for the file of `kubarium submit \(lab.label)`",
             "这不是证明文件；请让学员提交 `kubarium submit \(lab.label)` 生成的文件")
     }
-    func replacedCell(of learner: String, _ column: String, _ old: String, with points: Int)
+    func replacedCell(of learner: String, _ column: String, _ old: String, with points: String)
         -> String
     {
         pick(
             "\(learner): \(column) was \(old), and is \(points) in the copy",
             "\(learner)：\(column) 原为 \(old)，副本中为 \(points)")
     }
-    func filled(_ count: Int, of all: Int, most: Int) -> String {
+    func filled(_ count: Int, of all: Int, most: String) -> String {
         pick(
             "\(count) of \(all) learners have points in the copy, out of \(most)",
             "副本中 \(all) 名学员里有 \(count) 名填入了得分，满分 \(most)")

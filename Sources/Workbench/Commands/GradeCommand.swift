@@ -40,6 +40,8 @@ struct GradeCommand: ParsableCommand {
             "With --fill: the column for the total; by default Grade, or new columns.",
             valueName: "heading"))
     var column: String?
+    @Flag(help: "With --fill: scale the total to the maximum that the table has for its column.")
+    var scale = false
     @Flag(help: "Give no points for a console text.")
     var proofsOnly = false
     @Option(help: "How many files are judged in parallel; by default one per processor.")
@@ -56,6 +58,7 @@ struct GradeCommand: ParsableCommand {
             throw ValidationError("--fill names the class list itself: leave out --roster")
         }
         if column != nil, fill == nil { throw ValidationError("--column needs --fill") }
+        if scale, fill == nil { throw ValidationError("--scale needs --fill") }
         if format == .junit, gradebook || fill != nil {
             throw ValidationError("a gradebook has the formats table, csv, excel and json")
         }
@@ -155,7 +158,7 @@ struct GradeCommand: ParsableCommand {
         guard let file = try? FilePlace(path: path).read(limit: SubmissionReader.mostBytes) else {
             throw Failure("\(path) cannot be read")
         }
-        do { return try TeachersTable(file.contents, column: column) } catch {
+        do { return try TeachersTable(file.contents, column: column, scales: scale) } catch {
             throw Failure("\(path): \(error)")
         }
     }

@@ -128,7 +128,7 @@ struct VerifyCommand: ParsableCommand {
                 }
                 return FileJudge.Outcome(finding: try proof(of: lab, workbench), points: lab.points)
             }
-            return try FileJudge(lab, workbench, seconds: seconds).judge(text)
+            return try FileJudge(lab, workbench, seconds: seconds).judge(PastedText.unwrapped(text))
         } catch { throw Failure("\(error)") }
     }
 

@@ -6,6 +6,8 @@ package struct ZipArchive: Sendable {
     package struct Member: Sendable {
         /// In whichever encoding the archive's maker has used.
         package let name: [UInt8]
+        /// Whether the archive says that `name` is UTF-8.
+        package let isNameUTF8: Bool
         /// The day of its last change, as the maker's clock had it.
         package let day: (year: Int, month: Int, day: Int)
         fileprivate let isDeflated: Bool
@@ -75,16 +77,39 @@ package struct ZipArchive: Sendable {
         guard [0, 8].contains(method), size != 0xFFFF_FFFF else { throw .otherMethod }
         let first = try header + 30 + number(at: header + 26, 2) + number(at: header + 28, 2)
         guard nameEnd <= bytes.count, first + size <= bytes.count else { throw .damaged }
-        let name = Array(bytes[start + 46..<nameEnd])
+        let (plain, extraEnd) = (
+            Array(bytes[start + 46..<nameEnd]), try nameEnd + number(at: start + 30, 2)
+        )
+        let unicode = unicodeName(for: plain, among: nameEnd..<extraEnd)
+        let (name, isFlagged) = (unicode ?? plain, try number(at: start + 8, 2) & 1 << 11 != 0)
         let isLink = try number(at: start + 40, 2) & 0o170000 == 0o120000
         if name.last != UInt8(ascii: "/"), !isLink {
             members.append(
                 Member(
-                    name: name, day: (1980 + date >> 9, date >> 5 & 15, date & 31),
+                    name: name, isNameUTF8: isFlagged || unicode != nil,
+                    day: (1980 + date >> 9, date >> 5 & 15, date & 31),
                     isDeflated: method == 8, checksum: try number(at: start + 16, 4),
                     place: first..<first + size))
         }
-        return try nameEnd + number(at: start + 30, 2) + number(at: start + 32, 2)
+        return try extraEnd + number(at: start + 32, 2)
+    }
+
+    /// The name in the extra field 0x7075, unless the entry was renamed since that was written.
+    ///
+    /// Source: APPNOTE.TXT, 4.6.9.
+    private func unicodeName(for plain: [UInt8], among fields: Range<Int>) -> [UInt8]? {
+        var field = fields.lowerBound
+        while let id = try? number(at: field, 2), let size = try? number(at: field + 2, 2),
+            case let end = field + 4 + size, end <= min(fields.upperBound, bytes.count)
+        {
+            if id == 0x7075, size > 5, bytes[field + 4] == 1,
+                (try? number(at: field + 5, 4)) == Int(Gzip.checksum(plain))
+            {
+                return Array(bytes[field + 9..<end])
+            }
+            field = end
+        }
+        return nil
     }
 
     private func number(at position: Int, _ length: Int) throws(Failure) -> Int {

@@ -39,6 +39,14 @@ package struct GradeReport: Sendable {
         !rows.isEmpty && rows.allSatisfy { $0.verdict.outcome == .passed }
     }
 
+    mutating func sort() {
+        rows.sort {
+            ($0.submission.learner, $0.submission.path) < (
+                $1.submission.learner, $1.submission.path
+            )
+        }
+    }
+
     /// Enters which submissions are copies of one another: of one lab, by different learners.
     ///
     /// `seedsDiffer` says that no two learners can have seen one uid.

@@ -5,7 +5,7 @@ import Phrases
 
 /// A row for each learner and a column for each lab. Of a learner's files for one lab, the best counts.
 ///
-/// The tasks of an exam share a column. Drills and a class's moments are practice, and have none.
+/// A file that fits nobody on the class list has a row without points. The tasks of an exam share a column. Drills and a class's moments are practice, and have none.
 package struct Gradebook {
     struct Column: Hashable {
         let name: String
@@ -30,11 +30,15 @@ package struct Gradebook {
     let columns: [Column]
     /// **Order**: by learner.
     let rows: [Row]
+    /// Each file, once for each learner whose work it is.
+    let files: [GradeReport.Row]
 
     var most: Int { columns.reduce(0) { $0 + $1.most } }
 
     package init(_ report: GradeReport, labs: [Lab], _ texts: Texts) {
-        let handedIn = Set(report.rows.compactMap(\.submission.lab))
+        files = report.rows.filter { !$0.submission.path.isEmpty }
+        let handedIn = Set(
+            files.filter { !$0.submission.isUnassigned }.compactMap(\.submission.lab))
         let used = labs.filter { handedIn.contains($0.name) }.compactMap { lab in
             Self.column(of: lab).map { (lab.name, $0) }
         }
@@ -62,7 +66,8 @@ package struct Gradebook {
             (file.verdict.points, file.verdict.understanding?.understood ?? -1)
         }
         // A learner who hands in a classmate's instance of an exam's task has still solved that task only once.
-        let tasks = Dictionary(grouping: files.filter { $0.verdict.outcome != .broken }) { file in
+        let counting = files.filter { $0.verdict.outcome != .broken && !$0.submission.isUnassigned }
+        let tasks = Dictionary(grouping: counting) { file in
             let lab = file.submission.lab ?? ""
             return DrillName(lab)?.task.map { "\($0.paper) \($0.number)" } ?? lab
         }
@@ -81,6 +86,8 @@ package struct Gradebook {
             let notes =
                 file.copies.map { texts.copy($0.learner, $0.share) }
                 + (problem.map { [$0] } ?? file.remarks)
+                + (file.submission.isUnassigned && problem == nil
+                    ? [texts.unassigned(worth: file.verdict)] : [])
             let subject =
                 file.verdict.outcome == .broken ? file.submission.path : file.submission.lab
             if !notes.isEmpty {

@@ -10,7 +10,7 @@ struct ModelSolution {
     private let whole: [String]
 
     init(_ lab: Lab) {
-        let commands = lab.steps.flatMap(Solution(lab).commands).filter { !$0.isOwn }
+        let commands = lab.steps.flatMap(Solution(lab).commands)
         // A scenario's text shows its commands, and asks to click them.
         let isGuided = lab.steps.allSatisfy { $0.checker != nil && $0.solutionText.isEmpty }
         lines = isGuided ? [] : Self.typed(commands.compactMap(\.input.first))

@@ -1,11 +1,12 @@
 import Encoding
 package import Labs
+import Simulation
 
 /// The teacher's own table of learners, into a copy of which the points are filled.
 ///
 /// **Invariants**
 /// 1. Only the cells of the columns that get points change, and only for learners with a file.
-/// 2. A row gets nothing from a file whose name fits another row, too.
+/// 2. A row gets nothing from a file that `Roster.owner` does not give to its learner.
 package struct TeachersTable {
     package let roster: Roster
     private let bytes: [UInt8]
@@ -13,21 +14,45 @@ package struct TeachersTable {
     /// The column for the total; nil if each lab gets one of its own.
     private let target: Int?
 
-    /// What Moodle's grading worksheet calls the column of the points.
+    /// Whether the total is scaled to the table's maximum.
+    private let scales: Bool
+
+    /// What a table may call the column of the points, even if it is no worksheet of Moodle.
     private static let gradeHeadings = ["grade", "bewertung", "calificación", "成绩"]
+    /// In Canvas's row of the possible points, it marks a column that an import passes over.
+    private static let readOnly = "(read only)"
 
     /// `column` is the heading of the column for the total, or its beginning.
-    package init(_ bytes: [UInt8], column: String?) throws(Roster.Failure) {
-        self.bytes = bytes
+    ///
+    /// **Throws** also if it `scales`, and the table does not say to what.
+    package init(_ bytes: [UInt8], column: String?, scales: Bool = false) throws(Roster.Failure) {
+        (self.bytes, self.scales) = (bytes, scales)
         roster = try Roster(parsing: SavedText.text(bytes), as: .gradebook)
         guard let heading = roster.layout.heading else {
             throw Roster.Failure(1, "there is no heading")
         }
         self.heading = heading
+        target = try Self.target(column, in: heading)
+        if maximum == Self.readOnly {
+            throw Roster.Failure(
+                heading.line,
+                "Canvas does not import that column; name an assignment's with --column")
+        }
+        guard !scales || maximum.flatMap(Self.number) ?? 0 > 0 else {
+            throw Roster.Failure(
+                heading.line,
+                "--scale needs the column's maximum as a number: Moodle's \"Maximum grade\" behind it, "
+                    + "or Canvas's row \"Points Possible\" and --column")
+        }
+    }
+
+    private static func target(_ column: String?, in heading: SeparatedRows.Row) throws(Roster
+        .Failure) -> Int?
+    {
         let words = heading.cells.map { $0.lowercased() }
         guard let column = column?.lowercased() else {
-            target = words.firstIndex(where: Self.gradeHeadings.contains)
-            return
+            return MoodleWords.language(of: words).flatMap { words.firstIndex(of: $0.grade) }
+                ?? words.firstIndex(where: gradeHeadings.contains)
         }
         // Canvas puts the assignment's number behind its name.
         let exact = words.indices.filter { words[$0] == column }
@@ -37,7 +62,7 @@ package struct TeachersTable {
             throw Roster.Failure(
                 heading.line, "--column must name one of: " + heading.cells.joined(separator: ", "))
         }
-        target = fitting[0]
+        return fitting[0]
     }
 
     /// The copy's bytes, and what the teacher should know about it.
@@ -54,46 +79,86 @@ package struct TeachersTable {
         let results = Dictionary(book.rows.map { ($0.learner, $0) }) { first, _ in first }
         let owners = Dictionary(roster.members.map { ($0.row.line, $0.label) }) { first, _ in first
         }
-        var (changed, notes, count) = ([heading.line: titles], [String](), 0)
+        var (changed, notes, count) = ([heading.line: titles], destinations(of: book, texts), 0)
         for row in roster.layout.rows {
             var cells =
                 row.cells + Array(repeating: "", count: max(0, titles.count - row.cells.count))
             if let result = owners[row.line].flatMap({ results[$0] }), !result.points.isEmpty {
-                for (place, points) in labs.map({ ($1, result.points[$0.name]) }) + [
-                    (total, result.total)
+                let own = labs.map { ($1, result.points[$0.name].map(String.init)) }
+                for case (let place, let points?) in own + [
+                    (total, cell(result.total, of: book.most))
                 ] {
-                    guard let points else { continue }
-                    if !cells[place].isEmpty, Double(cells[place]) != Double(points) {
+                    if !cells[place].isEmpty, Self.number(cells[place]) != Self.number(points) {
                         notes.append(
                             texts.replacedCell(
                                 of: result.learner, titles[place], cells[place], with: points))
                     }
-                    cells[place] = String(points)
+                    cells[place] = points
                 }
                 count += 1
             } else if row.cells.contains(Roster.pointsRow), target == nil {
                 for (column, place) in labs { cells[place] = String(column.most) }
-                cells[total] = String(book.most)
+                // Canvas would count the labs twice.
+                cells[total] = Self.readOnly
             }
             changed[row.line] = cells
         }
-        if let maximum, Double(maximum.replacing(",", with: ".")) != Double(book.most) {
-            notes.append(texts.otherMaximum(maximum, than: book.most))
+        if let maximum, Self.number(maximum) != Double(book.most), book.most > 0 {
+            notes.append(
+                scales
+                    ? texts.scaled(book.most, of: book.columns.map(\.name), to: maximum)
+                    : texts.otherMaximum(maximum, than: book.most))
         }
         return (
             text(with: changed),
             notes.map(GradeFormat.printable) + [
-                texts.filled(count, of: roster.members.count, most: book.most)
+                texts.filled(
+                    count, of: roster.members.count,
+                    most: scales ? maximum ?? "" : String(book.most))
             ]
         )
+    }
+
+    /// For each file, the row that it went to. Those without one come last.
+    private func destinations(of book: Gradebook, _ texts: Texts) -> [String] {
+        let lines = Dictionary(roster.members.map { ($0.label, $0.row.line) }) { first, _ in first }
+        var (assigned, others) = ([String](), [String]())
+        for file in book.files {
+            let (submission, verdict) = (file.submission, file.verdict)
+            guard !submission.isUnassigned, let line = lines[submission.learner] else {
+                others.append(texts.wentNowhere(submission.path, submission.doubt ?? ""))
+                continue
+            }
+            let result =
+                verdict.outcome == .broken
+                ? verdict.reason ?? "" : texts.points(verdict.points, of: verdict.mostPoints)
+            assigned.append(
+                texts.went(submission.path, toLine: line, of: submission.learner, result))
+        }
+        return assigned + others
+    }
+
+    /// The total as it goes into its cell. Scaled, it has up to two decimals, written as the maximum's are.
+    private func cell(_ points: Int, of most: Int) -> String {
+        guard scales, most > 0, let maximum, let limit = Self.number(maximum) else {
+            return String(points)
+        }
+        let hundredths = Int((Double(points) * limit * 100 / Double(most)).rounded())
+        let sign = maximum.contains(",") ? "," : "."
+        return String(hundredths / 100)
+            + (hundredths % 100 == 0 ? "" : sign + padded(hundredths % 100, 2))
+    }
+
+    /// Nil unless `cell` is a number of points, with a decimal point or comma.
+    private static func number(_ cell: String) -> Double? {
+        Double(cell.replacing(",", with: ".")).flatMap { $0.magnitude < 1e9 ? $0 : nil }
     }
 
     /// What the table says that the total's column is out of: Canvas in a row, Moodle in the next column.
     private var maximum: String? {
         guard let target else { return nil }
         let rows = roster.layout.rows
-        let isNext = ["maximum grade", "bestwertung", "最高成绩"].contains(
-            heading[target + 1].lowercased())
+        let isNext = MoodleWords.all.contains { $0.maximum == heading[target + 1].lowercased() }
         let cell =
             rows.first { $0.cells.contains(Roster.pointsRow) }?[target]
             ?? (isNext ? rows.first?[target + 1] : nil)

@@ -2,6 +2,7 @@ import Encoding
 import Foundation
 import Labs
 import Simulation
+import Session
 
 /// A file of the folder or the zip archive that a teacher grades.
 package struct HandedFile: Sendable, Hashable {
@@ -25,7 +26,12 @@ package struct HandedFile: Sendable, Hashable {
     package static let seedWord = ".seed-word"
 
     package func text() throws(SubmissionReader.Refusal) -> String {
-        switch content {
+        if SubmissionName(path: path).upload.map({
+            $0.platform == .canvas && $0.rest == "link.html"
+        }) == true {
+            throw .link
+        }
+        return switch content {
         case .onDisk(let path):
             try SubmissionReader.text(
                 of: SubmissionReader.bytes(at: path, limit: SubmissionReader.mostBytes))
@@ -50,9 +56,34 @@ package struct HandedFile: Sendable, Hashable {
                 at: Array((LabFolder.real(path) ?? path).utf8CString), limit: room)
             guard ZipArchive.isZip(bytes) else { throw .unreadable }
             let name = URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
-            files = try unpack(bytes, as: "", dropping: name + "/", room: &room)
+            files = withoutTopFolder(try unpack(bytes, as: "", room: &room), archive: name)
         }
-        return files.flatMap { $0.opened(room: &room) }.sorted { $0.path < $1.path }
+        return files.flatMap { $0.opened(room: &room) }.filter { !$0.isHidden }.sorted {
+            $0.path < $1.path
+        }
+    }
+
+    private var isHidden: Bool { path != Self.seedWord && path.hasSuffix("/" + Self.seedWord) }
+
+    /// A zipped folder holds the learners' folders and files, whatever the archive is called by now. The
+    /// one folder of an archive is a learner's own only if a file directly in it names no learner.
+    private static func withoutTopFolder(_ files: [HandedFile], archive: String) -> [HandedFile] {
+        guard let top = files.first?.path.splitOnce("/")?.0, Upload(top) == nil,
+            files.allSatisfy({ $0.path.hasPrefix(top + "/") })
+        else { return files }
+        let inner = files.map {
+            HandedFile(
+                path: String($0.path.dropFirst(top.count + 1)), day: $0.day, content: $0.content)
+        }
+        return top == archive || !inner.contains(where: \.namesNoLearner) ? inner : files
+    }
+
+    /// True for `03.txt`, and for a proof under the name that `submit` gives it.
+    private var namesNoLearner: Bool {
+        let name = SubmissionName(path: path)
+        guard name.isFromStem else { return false }
+        return name.stem.count <= 2 && Int(name.stem) != nil
+            || (try? text()).flatMap(RecordingText.lab) == name.stem
     }
 
     /// What is in it, as if it were a folder, if it is a zip archive; else the file itself.
@@ -69,26 +100,26 @@ package struct HandedFile: Sendable, Hashable {
             // One learner's archive must not use up the room of the others.
             var own = min(room, 4 * SubmissionReader.mostBytes)
             defer { room -= min(room, 4 * SubmissionReader.mostBytes) - own }
-            let files = try Self.unpack(bytes, as: path.dropLast(4) + "/", dropping: "", room: &own)
+            let files = try Self.unpack(bytes, as: path.dropLast(4) + "/", room: &own)
             guard !files.isEmpty else { throw .empty }
             return files
         } catch { return [HandedFile(path: path, day: day, content: .refused(error))] }
     }
 
     private static func unpack(
-        _ bytes: [UInt8], as head: String, dropping top: String, room: inout Int
+        _ bytes: [UInt8], as head: String, room: inout Int
     )
         throws(SubmissionReader.Refusal) -> [HandedFile]
     {
         let zip: ZipArchive
         do { zip = try ZipArchive(bytes) } catch { throw .archive(error) }
         var files: [HandedFile] = []
-        for member in zip.members {
-            let path = head + member.path.trimmingPrefix(top)
+        for (name, member) in zip.files {
+            let path = head + name
             let isHidden = path.split(separator: "/").contains {
-                $0.hasPrefix(".") || $0 == "__MACOSX"
+                $0.hasPrefix(".") && $0 != seedWord || $0 == "__MACOSX"
             }
-            guard path == seedWord || !isHidden else { continue }
+            if isHidden { continue }
             var content: Content
             do {
                 let unpacked = try zip.content(
@@ -115,7 +146,10 @@ package struct HandedFile: Sendable, Hashable {
         var files: [HandedFile] = []
         while let entry = readdir(stream) {
             let name = withUnsafeBytes(of: &entry.pointee.d_name) { Array($0.prefix { $0 != 0 }) }
-            let (path, place) = (head + SavedText.text(name), folder + [UInt8(ascii: "/")] + name)
+            let (path, place) = (
+                head + NameEncoding(of: [name], western: .windows1252).text(name),
+                folder + [UInt8(ascii: "/")] + name
+            )
             guard path == seedWord || name.first != UInt8(ascii: ".") && !path.hasSuffix("__MACOSX")
             else { continue }
             var (status, time) = (stat(), tm())

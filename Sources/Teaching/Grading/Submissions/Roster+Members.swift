@@ -9,92 +9,15 @@ extension Roster {
         /// The name in both orders, and the learner's numbers, logins and addresses.
         let spellings: [String]
         /// The digits of each of those numbers.
-        let numbers: [String]
+        let digits: [String]
         /// What Moodle or Canvas puts into the names of the learner's files.
-        let platformID: String?
+        let number: Upload.Number?
+        /// Nil if the list has no column of groups.
+        let group: String?
         let seed: UInt64?
         let row: SeparatedRows.Row
 
         var keys: [String] { spellings.map(Roster.key).filter { !$0.isEmpty } }
-    }
-
-    /// Which columns of a heading tell who somebody is.
-    struct Columns {
-        /// One, or those of the first and the last name.
-        var name = [0]
-        var seed: Int? = 1
-        private var firstAndLast: [Int] = []
-        private var identifiers: [Int] = []
-        private var platformID: Int?
-
-        private static let names: Set = [
-            "name", "learner", "student", "user", "username", "user name", "login", "姓名", "名字",
-            "学员", "学生", "用户名",
-        ]
-        private static let fullNames: Set = [
-            "full name", "student name", "vollständiger name", "nom complet", "nombre completo",
-            "全名", "学生姓名",
-        ]
-        private static let firstNames: Set = ["first name", "firstname", "given name", "名"]
-        private static let lastNames: Set = [
-            "last name", "lastname", "surname", "family name", "姓",
-        ]
-        private static let identifierNames: Set = [
-            "id", "identifier", "id number", "student id", "student number", "sis user id",
-            "sis login id", "email",
-            "e-mail", "email address", "username", "user name", "login", "identifiant",
-            "identificador", "识别码", "学号", "标识", "标识符", "邮箱",
-            "电子邮件地址", "用户名",
-        ]
-
-        /// Without a heading, a line is `name,seed`.
-        init() {}
-
-        /// Nil if `heading` names no column of names.
-        init?(_ heading: [String]) {
-            let words = heading.map { $0.lowercased() }
-            firstAndLast = [Self.firstNames, Self.lastNames].compactMap {
-                words.firstIndex(where: $0.contains)
-            }
-            let single =
-                words.firstIndex(where: Self.names.contains)
-                ?? words.firstIndex(where: Self.fullNames.contains)
-            guard single != nil || firstAndLast.count == 2 else { return nil }
-            name = single.map { [$0] } ?? firstAndLast
-            seed = words.firstIndex(where: ["seed", "seeds", "种子", "随机种子"].contains)
-            identifiers = words.indices.filter {
-                Self.identifierNames.contains(words[$0]) && !name.contains($0)
-            }
-            platformID =
-                words.firstIndex(where: ["identifier", "标识", "标识符", "识别码"].contains)
-                ?? (words.contains("section") ? words.firstIndex(of: "id") : nil)
-        }
-
-        /// Whether the column says who somebody is.
-        func identifies(_ column: Int) -> Bool {
-            (name + firstAndLast + identifiers).contains(column)
-        }
-
-        func member(_ row: SeparatedRows.Row, seed: UInt64?) -> Member {
-            let label = name.map { row[$0] }.joined(separator: " ").trimmed
-            let pair = firstAndLast.map { row[$0] }
-            let numbers = identifiers.map { row[$0] }.filter { !$0.isEmpty }
-            let others = numbers.flatMap {
-                [$0, $0.splitOnce("@")?.0 ?? $0, $0 + label, label + $0]
-            }
-            return Member(
-                label: label,
-                spellings: Roster.orders(of: label)
-                    + (pair.isEmpty
-                        ? [] : [pair, pair.reversed()].map { $0.joined(separator: " ") }) + others,
-                numbers: numbers.map { $0.filter(\.isNumber) },
-                platformID: platformID.map { row[$0].filter(\.isNumber) }, seed: seed, row: row)
-        }
-
-        /// What tells two learners of one name apart; nil if the list has nothing.
-        func identifier(_ row: SeparatedRows.Row) -> String? {
-            identifiers.map { row[$0] }.first { !$0.isEmpty }
-        }
     }
 
     /// `name`, and the same with its first or last word at the other end.
@@ -116,13 +39,60 @@ extension Roster {
             }
     }
 
-    /// The learners whom a file of `name` may belong to.
-    func members(called name: String, platformID: String?) -> [Member] {
-        let numbered = members.filter { platformID != nil && $0.platformID == platformID }
-        let named = places[Self.key(name), default: []].map { members[$0] }
-        if named.isEmpty { return numbered }
-        let both = named.filter { platformID.map($0.numbers.contains) == true }
+    /// Whose file it is, as far as the list can tell.
+    enum Owner {
+        case learner(Member)
+        /// The file's number is this learner's, and its name is not.
+        case learnerByNumber(Member)
+        case group([Member])
+        /// Nobody fits, or several do.
+        case unknown(fitting: [Member])
+    }
+
+    /// The owner of a file of `name`.
+    ///
+    /// 1. A learner whose name and number both fit.
+    /// 2. The members of a group of that name.
+    /// 3. If the list has numbers of the file's platform: the learner with the file's number, or nobody.
+    /// 4. The one learner whom the name fits.
+    func owner(called name: String, upload: Upload?) -> Owner {
+        func only(_ fitting: [Member], as owner: (Member) -> Owner = Owner.learner) -> Owner {
+            fitting.count == 1 ? owner(fitting[0]) : .unknown(fitting: fitting)
+        }
+        var named = places[Self.key(name), default: []].map { members[$0] }
+        let numbered = upload?.number.map { number in members.filter { $0.number == number } } ?? []
+        let both = named.filter { $0.number != nil && $0.number == upload?.number }
+        if !both.isEmpty { return only(both) }
+        if case let team = members(ofGroup: name), !team.isEmpty {
+            let isOne = Set(team.map(\.group)).count == 1 && (named.isEmpty || upload != nil)
+            return isOne ? .group(team) : .unknown(fitting: team + named)
+        }
+        if let upload, upload.number != nil,
+            members.contains(where: { $0.number?.platform == upload.platform })
+        {
+            // In Moodle's worksheet of a group assignment, a file's number is a group's.
+            let isGroups =
+                upload.platform == .moodle && !upload.isAnonymous
+                && members.contains { $0.group != nil }
+            if !isGroups, !numbered.isEmpty {
+                let hasName = !upload.isAnonymous && name != upload.number?.digits
+                return only(numbered, as: hasName ? Owner.learnerByNumber : Owner.learner)
+            }
+            named.removeAll { $0.number != nil }
+        }
+        if upload?.isAnonymous == true { return .unknown(fitting: []) }
+        let withDigits = named.filter {
+            upload?.number.map(\.digits).map($0.digits.contains) == true
+        }
         let spelled = named.filter { $0.spellings[0] == name }
-        return both.isEmpty ? (spelled.isEmpty ? named : spelled) : both
+        return only([withDigits, spelled].first { !$0.isEmpty } ?? named)
+    }
+
+    /// Those of the group that is spelled `name`; else of all groups whose names have its `key`.
+    private func members(ofGroup name: String) -> [Member] {
+        let key = Self.key(name)
+        let alike = members.filter { !key.isEmpty && $0.group.map(Self.key) == key }
+        let exact = alike.filter { $0.group?.replacing("_", with: " ") == name }
+        return exact.isEmpty ? alike : exact
     }
 }

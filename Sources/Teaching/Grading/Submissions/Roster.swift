@@ -116,7 +116,7 @@ package struct Roster: Sendable {
             } else if use == .gradebook {
                 throw Failure(
                     rows.first?.line ?? 1,
-                    "no heading says which column has the names; call it name")
+                    "no heading says which column has the names; call the column name")
             } else {
                 try Roster.refuseTitle(rows)
             }
@@ -131,7 +131,8 @@ package struct Roster: Sendable {
                     throw Failure(row.line, "\"\(cell.prefix(40))\" has no name before it")
                 }
                 guard member.seed != nil || cell.isEmpty else {
-                    throw Roster.noNumber(cell, row.line)
+                    throw Roster.noNumber(
+                        cell, row.line, mayBeHeading: layout.heading == nil && members.isEmpty)
                 }
                 members.append(member)
             }
@@ -171,11 +172,13 @@ package struct Roster: Sendable {
         return UInt64(digits.hasSuffix(".0") ? String(digits.dropLast(2)) : digits)
     }
 
-    private static func noNumber(_ cell: String, _ line: Int) -> Failure {
+    private static func noNumber(_ cell: String, _ line: Int, mayBeHeading: Bool) -> Failure {
         Failure(
             line,
-            "\"\(cell.prefix(40))\" is not an integer; a line is name,seed, a heading is "
-                + "name,seed too, and a remark begins with #")
+            "\"\(cell.prefix(40))\" is not an integer; a line is name,seed, and a remark begins with #"
+                + (mayBeHeading
+                    ? ". If this line is the heading, it does not say where the names are; call the column name"
+                    : ""))
     }
 
     /// The row that names the columns. Before it are titles only: no row with a number.

@@ -12,8 +12,12 @@ package struct Submission: Sendable, Hashable {
 
     /// Other spellings of the learner, such as a number or an address of the class list.
     var spellings: [String] = []
-    /// The learner's number in Moodle or Canvas.
-    var platformID: String?
+    /// Set if Moodle or Canvas has named the file.
+    var upload: Upload?
+    /// If `learner` is a group: its members, each of whom gets the points.
+    var members: [String] = []
+    /// Whether a class list has nobody for it, or several learners. Nobody gets its points then.
+    var isUnassigned = false
     /// The name in the proof.
     var signature: String?
     /// The file, if it was not named by hand.
@@ -24,6 +28,9 @@ package struct Submission: Sendable, Hashable {
     package init(learner: String, path: String, lab: String? = nil) {
         (self.learner, self.path, self.lab) = (learner, path, lab)
     }
+
+    /// The learners whose work it is.
+    var owners: [String] { members.isEmpty ? [learner] : members }
 
     /// `folder` is what `path` is below.
     func text(in folder: String) throws(SubmissionReader.Refusal) -> String {
@@ -38,13 +45,12 @@ package struct Submission: Sendable, Hashable {
 /// alice.txt                                          alice; the lab is told by --lab or by what stands in it
 /// 03-alice.txt, 03-alice (1).txt                     alice, lab 3
 /// alice/03.txt, alice/week1/03-again.txt             alice, lab 3
-/// Alice Lee_4711_assignsubmission_file/03-x.proof    Moodle, with or without the folder
-/// leealice_LATE_3143_207797_03-x.proof               Canvas
+/// Alice Lee_4711_assignsubmission_file/03-x.proof    Alice Lee, lab 3; see `Upload`
 /// ```
 package struct SubmissionName: Sendable, Hashable {
     package var learner: String
     package var labNumber: Int?
-    var platformID: String?
+    var upload: Upload?
     /// The file's own name without its extension.
     var stem: String
     /// Whether the learner was taken from that, for want of anything else.
@@ -55,9 +61,9 @@ package struct SubmissionName: Sendable, Hashable {
         var parts = path.split(separator: "/").map(String.init)
         var owner: String?
         if let (place, found) = zip(0..., parts).lazy.compactMap({ place, part in
-            Self.platform(part).map { (place, $0) }
+            Upload(part).map { (place, $0) }
         }).first {
-            (owner, platformID, parts[place]) = (found.name, found.id, found.rest)
+            (owner, upload, parts[place]) = (found.name, found, found.rest)
         } else if parts.count > 1 {
             owner = parts[0]
         }
@@ -74,15 +80,6 @@ package struct SubmissionName: Sendable, Hashable {
             base = String(rest.dropFirst())
         }
         (learner, isFromStem) = (owner ?? (base.isEmpty ? file : base), owner == nil)
-    }
-
-    /// What Moodle or Canvas has put in front of a name.
-    private static func platform(_ part: String) -> (name: String, id: String, rest: String)? {
-        guard part.contains("_") else { return nil }
-        let match =
-            part.wholeMatch(of: /(.+)_(\d+)_assignsubmission_[a-z]+_?(.*)/)
-            ?? part.wholeMatch(of: /([^_A-Z]*)(?:_LATE|_late)?_(\d+)_\d{3,}_(.+)/)
-        return match.map { (String($0.1.isEmpty ? $0.2 : $0.1), String($0.2), String($0.3)) }
     }
 }
 

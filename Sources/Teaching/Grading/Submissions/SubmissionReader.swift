@@ -1,15 +1,17 @@
 import Labs
 package import Encoding
 import Foundation
+import Session
+import Tutor
 
 /// Reads what learners have handed in, and nothing else: plain files of a bounded size.
 package struct SubmissionReader {
     /// **Unit**: bytes.
-    package static let mostBytes = 16 << 20
+    package static let mostBytes = Session.Defaults.proofBytes
 
     /// Why a file cannot be judged.
     package enum Refusal: Error, Hashable, Sendable {
-        case unreadable, notPlain, empty, binary, tooDeep
+        case unreadable, notPlain, empty, binary, tooDeep, link
         case archive(ZipArchive.Failure)
         case large(bytes: Int)
     }
@@ -37,12 +39,14 @@ package struct SubmissionReader {
         if bytes.isEmpty { throw .empty }
         let text = SavedText.text(bytes)
         if isBinary(text) { throw .binary }
-        return text
+        return PastedText.unwrapped(text)
     }
 
     /// Whether a text has characters that no console shows: bytes that mean something else may look
-    /// like UTF-16.
-    private static func isBinary(_ text: String) -> Bool { text.utf8.contains { $0 < 7 } }
+    /// like UTF-16. A screen with stamps may have them, as the raw values that etcdctl prints.
+    private static func isBinary(_ text: String) -> Bool {
+        text.utf8.contains { $0 < 7 } && !text.contains(Stamp.mark)
+    }
 
     private static func read(_ descriptor: Int32, atMost limit: Int) -> [UInt8] {
         var bytes: [UInt8] = []

@@ -18,8 +18,8 @@ package struct Submissions {
                 }
                 ?? labs.first { $0.course == nil && $0.number == name.labNumber }
             var submission = Submission(learner: name.learner, path: file.path)
-            (submission.file, submission.platformID, submission.signature) = (
-                file, name.platformID, RecordingText.learner(of: text)
+            (submission.file, submission.upload, submission.signature) = (
+                file, name.upload, RecordingText.learner(of: text)
             )
             // In release 1 one session could hold several labs, and named only the first.
             let isExact = !text.hasPrefix(RecordingText.magic + "1")
@@ -31,7 +31,9 @@ package struct Submissions {
             }
             guard let signature = submission.signature else { return submission }
             // `submit` calls the file like its lab, and Canvas leaves a Chinese name out: neither says whose it is.
-            if name.isFromStem && name.stem == inProof || name.learner == name.platformID {
+            if name.isFromStem && name.stem == inProof
+                || name.learner == name.upload?.number?.digits
+            {
                 submission.learner = signature
             } else if Roster.orders(of: signature).map(Roster.key).contains(
                 Roster.key(name.learner))
@@ -46,12 +48,15 @@ package struct Submissions {
     package mutating func assign(by roster: Roster?, _ texts: Texts) {
         if let roster {
             for index in all.indices { assign(&all[index], by: roster, texts) }
+            withdrawNamesakes(of: roster, texts)
         } else {
-            let shared = Dictionary(grouping: all) { [$0.learner, $0.lab ?? ""] }
-                .filter { Set($1.compactMap(\.platformID)).count > 1 }.map(\.key[0])
-            for index in all.indices where shared.contains(all[index].learner) {
+            let shared = Dictionary(grouping: all, by: \.learner).filter {
+                Self.numbers(of: $1).count > 1
+            }
+            for index in all.indices
+            where shared[all[index].learner] != nil || all[index].upload?.isAnonymous == true {
                 all[index].spellings.append(all[index].learner)
-                all[index].learner += all[index].platformID.map { " (\($0))" } ?? ""
+                all[index].learner += all[index].upload?.number.map { " (\($0.digits))" } ?? ""
             }
         }
         let others = Set(
@@ -66,18 +71,64 @@ package struct Submissions {
     }
 
     private func assign(_ submission: inout Submission, by roster: Roster, _ texts: Texts) {
-        var fitting = roster.members(
-            called: submission.learner, platformID: submission.platformID)
+        let (name, upload) = (submission.learner, submission.upload)
+        var owner = roster.owner(called: name, upload: upload)
         // A platform knows who has uploaded a file, whichever name is in it.
-        if fitting.isEmpty, submission.platformID == nil, let signature = submission.signature {
-            fitting = roster.members(called: signature, platformID: nil)
+        if case .unknown(let fitting) = owner, fitting.isEmpty, upload == nil,
+            let signature = submission.signature
+        {
+            owner = roster.owner(called: signature, upload: nil)
         }
-        if fitting.count == 1 {
-            submission.spellings += [submission.learner] + fitting[0].spellings
-            submission.learner = fitting[0].label
-        } else {
-            submission.doubt =
-                fitting.isEmpty ? texts.notOnList : texts.fitsSeveral(fitting.map(\.label))
+        switch owner {
+        case .learner(let member), .learnerByNumber(let member):
+            submission.spellings += [name] + member.spellings
+            submission.learner = member.label
+            if case .learnerByNumber = owner { submission.doubt = texts.numberDecides(over: name) }
+        case .group(let members):
+            submission.spellings += members.flatMap(\.spellings)
+            submission.members = members.map(\.label)
+        case .unknown(let fitting):
+            let reason =
+                !fitting.isEmpty
+                ? texts.fitsSeveral(fitting.map(\.label))
+                : upload?.isAnonymous == true ? texts.anonymousIsNotOnList : texts.notOnList
+            submission.leaveUnassigned(because: reason, roster)
         }
+    }
+
+    /// Where the list has no numbers, the files of two people of one name have gone to one learner.
+    private mutating func withdrawNamesakes(of roster: Roster, _ texts: Texts) {
+        let assigned = all.indices.filter { !all[$0].isUnassigned && all[$0].members.isEmpty }
+        for (learner, places) in Dictionary(grouping: assigned, by: { all[$0].learner }) {
+            let numbers = Self.numbers(of: places.map { all[$0] })
+            guard numbers.count > 1 else { continue }
+            let own = roster.members.first { $0.label == learner }?.digits ?? []
+            for place in places {
+                guard let number = all[place].upload?.number, !own.contains(number.digits) else {
+                    continue
+                }
+                let isDecided = numbers.contains { own.contains($0.digits) }
+                all[place].leaveUnassigned(
+                    because: isDecided ? texts.notOnList : texts.namesakes(learner), roster)
+            }
+        }
+    }
+
+    /// The different numbers that one platform has given `files`.
+    private static func numbers(of files: [Submission]) -> Set<Upload.Number> {
+        let all = Set(files.compactMap(\.upload?.number))
+        return all.filter { one in all.contains { $0 != one && $0.platform == one.platform } }
+    }
+}
+
+extension Submission {
+    /// Also gives it a label that no learner of `roster` has, so that it joins nobody's row.
+    fileprivate mutating func leaveUnassigned(because reason: String, _ roster: Roster) {
+        (isUnassigned, doubt) = (true, reason)
+        spellings.append(learner)
+        if let number = upload?.number, number.digits != learner {
+            learner += " (\(number.digits))"
+        }
+        while roster.seeds[learner] != nil { learner += " (?)" }
     }
 }

@@ -1,4 +1,4 @@
-package import Encoding
+import Encoding
 import Foundation
 import UserFiles
 
@@ -42,12 +42,12 @@ package struct CourseSource {
         if ZipArchive.isZip(bytes) {
             let zip: ZipArchive
             do { zip = try ZipArchive(bytes) } catch { throw LabError("\(path): \(error)") }
-            for member in zip.members {
+            for (name, member) in zip.files {
                 let content: [UInt8]
                 do { content = try zip.content(of: member, limit: Self.mostBytes - size) } catch {
                     throw LabError("\(path): \(error)")
                 }
-                try add(member.path, content)
+                try add(name, content)
             }
         } else {
             if Gzip.isGzip(bytes) {
@@ -113,9 +113,4 @@ package struct CourseSource {
 
     private static let tooLarge = LabError(
         "a course may have \(LabFolder.mostFiles / 2) files and \(mostBytes >> 20) MiB")
-}
-
-extension ZipArchive.Member {
-    /// Its name in whichever encoding it has, with slashes also if Windows has written backslashes.
-    package var path: String { SavedText.text(name).replacing("\\", with: "/") }
 }

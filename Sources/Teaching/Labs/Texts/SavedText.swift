@@ -2,7 +2,7 @@ package import Encoding
 import Foundation
 
 extension SavedText {
-    private static let gb18030 = String.Encoding(rawValue: 0x8000_0632)
+    static let gb18030 = String.Encoding(rawValue: 0x8000_0632)
 
     /// The text in `bytes`, also if it is in one of the older encodings that editors and
     /// spreadsheets still save in: GB 18030 or Windows' western one. What fits none is replaced.

@@ -1,0 +1,52 @@
+import Encoding
+
+/// What Moodle's grading worksheet says in one language, in small letters.
+///
+/// Source: Moodle's language packs, `assign` and `moodle`.
+struct MoodleWords {
+    /// The heading of the first column, and the word before each number in it.
+    let identifier: String
+    let participant: String
+    let fullName: String
+    let grade: String
+    /// The heading behind `grade`.
+    let maximum: String
+
+    private init(_ row: String) {
+        let words = row.parts(between: "|")
+        (identifier, participant, fullName, grade, maximum) = (
+            words[0], words[1], words[2], words[3], words[4]
+        )
+    }
+
+    static let all = [
+        "identifier|participant|full name|grade|maximum grade",
+        "标识符|参与人|全名|成绩|最高分",
+        "识别码|参与者|全名|成绩|最高成绩",
+        "id|teilnehmer/in|vollständiger name|bewertung|bestwertung",
+        "identifiant|participant|nom complet|note|note maximale",
+        "identificador|participante|nombre completo|calificación|calificación máxima",
+        "identificativo|partecipante|nome|valutazione|valutazione massima",
+        "identificatie|deelnemer|volledige naam|cijfer|maximaal cijfer",
+        "идентификатор|участник|полное имя|оценка|максимальная оценка",
+        "id|参加者|フルネーム|評点|最大評点",
+        "식별자|참가자|전체 이름|성적|최대 성적",
+    ].map(MoodleWords.init)
+
+    /// The language of the worksheet with this heading, in small letters; nil for any other table.
+    static func language(of heading: [String]) -> MoodleWords? {
+        all.first { heading.contains($0.identifier) && heading.contains($0.grade) }
+    }
+
+    /// Whether `name` is the word that stands for a learner in anonymous marking.
+    static func isParticipant(_ name: String) -> Bool {
+        let key = Roster.key(name)
+        return all.contains { Roster.key($0.participant) == key }
+    }
+
+    /// `12` for `Participant 12` and `参与人12`; nil for a cell of another form.
+    static func number(in cell: String) -> String? {
+        let digits = String(cell.reversed().prefix { $0.isASCII && $0.isNumber }.reversed())
+        return !digits.isEmpty && isParticipant(String(cell.dropLast(digits.count))) ? digits : nil
+    }
+}

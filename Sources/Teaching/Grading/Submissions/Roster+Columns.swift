@@ -1,0 +1,126 @@
+import Encoding
+import Labs
+
+extension Roster {
+    /// Which columns of a heading tell who somebody is.
+    struct Columns {
+        /// One, or those of the first and the last name.
+        var name = [0]
+        var seed: Int? = 1
+        /// What stands between the parts of a name. A Chinese name has nothing there.
+        private var nameSeparator = " "
+        private var firstAndLast: [Int] = []
+        private var identifiers: [Int] = []
+        private var group: Int?
+        /// The column that a platform's own table has for its numbers.
+        private var numbers: (platform: Upload.Platform, column: Int)?
+
+        private static let names: Set = ["name", "learner", "student", "姓名", "名字", "学员", "学生"]
+        private static let fullNames = Set(MoodleWords.all.map(\.fullName)).subtracting(["nome"])
+            .union(["student name", "学生姓名"])
+        private static let logins: Set = ["user", "username", "user name", "login", "用户名"]
+        private static let firstNames: Set = [
+            "first name", "firstname", "given name", "名", "vorname", "prénom",
+        ]
+        private static let lastNames: Set = [
+            "last name", "lastname", "surname", "family name", "姓", "nachname", "nom",
+            "nom de famille",
+        ]
+        /// The headings that only Moodle gives its first column.
+        private static let moodleIdentifiers: Set = ["identifier", "标识", "标识符", "识别码"]
+        private static let identifierNames = logins.union(moodleIdentifiers)
+            .union(MoodleWords.all.map(\.identifier))
+            .union([
+                "id number", "student id", "student number", "sis user id", "sis login id", "email",
+                "e mail", "email address", "学号", "邮箱", "电子邮件地址",
+            ])
+        private static let groups: Set = [
+            "group", "team", "小组", "群组", "组", "gruppe", "groupe", "grupo", "gruppo", "groep",
+            "группа",
+            "グループ", "모둠", "그룹",
+        ]
+
+        /// Without a heading, a line is `name,seed`.
+        init() {}
+
+        /// Nil if `heading` names no column of names.
+        init?(_ heading: [String]) {
+            let words = heading.map {
+                $0.lowercased().replacing("_", with: " ").replacing("-", with: " ")
+            }
+            func first(of wanted: Set<String>) -> Int? { words.firstIndex(where: wanted.contains) }
+            let moodle = MoodleWords.language(of: words)
+            let given = first(of: Self.firstNames)
+            // Beside "Vorname", "Name" is the last name.
+            let family =
+                first(of: Self.lastNames) ?? (words.contains("vorname") ? first(of: ["name"]) : nil)
+            if let given, let family { firstAndLast = [given, family] }
+            let single =
+                first(of: Self.fullNames) ?? moodle.flatMap { first(of: [$0.fullName]) }
+                ?? first(of: Self.names).flatMap { $0 == family ? nil : $0 }
+            // A worksheet for anonymous marking has only the identifier.
+            let fallback = first(of: Self.logins) ?? moodle.flatMap { first(of: [$0.identifier]) }
+            if let single {
+                name = [single]
+            } else if let given, let family {
+                (name, nameSeparator) =
+                    words[family] == "姓" ? ([family, given], "") : ([given, family], " ")
+            } else if let fallback {
+                name = [fallback]
+            } else {
+                return nil
+            }
+            (seed, group) = (first(of: ["seed", "seeds", "种子", "随机种子"]), first(of: Self.groups))
+            identifiers = words.indices.filter { Self.identifierNames.contains(words[$0]) }
+            numbers =
+                first(of: Self.moodleIdentifiers).map { (.moodle, $0) }
+                ?? (words.contains("section") ? first(of: ["id"]).map { (.canvas, $0) } : nil)
+        }
+
+        /// Whether the column says who somebody is.
+        func identifies(_ column: Int) -> Bool {
+            (name + firstAndLast + identifiers).contains(column) || column == group
+        }
+
+        func member(_ row: SeparatedRows.Row, seed: UInt64?) -> Member {
+            let parts = name.map { row[$0] }
+            let isLatin = parts.contains { $0.utf8.contains { $0 < 0x80 } }
+            let label = parts.joined(separator: isLatin ? " " : nameSeparator).trimmed
+            let pair = firstAndLast.map { row[$0] }
+            let ids = otherIdentifiers(row)
+            let others = ids.flatMap { [$0, $0.splitOnce("@")?.0 ?? $0, $0 + label, label + $0] }
+            return Member(
+                label: label,
+                spellings: Roster.orders(of: label)
+                    + (pair.isEmpty
+                        ? [] : [pair, pair.reversed()].map { $0.joined(separator: " ") })
+                    + others,
+                digits: ids.map(Self.digits), number: number(row), group: group.map { row[$0] },
+                seed: seed,
+                row: row)
+        }
+
+        /// What tells two learners of one name apart; nil if the list has nothing.
+        func identifier(_ row: SeparatedRows.Row) -> String? { otherIdentifiers(row).first }
+
+        private func otherIdentifiers(_ row: SeparatedRows.Row) -> [String] {
+            identifiers.filter { !name.contains($0) }.map { row[$0] }.filter { !$0.isEmpty }
+        }
+
+        private func number(_ row: SeparatedRows.Row) -> Upload.Number? {
+            if let digits = identifiers.lazy.compactMap({ MoodleWords.number(in: row[$0]) }).first {
+                return Upload.Number(platform: .moodle, digits: digits)
+            }
+            guard let numbers,
+                case let digits = Self.digits(row[numbers.column].droppingSuffix(".0")),
+                !digits.isEmpty
+            else { return nil }
+            return Upload.Number(platform: numbers.platform, digits: digits)
+        }
+
+        /// Unicode counts 参 as a numeral, too.
+        private static func digits(_ cell: String) -> String {
+            cell.filter { $0.isASCII && $0.isNumber }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+"""`kubarium grade --fill` with the downloads of Moodle and Canvas: each file reaches its learner, or nobody."""
+
+import csv
+import html
+import io
+import struct
+import zipfile
+import zlib
+
+from teacher import FIRST, SECOND, InFolder
+
+# Identifier, its word, full name, grade, maximum.
+LANGUAGES = [
+    "Identifier|Participant |Full name|Grade|Maximum grade",
+    "标识符|参与人|全名|成绩|最高分",
+    "识别码|参与者|全名|成绩|最高成绩",
+    "ID|Teilnehmer/in|Vollständiger Name|Bewertung|Bestwertung",
+    "Identifiant|Participant |Nom complet|Note|Note maximale",
+    "Identificador|Participante|Nombre completo|Calificación|Calificación máxima",
+    "Identificativo|Partecipante |Nome|Valutazione|Valutazione massima",
+    "Identificatie|Deelnemer |Volledige naam|Cijfer|Maximaal cijfer",
+    "Идентификатор|Участник|Полное имя|Оценка|Максимальная оценка",
+    "ID|参加者|フルネーム|評点|最大評点",
+    "식별자|참가자|전체 이름|성적|최대 성적",
+]
+
+
+class Unmarked(zipfile.ZipInfo):
+    """A member whose name is in an encoding that the archive does not name."""
+
+    encoding = "gbk"
+
+    def _encodeFilenameFlags(self):  # noqa: N802
+        return self.filename.encode(self.encoding), self.flag_bits
+
+
+def moodle(name, number):
+    return f"{name}_{number}_assignsubmission_file/x.proof"
+
+
+class PlatformTests(InFolder):
+    made = {}
+
+    def setUp(self):
+        super().setUp()
+        self.kubarium("course", "new", "spring")
+        self.kubarium("course", "add", "spring")
+        ways = {"whole": ["echo '<a>  &amp;'", FIRST, SECOND], "part": ["ls", FIRST]}
+        for name, typed in ({} if self.made else ways).items():
+            self.made[name + " screen"] = self.kubarium(
+                "run", "spring/1", "--proof", name, typed=typed, who=name, cwd="spring"
+            )
+            self.made[name] = (self.folder / "spring" / name).read_text()
+        self.whole, self.part, self.count = self.made["whole"], self.made["part"], 0
+
+    def fill(self, files, table, *words, column=-1):
+        """The cells of a column of the filled table, and all that `grade` has said."""
+        self.count += 1
+        self.write({f"in{self.count}/{name}": text for name, text in files.items()} | {"sheet.csv": table})
+        shown = self.kubarium("grade", f"in{self.count}", "--fill", "sheet.csv", *words, code=None)
+        self.assertIn("saved: sheet-graded.csv", shown)
+        rows = list(csv.reader(io.StringIO((self.folder / "sheet-graded.csv").read_text())))
+        return [row[column] for row in rows[1:]], shown
+
+    def learners(self, name, members):
+        with zipfile.ZipFile(self.folder / name, "w") as archive:
+            for member in members:
+                archive.writestr(member, self.part)
+        shown = self.kubarium("grade", name, "--format", "csv", code=1)
+        return sorted(row["learner"] for row in csv.DictReader(io.StringIO(shown)))
+
+    def test_the_number_decides_and_a_namesake_who_is_not_on_the_list_gets_no_row(self):
+        files = {moodle("Ann Lee", 105): self.part, moodle("Ann Lee", 900): self.whole, moodle("Bo Ek", 7): self.part}
+        cells, shown = self.fill(files, "Identifier,Full name,Grade\nParticipant 105,Ann Lee,\nParticipant 7,Bo Ng,\n")
+        self.assertEqual(cells, ["4", "4"])
+        self.assertIn("Ann Lee_105_assignsubmission_file/x.proof -> line 2, Ann Lee: 4/10 points", shown)
+        self.assertIn("Ann Lee_900_assignsubmission_file/x.proof -> no row: not on the list", shown)
+        self.assertRegex(shown, r"Ann Lee \(900\) +- +0 ")
+        self.assertIn("this learner's number, but the name Bo Ek", shown)
+
+    def test_namesakes_count_for_nobody_if_the_list_has_no_numbers(self):
+        files = {moodle("Ann Lee", 105): self.part, moodle("Ann Lee", 900): self.whole}
+        cells, shown = self.fill(files, "Name,Grade\nAnn Lee,\n")
+        self.assertEqual(cells, [""])
+        self.assertEqual(shown.count("-> no row: several people called Ann Lee"), 2)
+
+    def test_a_group_s_file_goes_to_its_members_and_its_number_to_nobody(self):
+        files = {moodle("Team A", 12): self.whole, moodle("Team C", 14): self.whole}
+        files["Default group_assignsubmission_file/x.proof"] = self.part
+        rows = ["11,Ann,Team A", "12,Bob,Team B", "13,Cy,Team A", "14,Di,Team B", "15,Ed,Default group"]
+        cells, shown = self.fill(
+            files, "Identifier,Full name,Group,Grade\n" + "".join(f"Participant {row},\n" for row in rows)
+        )
+        self.assertEqual(cells, ["10", "", "10", "", "4"])
+        self.assertNotRegex(shown, "the same as (Ann|Cy)")
+
+    def test_a_group_s_proof_may_have_the_seed_of_any_member(self):
+        self.kubarium("run", "spring/1", "--learner", "Cy", "--class", "w", "--proof", "cy", typed=[FIRST])
+        table = "Identifier,Full name,Group,Grade\nParticipant 1,Ann,A,\nParticipant 2,Cy,A,\n"
+        files = {moodle("A", 5): (self.folder / "cy").read_text()}
+        self.assertEqual(self.fill(files, table, "--seed-per-learner", "w")[0], ["4", "4"])
+
+    def test_the_worksheet_of_each_language_is_filled_by_number_and_scaled_also_when_it_is_anonymous(self):
+        for language in LANGUAGES:
+            identifier, word, name, grade, maximum = language.split("|")
+            with self.subTest(grade):
+                table = (
+                    f"{identifier},{name},用户名,{grade},{maximum}\n{word}11,张伟,a,,100.00\n{word}12,张伟,b,,100.00\n"
+                )
+                cells, shown = self.fill({moodle("张伟", 12): self.part}, table, column=3)
+                self.assertEqual(cells, ["", "4"])
+                self.assertIn("maximum is 100.00", shown)
+                table = f'{identifier},{grade},{maximum}\n{word}11,,"6,25"\n{word}12,,"6,25"\n'
+                files = {moodle(word.strip().replace("/", ""), 11): self.part}
+                self.assertEqual(self.fill(files, table, "--scale", column=1)[0], ["2,50", ""])
+
+    def test_scale_is_refused_if_the_table_has_no_maximum(self):
+        self.write({"in/ann.proof": self.part, "sheet.csv": "Name,Grade\nann,\n"})
+        self.assertIn("--scale needs", self.kubarium("grade", "in", "--fill", "sheet.csv", "--scale", code=2))
+
+    def test_pasted_text_is_taken_out_of_its_html(self):
+        def paragraphs(text):
+            return "\n".join(
+                f"<p>{html.escape(line).replace('  ', '&nbsp; ') or '<br>'}</p>" for line in text.splitlines()
+            )
+
+        screen = self.made["whole screen"]
+        forms = [paragraphs(self.whole), paragraphs(screen), f"<pre>{html.escape(screen)}</pre>"]
+        forms.append("<p>" + "<br />\r\n".join(map(html.escape, self.whole.splitlines())) + "</p>")
+        files = {
+            f"L_{number}_assignsubmission_onlinetext/onlinetext.html": f"<!DOCTYPE html><body>{form}</body>"
+            for number, form in enumerate(forms)
+        }
+        table = "Identifier,Full name,Grade\n" + "".join(f"Participant {number},L,\n" for number in range(len(forms)))
+        self.assertEqual(self.fill(files, table)[0], ["10"] * len(forms))
+        page = "<html><head>\n  <title>A: Ann</title></head><body>\n  <h1>A: Ann</h1>\n"
+        page += f"  <div>\n    {forms[0]}\n  </div></body>"
+        table = 'Student,ID,Section,A (1)\n"Lee, Ann",31,X,\n'
+        self.assertEqual(self.fill({"leeann_31_text.html": page}, table, "--column", "A")[0], ["10"])
+
+    def test_each_name_that_canvas_writes_leads_to_the_user_s_number_or_to_nobody(self):
+        names = ["leeann_31_57_03.txt", "ann_lee_LATE_32_5001_03.txt", "张三_33_5002_x.proof", "anon_34_5003_x.proof"]
+        files = dict.fromkeys(names, self.part) | {"ekbo_35_link.html": "<html></html>"}
+        people = ['"Lee, Ann",31', "Ann_Lee,32", "张三,33", "Di,34", '"Ek, Bo",35']
+        cells, shown = self.fill(
+            files, "Student,ID,Section,A (1)\n" + "".join(f"{row},X,\n" for row in people), "--column", "A"
+        )
+        self.assertEqual(cells, ["4", "4", "4", "", ""])
+        self.assertRegex(shown, r"(?s)link.html -> line 6, Ek, Bo: the learner has handed in a link.*no row: anonymous")
+
+    def test_a_zipped_folder_is_dropped_whatever_the_archive_is_called_unless_it_is_a_learner_s(self):
+        self.assertEqual(self.learners("hw (1).zip", ["hw/张三/03.txt", "hw/李四/03.txt"]), ["张三", "李四"])
+        self.assertEqual(self.learners("a.zip", ["hw/03-ann.txt", "hw/bob.proof"]), ["ann", "bob"])
+        self.assertEqual(self.learners("b.zip", ["ann/03.txt"]), ["ann"])
+        self.assertEqual(self.learners("c.zip", [moodle("Ann", 1)]), ["Ann"])
+
+    def test_the_names_of_an_archive_are_read_in_one_encoding(self):
+        cases = [("gbk", [name]) for name in ["郑伟", "王珺", "朱镕"]] + [("gbk", ["张三", "谢谢"])]
+        cases += [("cp850", ["Jürgen Müller"]), ("cp850", ["René", "Ángel"])]
+        cases += [("utf-8", [name]) for name in ["张伟", "Jürgen", "Иван", "Ян", "Νίκος"]]
+        for encoding, names in cases:
+            members = [Unmarked(f"{name}.proof") for name in names]
+            for member in members:
+                member.encoding = encoding
+            self.assertEqual(self.learners("x.zip", members), sorted(names))
+        member, name = Unmarked("__.proof"), "דנה.proof".encode()
+        member.extra = struct.pack("<HHBI", 0x7075, 5 + len(name), 1, zlib.crc32(b"__.proof")) + name
+        self.assertEqual(self.learners("x.zip", [member]), ["דנה"])
+
+    def test_other_spellings_of_a_heading_name_the_same_columns(self):
+        files = {"Ann Lee.proof": self.part}
+        for table in [
+            "id,last_name,first_name,email\n7,Lee,Ann,a@example.com\n",
+            "first-name,last-name\nAnn,Lee\n",
+            "Vorname,Nachname\nAnn,Lee\n",
+            "Username,Name,Vorname\nal,Lee,Ann\n",
+        ]:
+            cells, shown = self.fill(files, table)
+            self.assertEqual(cells, ["4"])
+            self.assertIn("-> line 2, Ann Lee:", shown)
+        self.assertIn("-> line 2, 张三:", self.fill({"张三.proof": self.part}, "名,姓\n三,张\n")[1])
+        self.write({"list.csv": "who,mail\nann,a@example.com\n"})
+        self.assertIn("call the column name", self.kubarium("grade", "in1", "--roster", "list.csv", code=2))
