@@ -78,13 +78,24 @@ function run(command, isWord) {
 const aboutCode = () =>
   say("Your personal code is {0}. Write it down: with your name, it opens your seat on any computer.", personalCode);
 
-/** Gives up this browser's right to the seat. The reload leaves nothing of the learner's on the screen. */
+/** Gives up this browser's right to the seat. */
 function leave() {
   if (!confirm(`${aboutCode()}\n\n${say("Leave your seat now?")}`)) return;
   link.send("leave", null);
   if (ownToken) forgetToken(ownToken);
   localStorage.asksName = true;
   sessionStorage.clear();
+  forgetSeat();
+}
+
+// A tab that has missed the leaving must not keep the seat: another one of this browser, or one in its history.
+addEventListener("storage", () => ownToken && !tokens().includes(ownToken) && forgetSeat());
+addEventListener("pageshow", ({ persisted }) => persisted && !isAlone && forgetSeat());
+
+/** The reload leaves nothing of the learner's on the screen. */
+function forgetSeat() {
+  [ownToken, personalCode] = [undefined, ""];
+  document.body.style.display = "none";
   location.reload();
 }
 

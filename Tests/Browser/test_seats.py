@@ -52,6 +52,36 @@ class SeatTests(unittest.TestCase):
             page.sees(".xterm-rows", "mine-42")
             self.assertEqual(page.errors(), [])
 
+    def test_leaving_while_the_class_is_down_also_signs_out_another_tab(self):
+        with Class() as room, Browser(room.url) as page:
+            join(page, "ann")
+            page.sees("#who", "ann")
+            first = page.current_window_handle
+            page.switch_to.new_window("tab")
+            page.get(room.url)
+            page.sees("#who", "ann")
+            room.process.kill()
+            leave(page)
+            page.switch_to.window(first)
+            page.sees("#who", "ann", present=False)
+            room.restart()
+            page.get(room.url)
+            join(page, "ann")
+            page.sees("#notice", "That name is taken")
+
+    def test_a_page_of_the_browser_s_history_does_not_show_a_seat_that_was_left(self):
+        with Class() as room, Browser(room.url) as page:
+            join(page, "ann")
+            page.sees("#who", "ann")
+            page.get(room.url + "style.css")
+            page.get(room.url)
+            page.sees("#who", "ann")
+            leave(page)
+            room.process.kill()
+            page.back()
+            page.back()
+            page.sees("#who", "ann", present=False)
+
     def test_the_code_moves_a_seat_survives_a_restart_and_cannot_be_guessed_or_outlast_the_teacher(self):
         with Class() as room:
             first = Client(room.url, {"name": "ann"})

@@ -94,6 +94,17 @@ class PlatformTests(InFolder):
         self.assertEqual(cells, ["10", "", "10", "", "4"])
         self.assertNotRegex(shown, "the same as (Ann|Cy)")
 
+    def test_the_copies_that_an_older_moodle_makes_for_each_member_go_to_the_group(self):
+        files = {moodle("Team 1-Ann", 1): self.part, moodle("Team 1-Participant", 2): self.part}
+        table = "Identifier,Full name,Group,Grade\nParticipant 1,Ann,Team 1,\nParticipant 2,Bo,Team 1,\n"
+        cells, shown = self.fill(files, table + "Participant 3,Cy,Team 2,\n")
+        self.assertEqual(cells, ["4", "4", ""])
+        self.assertNotIn("the same as", shown)
+
+    def test_a_stray_file_that_names_another_lab_does_not_change_the_scale(self):
+        files = {"Ann/x.proof": self.whole, "Ann/2.png": b"\x89PNG\0\0", "Ann/1.txt": "notes"}
+        self.assertEqual(self.fill(files, "Name,Grade,Maximum grade\nAnn,,100\n", "--scale", column=1)[0], ["100"])
+
     def test_a_group_s_proof_may_have_the_seed_of_any_member(self):
         self.kubarium("run", "spring/1", "--learner", "Cy", "--class", "w", "--proof", "cy", typed=[FIRST])
         table = "Identifier,Full name,Group,Grade\nParticipant 1,Ann,A,\nParticipant 2,Cy,A,\n"
@@ -127,6 +138,7 @@ class PlatformTests(InFolder):
         screen = self.made["whole screen"]
         forms = [paragraphs(self.whole), paragraphs(screen), f"<pre>{html.escape(screen)}</pre>"]
         forms.append("<p>" + "<br />\r\n".join(map(html.escape, self.whole.splitlines())) + "</p>")
+        forms.append(paragraphs(f"Here it is:\n{self.whole}Thanks"))
         files = {
             f"L_{number}_assignsubmission_onlinetext/onlinetext.html": f"<!DOCTYPE html><body>{form}</body>"
             for number, form in enumerate(forms)

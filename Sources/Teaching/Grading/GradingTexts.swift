@@ -66,6 +66,9 @@ extension Texts {
             "your table's maximum is \(own), and the labs have \(most) points; nothing was scaled, which --scale does",
             "你的表格满分是 \(own)，而这些实验共 \(most) 分；得分未做换算，如需换算请加 --scale")
     }
+    func lab(_ name: String, learners: Int) -> String {
+        pick("\(name) (\(counted(learners, "learner")))", "\(name)（\(learners) 人）")
+    }
     func scaled(_ most: Int, of labs: [String], to maximum: String) -> String {
         pick(
             "the \(most) points of \(labs.joined(separator: ", ")) are scaled to \(maximum)",

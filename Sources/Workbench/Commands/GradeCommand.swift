@@ -159,7 +159,7 @@ struct GradeCommand: ParsableCommand {
             throw Failure("\(path) cannot be read")
         }
         do { return try TeachersTable(file.contents, column: column, scales: scale) } catch {
-            throw Failure("\(path): \(error)")
+            throw Failure("\(path), line \(error.line): \(error.text)")
         }
     }
 

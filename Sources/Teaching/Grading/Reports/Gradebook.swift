@@ -35,6 +35,10 @@ package struct Gradebook {
 
     var most: Int { columns.reduce(0) { $0 + $1.most } }
 
+    func learners(withPointsIn column: Column) -> Int {
+        rows.count { $0.points[column.name] ?? 0 > 0 }
+    }
+
     package init(_ report: GradeReport, labs: [Lab], _ texts: Texts) {
         files = report.rows.filter { !$0.submission.path.isEmpty }
         let handedIn = Set(

@@ -41,7 +41,10 @@ package struct TeachersTable {
         guard !scales || maximum.flatMap(Self.number) ?? 0 > 0 else {
             throw Roster.Failure(
                 heading.line,
-                "--scale needs the column's maximum as a number: Moodle's \"Maximum grade\" behind it, "
+                maximum.map {
+                    "--scale needs the column's maximum as a plain number, not \"\($0.prefix(40))\""
+                }
+                    ?? "--scale needs the column's maximum as a number: Moodle's \"Maximum grade\" behind it, "
                     + "or Canvas's row \"Points Possible\" and --column")
         }
     }
@@ -76,6 +79,9 @@ package struct TeachersTable {
         }
         let labs = target == nil ? book.columns.map { (column: $0, place: place($0.name)) } : []
         let total = target ?? place("total")
+        // A stray `2.png` names a lab, too, and must not lower everybody's share.
+        let counted = book.columns.filter { !scales || book.learners(withPointsIn: $0) > 0 }
+        let most = counted.reduce(0) { $0 + $1.most }
         let results = Dictionary(book.rows.map { ($0.learner, $0) }) { first, _ in first }
         let owners = Dictionary(roster.members.map { ($0.row.line, $0.label) }) { first, _ in first
         }
@@ -86,7 +92,7 @@ package struct TeachersTable {
             if let result = owners[row.line].flatMap({ results[$0] }), !result.points.isEmpty {
                 let own = labs.map { ($1, result.points[$0.name].map(String.init)) }
                 for case (let place, let points?) in own + [
-                    (total, cell(result.total, of: book.most))
+                    (total, cell(result.total, of: most))
                 ] {
                     if !cells[place].isEmpty, Self.number(cells[place]) != Self.number(points) {
                         notes.append(
@@ -103,10 +109,11 @@ package struct TeachersTable {
             }
             changed[row.line] = cells
         }
-        if let maximum, Self.number(maximum) != Double(book.most), book.most > 0 {
+        if let maximum, Self.number(maximum) != Double(most), most > 0 {
+            let labs = counted.map { texts.lab($0.name, learners: book.learners(withPointsIn: $0)) }
             notes.append(
                 scales
-                    ? texts.scaled(book.most, of: book.columns.map(\.name), to: maximum)
+                    ? texts.scaled(most, of: labs, to: maximum)
                     : texts.otherMaximum(maximum, than: book.most))
         }
         return (
@@ -132,8 +139,9 @@ package struct TeachersTable {
             let result =
                 verdict.outcome == .broken
                 ? verdict.reason ?? "" : texts.points(verdict.points, of: verdict.mostPoints)
+            let doubt = submission.doubt.map { "; " + $0 } ?? ""
             assigned.append(
-                texts.went(submission.path, toLine: line, of: submission.learner, result))
+                texts.went(submission.path, toLine: line, of: submission.learner, result + doubt))
         }
         return assigned + others
     }
@@ -144,7 +152,10 @@ package struct TeachersTable {
             return String(points)
         }
         let hundredths = Int((Double(points) * limit * 100 / Double(most)).rounded())
-        let sign = maximum.contains(",") ? "," : "."
+        // A spreadsheet takes a semicolon where the comma is the decimal sign.
+        let sign =
+            maximum.contains(",") || roster.layout.separator == ";" && !maximum.contains(".")
+            ? "," : "."
         return String(hundredths / 100)
             + (hundredths % 100 == 0 ? "" : sign + padded(hundredths % 100, 2))
     }

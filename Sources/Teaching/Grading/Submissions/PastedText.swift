@@ -1,4 +1,5 @@
 import Encoding
+import Session
 
 /// Takes the text out of the HTML in which Moodle and Canvas hand over what a learner has pasted.
 ///
@@ -36,7 +37,16 @@ package struct PastedText {
             reader.take(tag: String(decoding: tag.dropFirst(), as: UTF8.self))
             rest = rest.dropFirst(text.count + tag.count + 1)
         }
-        return (reader.lines + [reader.line]).drop { $0.trimmed.isEmpty }.map { $0 + "\n" }.joined()
+        return withoutGreetings(reader.lines + [reader.line]).map { $0 + "\n" }.joined()
+    }
+
+    /// Only the lines of a proof, if there is one among them.
+    private static func withoutGreetings(_ lines: [String]) -> ArraySlice<String> {
+        guard let first = lines.firstIndex(where: RecordingText.isRecording),
+            let end = lines[first...].firstIndex(where: { $0.hasPrefix("end ") })
+        else { return lines.drop { $0.trimmed.isEmpty } }
+        return lines[first...end]
+            + lines[(end + 1)...].prefix(1).filter { $0.hasPrefix("learner ") }
     }
 
     private mutating func take(tag: String) {

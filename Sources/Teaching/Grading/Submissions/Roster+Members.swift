@@ -63,7 +63,10 @@ extension Roster {
         let numbered = upload?.number.map { number in members.filter { $0.number == number } } ?? []
         let both = named.filter { $0.number != nil && $0.number == upload?.number }
         if !both.isEmpty { return only(both) }
-        if case let team = members(ofGroup: name), !team.isEmpty {
+        // Older releases of Moodle give each member a copy, as `GROUP-MEMBER_NUMBER`.
+        let group = numbered.compactMap(\.group).first { name.hasPrefix(Self.inFileName($0) + "-") }
+        let own = members(ofGroup: name)
+        if case let team = own.isEmpty ? group.map(members(ofGroup:)) ?? [] : own, !team.isEmpty {
             let isOne = Set(team.map(\.group)).count == 1 && (named.isEmpty || upload != nil)
             return isOne ? .group(team) : .unknown(fitting: team + named)
         }
@@ -88,11 +91,13 @@ extension Roster {
         return only([withDigits, spelled].first { !$0.isEmpty } ?? named)
     }
 
+    private static func inFileName(_ name: String) -> String { name.replacing("_", with: " ") }
+
     /// Those of the group that is spelled `name`; else of all groups whose names have its `key`.
     private func members(ofGroup name: String) -> [Member] {
         let key = Self.key(name)
         let alike = members.filter { !key.isEmpty && $0.group.map(Self.key) == key }
-        let exact = alike.filter { $0.group?.replacing("_", with: " ") == name }
+        let exact = alike.filter { $0.group.map(Self.inFileName) == Self.inFileName(name) }
         return exact.isEmpty ? alike : exact
     }
 }

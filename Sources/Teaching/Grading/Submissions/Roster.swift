@@ -39,9 +39,12 @@ package struct Roster: Sendable {
 
     /// What is wrong with a roster; a sentence with the line, the value and what to do.
     package struct Failure: Error, CustomStringConvertible {
-        package var description: String
+        package let line: Int
+        package let text: String
 
-        init(_ line: Int, _ text: String) { description = "line \(line) of the roster: \(text)" }
+        package var description: String { "line \(line) of the roster: \(text)" }
+
+        init(_ line: Int, _ text: String) { (self.line, self.text) = (line, text) }
     }
 
     private static let separators: [Unicode.Scalar] = [",", ";", "\t", "，"]

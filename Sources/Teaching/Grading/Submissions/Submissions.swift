@@ -86,7 +86,9 @@ package struct Submissions {
             if case .learnerByNumber = owner { submission.doubt = texts.numberDecides(over: name) }
         case .group(let members):
             submission.spellings += members.flatMap(\.spellings)
-            submission.members = members.map(\.label)
+            (submission.learner, submission.members) = (
+                members[0].group ?? name, members.map(\.label)
+            )
         case .unknown(let fitting):
             let reason =
                 !fitting.isEmpty
