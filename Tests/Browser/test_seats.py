@@ -33,9 +33,9 @@ class SeatTests(unittest.TestCase):
         with Class() as room, Browser(room.url) as page:
             join(page, "ann")
             page.sees("#notice", "Your personal code is")
+            page.click("#enter")
             page.sees(".xterm-rows", re.escape(PROMPT))
-            page.type("echo mine-$((6*7))")
-            page.sees(".xterm-rows", "mine-42")
+            page.run("echo mine-$((6*7))", "mine-42")
             page.look("code")
             token = page.execute_script("return localStorage.tokens")
             code = leave(page)
@@ -49,6 +49,7 @@ class SeatTests(unittest.TestCase):
             page.sees("#notice", "not the personal code")
             self.assertNotIn("mine-42", page.text("body"))
             join(page, "Ann", code.lower())
+            page.click("#enter")
             page.sees(".xterm-rows", "mine-42")
             self.assertEqual(page.errors(), [])
 

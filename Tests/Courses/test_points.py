@@ -106,8 +106,8 @@ class PointsTests(InFolder):
         self.assertRegex(shown, r"(?s)storageclass.storage.k8s.io/.*teacher will see: 10/10")
 
     def test_the_end_names_the_seed_if_submit_would_choose_another(self):
-        self.kubarium("run", LAB, typed=[FIRST])
         shown = self.kubarium("run", LAB, "--seed", 7, typed=[FIRST, SECOND])
+        self.kubarium("run", LAB, typed=[FIRST])
         self.assertRegex(shown, r"(?s)kubarium submit \S+ --seed 7.*with seed 7")
         self.assertEqual([self.submitted("--seed", 7), last_points(shown)], [10, 10])
 
@@ -152,6 +152,8 @@ class PointsTests(InFolder):
         self.assertEqual(self.submitted(who="new"), 10)
         self.assertEqual(len(self.kubarium("attempts", LAB, who="new").splitlines()), 4)
         self.assertIn("$ ls here\nhere", self.kubarium("run", LAB, "--continue", typed=["ls here"], who="new"))
+
+        self.assertIn("held another export", self.kubarium("progress", "--export", "all.json", who="new"))
 
         export = json.loads((self.folder / "all.json").read_text())
         self.write({"old.json": json.dumps(export | {"proofs": []})})

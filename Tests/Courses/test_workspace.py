@@ -28,3 +28,10 @@ class WorkspaceTests(InFolder):
     def test_a_file_whose_name_is_not_utf_8_is_reported(self):
         self.write({"work/" + os.fsdecode("笔记.txt".encode("gbk")): "x"})
         self.assertIn("only names in UTF-8", self.kubarium("--workspace", "work", typed=["ls"]))
+
+    def test_a_course_s_lab_that_goes_on_does_not_claim_to_have_changed_a_file(self):
+        self.kubarium("course", "new", "spring")
+        self.write({"work/notes.txt": "mine"})
+        for words in [[], ["--continue"]]:
+            shown = self.kubarium("run", "spring/labs/01-prices", "--workspace", "work", *words, typed=["touch a"])
+            self.assertNotIn("has changed", shown)

@@ -84,6 +84,11 @@ class Prompt:
         self.expect(re.escape(line) + "\n")
         return self.expect(until)
 
+    def close_terminal(self):
+        """As when its window is closed. The descriptor stays valid for the clean-up."""
+        with open(os.devnull) as nothing:
+            os.dup2(nothing.fileno(), self.keyboard)
+
     def leave(self):
         self.type("exit", until="logout")
         self.process.wait(PATIENCE)

@@ -105,6 +105,17 @@ class DoorTests(InFolder):
                 self.assertEqual(self.kubectl("config get-contexts -o name"), "school\n")
                 self.assertEqual(self.kubectl("config current-context"), "school\n")
 
+    def test_a_closed_terminal_leaves_the_kubeconfig_neither_switched_nor_locked(self):
+        (self.folder / "config").write_text(OTHER)
+        self.kubectl("config use-context school")
+        for _ in range(4):
+            prompt = self.open("run", "21")
+            prompt.wait_for_readline()
+            prompt.close_terminal()
+            prompt.process.wait()
+            self.assertFalse((self.folder / "config.lock").exists())
+            self.assertEqual(self.kubectl("config current-context"), "school\n")
+
     def test_serve_keeps_the_fields_that_the_user_has_set(self):
         (self.folder / "config").write_text(OTHER)
         self.kubectl("config use-context school")

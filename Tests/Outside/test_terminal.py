@@ -54,6 +54,14 @@ class TerminalTests(InFolder):
         self.assertIn("Edit cancelled", prompt.type("kubectl edit configmap c"))
         self.assertIn("a: new", self.run_program(KUBARIUM, "restore", "1", "--to", "-"))
 
+    def test_undo_puts_what_the_editor_has_saved_into_the_trash(self):
+        self.use_editor('echo mine > "$1"')
+        prompt = self.open("run", "3")
+        prompt.type("vi u.txt")
+        self.assertIn("kubarium restore 1", prompt.type("undo"))
+        self.assertIn("No such file", prompt.type("cat u.txt"))
+        self.assertEqual(self.run_program(KUBARIUM, "restore", "1", "--to", "-"), "mine\n")
+
     def interrupt(self, prompt):
         """Presses Ctrl-C until it is heard: one that comes before the script has begun is for the typed command."""
 

@@ -48,6 +48,12 @@ struct ProgressCommand: ParsableCommand {
         for line in ProgressReport(labs, book: book, texts: language.texts).lines() {
             print(line)
         }
+        let unseen = book.labs.keys.filter { name in
+            Course.isLabName(name) && !labs.contains { $0.name == name }
+        }
+        if importFile != nil, !unseen.isEmpty {
+            print(language.texts.importedUnseen(unseen.sorted()))
+        }
     }
 
     private func forget(in store: ProgressStore) throws(Failure) {
@@ -78,6 +84,10 @@ struct ProgressCommand: ParsableCommand {
         let export = ProgressExport(
             of: store, library: library, judge: FileJudge.ofProofs(library, language.texts))
         guard let output else { return print(export.rendered) }
-        try output.write(export.rendered + "\n", cause: "kubarium progress --export")
+        let (old, new) = (output.text, export.rendered + "\n")
+        try output.write(new, cause: "kubarium progress --export")
+        if let old, old != new {
+            StandardError.write("kubarium: \(language.texts.replacedExport(path))\n")
+        }
     }
 }

@@ -6,6 +6,7 @@ import Labs
 import REPL
 import Session
 import Grading
+import UserFiles
 
 /// Opens a session and lets a person, or a pipe, type into it.
 ///
@@ -65,6 +66,7 @@ struct SessionRunner {
         let labSession = try open(attempt?.recording ?? recording(for: first))
         labSession.wallClock = StateOptions.now
         labSession.judge = FileJudge.ofProofs(library, language.texts)
+        labSession.trash = picture.seat && !picture.alone ? nil : .standard
         labSession.streamsProof = proof?.isStream == true
         if let proof, !proof.isStream {
             if proof.text != nil {

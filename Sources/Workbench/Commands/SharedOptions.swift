@@ -261,5 +261,7 @@ struct StateOptions: ParsableArguments {
 }
 
 package enum StandardError {
-    package static func write(_ text: String) { FileHandle.standardError.write(Data(text.utf8)) }
+    package static func write(_ text: String) {
+        try? FileHandle.standardError.write(contentsOf: Data(text.utf8))
+    }
 }

@@ -13,7 +13,7 @@ package enum PrivateFile {
         do throws(FileProblem) {
             guard !isRegular(path) || access(path, W_OK) == 0 else { throw .system(errno) }
             try FileKeeper.write(
-                Array(text.utf8), toPath: path, mode: 0o600, cause: "kubarium serve")
+                Array(text.utf8), toPath: path, mode: 0o600, cause: "kubarium, writing \(what)")
         } catch { throw GatewayError("cannot write \(what) \(path): \(error)") }
     }
 

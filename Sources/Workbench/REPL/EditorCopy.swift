@@ -33,9 +33,6 @@ final class EditorCopy {
         }
     }
 
-    /// Where `kubarium restore` puts a simulated machine's file: into the folder that Kubarium was started in.
-    static func place(inTrashFor path: String) -> String { FilePlace.absolute(Path.name(path)) }
-
     /// Passes on each file that has changed, and has then stayed as it is since the last call: the editor
     /// may be in the middle of a write.
     func takeWrites() {
@@ -59,7 +56,7 @@ final class EditorCopy {
         var keeper = FileKeeper(cause: "\(request.program) \(request.name)", trash: trash)
         return savedFiles.filter { !take($0) }.map { file in
             if let saved = try? folder.read(file) {
-                try? keeper.keep(saved, from: Self.place(inTrashFor: file))
+                try? keeper.keep(saved, ofSimulated: file)
             }
             return target(file)
         }

@@ -75,7 +75,7 @@ struct LearnerEditor: Sendable {
         }
         // As in the real one, `:cq` cancels the edit.
         var keeper = FileKeeper(cause: "kubectl edit", trash: trash)
-        try? keeper.keep(new, from: EditorCopy.place(inTrashFor: request.path))
+        try? keeper.keep(new, ofSimulated: request.path)
         Screen.show("## \(texts.editCancelled(editor, status))\n")
         return old
     }

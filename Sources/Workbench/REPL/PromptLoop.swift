@@ -380,7 +380,8 @@ enum Screen {
 
     static func show(_ bytes: [UInt8]) {
         erase()
-        FileHandle.standardOutput.write(Data(bytes))
+        // A closed terminal must not crash the process while it still saves work.
+        try? FileHandle.standardOutput.write(contentsOf: Data(bytes))
     }
 
     /// Shows a line that gives way to whatever is shown next.

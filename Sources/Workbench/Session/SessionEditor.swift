@@ -16,6 +16,8 @@ package final class SessionEditor: Sendable {
 
     /// A file that an editor was started on.
     package struct Opened: Sendable {
+        package let path: String
+        package let isOnMaster: Bool
         package let contents: [UInt8]
         /// Whether the screen shows the file as it was saved.
         package let isShown: Bool
@@ -43,7 +45,10 @@ package final class SessionEditor: Sendable {
     /// Nil if nothing can edit the file.
     func edit(_ request: EditRequest, at terminal: SessionTerminal, isShown: Bool) -> EditResult? {
         let (start, prepared) = (log.entries.count, terminal.takeEditorText())
-        opened.value.append(Opened(contents: request.contents ?? [], isShown: isShown))
+        opened.value.append(
+            Opened(
+                path: request.path, isOnMaster: request.isOnMaster,
+                contents: request.contents ?? [], isShown: isShown))
         var inputs: [SessionInput]
         if let end = expected.value.firstIndex(where: {
             if case .editor = $0 { true } else { false }

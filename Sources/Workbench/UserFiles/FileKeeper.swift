@@ -84,6 +84,12 @@ package struct FileKeeper {
         try keep(FilePlace.File(contents: contents, mode: 0o644), from: path)
     }
 
+    /// The same for a file of a simulated machine. It is restored into the folder that Kubarium was started in.
+    package mutating func keep(_ contents: [UInt8], ofSimulated path: String) throws(FileProblem) {
+        try keep(
+            contents, from: FilePlace.absolute(String(path.split(separator: "/").last ?? "file")))
+    }
+
     private mutating func keep(_ file: FilePlace.File, from path: String) throws(FileProblem) {
         do { try batch.add(file, from: path) } catch { throw .notKept(error) }
     }

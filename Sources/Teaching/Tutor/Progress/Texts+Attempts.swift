@@ -57,10 +57,10 @@ extension Texts {
     }
     func proofIsNowhere(hasWorkspace: Bool) -> String {
         pick(
-            "the proof of your last steps is not on disk, and is lost when Kubarium ends. Make room, and type submit; "
+            "the proof of your last steps is not on disk, and is lost when Kubarium ends. Free some space or mend the folder, and type submit; "
                 + "or type `save -` to print the proof for copying"
                 + (hasWorkspace ? ", or `save FILE` to write it into the workspace" : ""),
-            "最近几步的证明没有写入磁盘，Kubarium 结束时就会丢失。请腾出空间后输入 submit；或输入 `save -` 显示证明以便复制"
+            "最近几步的证明没有写入磁盘，Kubarium 结束时就会丢失。请腾出空间或修复该目录后输入 submit；或输入 `save -` 显示证明以便复制"
                 + (hasWorkspace ? "，或输入 `save 文件` 把它写入工作目录" : ""))
     }
     var judgingInterrupted: String {
@@ -183,6 +183,17 @@ extension Texts {
     }
     var backAtFreshCluster: String { pick("back at a fresh cluster", "回到全新的集群") }
 
+    package func replacedExport(_ path: String) -> String {
+        pick(
+            "\(path) held another export, which is now in the trash (kubarium restore)",
+            "\(path) 中原有另一份导出，现已放入回收站（kubarium restore）")
+    }
+    package func importedUnseen(_ labs: [String]) -> String {
+        let list = labs.map(\.withoutControlCharacters).joined(separator: ", ")
+        return pick(
+            "also imported, and shown once you add their courses: \(list)",
+            "以下实验的进度也已导入，添加其课程后即可看到：\(list)")
+    }
     package func progressIsReset(restoredBy entries: String?) -> String {
         guard let entries else { return pick("there is no such progress to reset", "没有可重置的进度") }
         return pick(
@@ -232,6 +243,11 @@ extension Texts {
     }
     func workspaceKeeps(_ names: String) -> String {
         pick("the workspace keeps its files as they are: \(names)", "工作目录中的文件保持不变：\(names)")
+    }
+    func editsInTrash(_ entries: String) -> String {
+        pick(
+            "what you saved in the editor is in the trash: kubarium restore \(entries)",
+            "你在编辑器中保存的内容已放入回收站：kubarium restore \(entries)")
     }
     func onlyInTrash(_ names: String) -> String {
         pick(

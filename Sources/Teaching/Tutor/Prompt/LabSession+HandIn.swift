@@ -74,8 +74,8 @@ extension LabSession {
             || isOpen && state.attempt.unsavedSteps != nil && wayOut != nil && kept.sparePath == nil
         if isLost || isOpen && state.excess != nil { return lines + points }
         if seat?.deliver != nil { return lines + [texts.handedInByItself] + points }
-        // `kubarium submit` chooses among the seeds of all attempts.
-        let isChosen = attempts.seeds(of: lab).first ?? seed == seed
+        // `kubarium submit` chooses among the seeds of all attempts, later ones included.
+        let isChosen = attempts.seeds(of: lab).first ?? seed == seed && seed == self.seed(for: lab)
         return lines + [texts.howToSubmit(lab, workbench.library, seed: isChosen ? nil : seed)]
             + points
     }

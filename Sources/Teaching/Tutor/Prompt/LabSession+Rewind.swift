@@ -4,6 +4,7 @@ import Machine
 import Session
 package import Simulation
 import Transcript
+import UserFiles
 
 /// Undo and reset: a shortened recording is replayed, from a snapshot or into a new session.
 extension LabSession {
@@ -102,11 +103,13 @@ extension LabSession {
         let count = state.follower.marks.count { $0.index >= index && !$0.isOwn && $0.isLine }
         var attempt = state.attempt
         if !isUndo { (attempt.number, attempt.goesOn) = (nil, true) }
+        let trashed = isUndo ? keepEdits(since: index, cause: "undo: \(what)") : nil
         let rewind = Rewind(
             index: index, instant: instant,
             entries: Array(log[..<index]) + outside,
             spent: progress.spent, clues: progress.clues,
-            message: "## " + texts.tookBack(count, what) + "\n",
+            message: "## " + texts.tookBack(count, what) + "\n"
+                + (trashed.map { "## \(texts.editsInTrash($0))\n" } ?? ""),
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
                 spared: Set(outside.compactMap { $0.input.outsidePath.flatMap(Workspace.name) }),
@@ -119,6 +122,33 @@ extension LabSession {
         }
         dropped.append(previous)
         complete(rewind)
+    }
+
+    /// Puts what editors have saved from entry `index` on into the trash, because `undo` removes it from the
+    /// attempt. The mirror does that for the workspace's files. Returns the entries of the trash.
+    private func keepEdits(since index: Int, cause: String) -> String? {
+        guard let trash else { return nil }
+        var (keeper, opened) = (
+            FileKeeper(cause: cause, trash: trash), session.editor.openedFiles[...]
+        )
+        for (place, entry) in session.inputLog.enumerated() {
+            let (file, saved): (SessionEditor.Opened?, (path: String, contents: [UInt8])?)
+            switch entry.input {
+            case .editorFile(let path, let contents):
+                (file, saved) = (opened.first, (path, contents))
+            case .editor(let contents):
+                file = opened.popFirst()
+                saved = file.flatMap { file in
+                    contents.flatMap { $0 == file.contents ? nil : (file.path, $0) }
+                }
+            default: continue
+            }
+            guard place >= index, let saved,
+                file?.isOnMaster != true || workspace?.name(of: saved.path) == nil
+            else { continue }
+            try? keeper.keep(saved.contents, ofSimulated: saved.path)
+        }
+        return keeper.keptEntries
     }
 
     /// Replays the entries of `rewind` that this session has not had yet, without showing them.

@@ -11,7 +11,7 @@ extension LabSession {
     ///
     /// The replay has repeated operations that the folder has already seen; they are dropped.
     func attachWorkspace(remembering memory: Mirror.Memory?) {
-        _ = session.home.takeOperations()
+        _ = (session.home.takeOperations(), session.home.takeHiddenChange())
         var mirror = workspace.map { Mirror($0, memory: memory) }
         if memory == nil { mirror?.recall(session.inputLog) }
         state.mirror = mirror

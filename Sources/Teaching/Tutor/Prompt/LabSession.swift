@@ -7,6 +7,7 @@ import Machine
 package import Session
 package import Simulation
 package import Transcript
+package import UserFiles
 
 /// A session, its open lab and the learner's progress: everything that a replay rebuilds.
 ///
@@ -73,6 +74,8 @@ package final class LabSession {
     package var judge: HandIn.Judge?
     /// The last proof that `judge` has finished, and its verdict.
     var lastJudged: (text: String, verdict: Verdict)?
+    /// Takes the text from an editor that `undo` drops; nil where the learner cannot reach a trash.
+    package var trash: Trash?
     /// Whether the proof goes to a device when the session ends: `--proof /dev/stdout`.
     package var streamsProof = false
     private var onShown: @Sendable (Shown) -> Void

@@ -18,7 +18,9 @@ package struct DoorServer {
     /// The name of its context in the kubeconfig.
     package let context: String
     private let listener: GatewayListener
-    private let file: KubeconfigFile
+    /// Gives the user's context back, and then runs its argument. A second caller waits for the first, so that
+    /// neither ends the process while the other has locked the file.
+    private let withdraw: @Sendable (() -> Void) -> Void
     /// They give the user's context back if a signal ends the process.
     private let signals: [any DispatchSourceSignal]
 
@@ -26,7 +28,7 @@ package struct DoorServer {
     ///
     /// **Throws** a sentence if the file is no kubeconfig, or cannot be written.
     package init(kubeconfig path: String) throws(GatewayError) {
-        file = KubeconfigFile(path: path)
+        let file = KubeconfigFile(path: path)
         try file.check()
         signal(SIGPIPE, SIG_IGN)
         let simulation = Simulation(seed: 0, start: RealTimeDriver.wallClock)
@@ -59,19 +61,22 @@ package struct DoorServer {
             listener.close()
             throw error
         }
-        signals = Signals.ending.map { [file, context] number in
-            Signals.source(for: number) {
+        let turns = DispatchQueue(label: "kubeconfig")
+        withdraw = { [context] then in
+            turns.sync {
                 file.withdrawOrWarn(context, isDead: true)
-                _exit(128 + number)
+                then()
             }
+        }
+        signals = Signals.ending.map { [withdraw] number in
+            Signals.source(for: number) { withdraw { _exit(128 + number) } }
         }
         Thread.detachNewThread { driver.run() }
     }
 
     /// Gives the user's context back, ends the watches in order, and closes the socket.
     package func close() {
-        file.withdrawOrWarn(context, isDead: true)
-        for source in signals { source.cancel() }
+        withdraw { for source in signals { source.cancel() } }
         let isOver = DispatchSemaphore(value: 0)
         listener.endStreams { isOver.signal() }
         _ = isOver.wait(timeout: .now() + .milliseconds(Defaults.farewellMillis))
