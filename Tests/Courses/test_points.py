@@ -111,6 +111,23 @@ class PointsTests(InFolder):
         self.assertRegex(shown, r"(?s)kubarium submit \S+ --seed 7.*with seed 7")
         self.assertEqual([self.submitted("--seed", 7), last_points(shown)], [10, 10])
 
+    def test_a_typo_in_the_class_word_is_shown_and_does_not_replace_the_better_file(self):
+        self.kubarium("run", LAB, typed=[FIRST, SECOND])
+        self.assertEqual(self.submitted(), 10)
+        self.kubarium("run", LAB, "--learner", "ann", "--class", "w", typed=[FIRST])
+        self.assertRegex(self.kubarium("submit", LAB, "teacher.proof"), r"(?s)with seed 3, which is now.*4/10")
+        self.kubarium("run", LAB, "--learner", "ann", "--class", "w", typed=[FIRST, SECOND])
+        self.assertEqual(self.submitted(), 10)
+        shown = self.kubarium("run", LAB, "--learner", "ann", "--class", "ww", typed=[FIRST, "submit"])
+        self.assertIn('class word is "ww"', shown)
+        self.assertRegex(self.kubarium("submit", LAB, "teacher.proof"), r"(?s)so it stays.*10/10.*with 4 points")
+
+    def test_a_drill_keeps_its_own_seed_whatever_the_options_say(self):
+        drill = "drill-1-1-74b3fb"
+        self.assertIn("leave out --seed", self.kubarium("run", drill, "--seed", 7, code=2))
+        self.kubarium("run", drill, "--learner", "ann", "--class", "w", "--proof", "p", typed=["true"])
+        self.assertIn("\nseed 1\n", (self.folder / "p").read_text())
+
     def test_a_command_that_outgrows_the_proof_says_so_and_undo_takes_it_back(self):
         self.write({"work/a": b"a" * 7_000_000, "work/b": b"b" * 7_000_000})
         command = "head -c 1 a b"
@@ -153,9 +170,8 @@ class PointsTests(InFolder):
         self.assertEqual(len(self.kubarium("attempts", LAB, who="new").splitlines()), 4)
         self.assertIn("$ ls here\nhere", self.kubarium("run", LAB, "--continue", typed=["ls here"], who="new"))
 
-        self.assertIn("held another export", self.kubarium("progress", "--export", "all.json", who="new"))
-
         export = json.loads((self.folder / "all.json").read_text())
+        self.assertIn("held another export", self.kubarium("progress", "--export", "all.json", who="empty"))
         self.write({"old.json": json.dumps(export | {"proofs": []})})
         self.kubarium("progress", "--import", "old.json", who="old")
         self.assertIn("your progress has 2 steps", self.kubarium("submit", LAB, who="old", code=1))

@@ -76,8 +76,9 @@ class DoorTests(InFolder):
     def test_only_the_credentials_of_this_run_get_in(self):
         (self.folder / "config").write_text(OTHER)
         (self.folder / "work").mkdir()
-        self.open("prompt").leave()
+        first = self.open("prompt")
         earlier = json.loads(self.kubectl("config view --raw -o json"))["users"][0]
+        first.leave()
         prompt = self.open("prompt", "--workspace", "work")
         self.assertEqual(self.kubectl("config get-contexts -o name").split(), ["kubarium", "school"])
         self.assertEqual(self.kubectl("auth can-i list pods --as bob", code=1), "no\n")

@@ -40,6 +40,17 @@ class TerminalTests(InFolder):
             self.assertIn(f"text-{number}\nmore\n", self.continued("cat g.yaml other.txt"))
         self.assertEqual(list(self.folder.glob("kubarium-??????")), [])
 
+    def test_an_attempt_whose_first_command_edits_a_file_of_the_workspace_goes_on_after_a_closed_terminal(self):
+        self.use_editor('echo mine > "$1"; echo written; read key')
+        (self.folder / "work").mkdir()
+        prompt = self.open("run", "3", "--workspace", "work")
+        prompt.type("vi g.yaml", until="written")
+        family = self.family(prompt)
+        prompt.close_terminal()
+        until(lambda: not any(map(is_running, family)))
+        shown = self.run_program(KUBARIUM, "run", "3", "--continue", "--workspace", "work", typed="cat g.yaml\n")
+        self.assertIn("cat g.yaml\nmine\n", shown)
+
     def test_a_write_is_saved_while_the_editor_still_runs(self):
         self.use_editor('echo early > "$1"; echo written; read key')
         self.open("run", "3").type("vi g.yaml", until="written")

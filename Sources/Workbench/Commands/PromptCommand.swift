@@ -104,6 +104,9 @@ struct RunCommand: ParsableCommand {
         if found.isStaged {
             try session.requireOwnCluster(for: "this lab")
         }
+        if found.hasFixedSeed, session.seed ?? found.seed != found.seed {
+            throw ValidationError("this lab has a seed of its own: leave out --seed")
+        }
         if found.isExam || found.drill != nil && !kept.state.noState,
             let refusal = try kept.state.examDesk(library).refusal(toOpen: found)
         {

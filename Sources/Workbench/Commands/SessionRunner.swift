@@ -88,7 +88,10 @@ struct SessionRunner {
         }
         fflush(nil)
         if let learner = options.learner {
-            labSession.noteLearnersSeed()
+            labSession.noteLearnersSeed(options.chosenSeed)
+            if !picture.seat, let word = options.classWord {
+                labSession.seedNote = language.texts.gradedWithWord(word, learner: learner)
+            }
             try? kept.state.store?.remember(learner: learner)
         }
         if let attempt { labSession.resume(attempt) }
@@ -140,9 +143,9 @@ struct SessionRunner {
             return prelude
         }
         let profile = lab?.profile ?? profile
-        // The seed of an exam is in the names of its tasks.
+        // The seed of a drill, or of an exam's task, is in its name.
         var recording = SessionRecording(
-            seed: (lab?.isExam == true ? nil : options.chosenSeed) ?? lab?.seed
+            seed: (lab?.hasFixedSeed == true ? nil : options.chosenSeed) ?? lab?.seed
                 ?? Session.Defaults.seed,
             nodeCount: profile?.topology.nodeCount ?? options.nodeCount,
             etcdMembers: profile?.topology.etcdMembers ?? options.etcdMembers ?? lab?.etcdMembers

@@ -205,8 +205,7 @@ package struct SessionOptions: ParsableArguments {
     /// `recording` as it goes on with these options; nil if they ask for another cluster than it has.
     func continuing(_ recording: SessionRecording) -> SessionRecording? {
         var recording = recording
-        // Up to release 3 a session did not record them, and had to be given them again.
-        if recording.release < 4 { recording.options = cluster }
+        recording.assume(cluster)
         let fits =
             chosenSeed ?? recording.seed == recording.seed
             && nodes ?? recording.nodeCount == recording.nodeCount

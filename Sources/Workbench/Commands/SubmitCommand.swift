@@ -77,6 +77,22 @@ struct SubmitCommand: ParsableCommand {
         print(language.texts.nameTheFolder(folder))
     }
 
+    /// The proof `text` of a file, if it is to stay in place of `best`. It may come from another computer, or
+    /// from an attempt with another seed, as before a typo in the class word.
+    private func better(
+        _ text: String, than best: HandIn, among attempts: Attempts, _ judge: HandIn.Judge
+    ) -> HandIn? {
+        guard best.points < best.lab.points, RecordingText.withOwnLineEnds(text) != best.text,
+            let own = RecordingText.seed(of: text)
+        else { return nil }
+        // A teacher who gives out a class word takes no other seed.
+        let mayBeOther =
+            seed == nil && (attempts.isLearners(own) || !attempts.isLearners(best.seed))
+        guard own == best.seed || mayBeOther else { return nil }
+        let other = HandIn(judging: text, of: best.lab, seed: own, with: judge)
+        return other.points > best.points ? other : nil
+    }
+
     /// `lab` is the word that names `found` on the command line.
     private func submit(_ found: Lab, of library: LabLibrary, as lab: String, to file: String?)
         throws
@@ -97,28 +113,28 @@ struct SubmitCommand: ParsableCommand {
         }
         var notes: [String] = []
         let (learner, present) = (name ?? store.learner, output.text)
-        // The file may come from another computer, or from a folder of state that is gone.
-        if best.points < found.points, let present,
-            RecordingText.withOwnLineEnds(present) != best.text,
-            case let other = HandIn(judging: present, of: found, seed: chosen, with: judge),
-            other.points > best.points
-        {
+        if let other = present.flatMap({ better($0, than: best, among: attempts, judge) }) {
             (best, loss) = (other, nil)
             notes.append(texts.fileIsBetter(output.path))
         } else {
             try output.write(
                 learner.map { RecordingText.naming($0, in: best.text) } ?? best.text,
                 cause: "kubarium submit \(lab)")
-            if let other = present.flatMap(RecordingText.lab), other != found.name {
+            if let present, let other = RecordingText.lab(of: present),
+                let seed = RecordingText.seed(of: present), other != found.name || seed != chosen
+            {
                 notes.append(
-                    texts.replacedOtherProof(output.path, of: other.withoutControlCharacters))
+                    texts.replacedOtherProof(
+                        output.path, of: other.withoutControlCharacters, seed: seed))
             }
         }
         notes.append(texts.teacherSees(best.points, in: found))
         if let loss { notes.append(texts.lost(loss)) }
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
-        if chosen != found.seed { notes.append(texts.gradedWithSeed(chosen)) }
-        if seeds.count > 1 { notes.append(texts.otherSeeds(seeds.filter { $0 != chosen })) }
+        if best.seed != found.seed { notes.append(texts.gradedWithSeed(best.seed)) }
+        if case let others = seeds.filter({ $0 != best.seed }), !others.isEmpty {
+            notes.append(texts.otherSeeds(others.map { ($0, attempts.claimedPoints(with: $0)) }))
+        }
         if let learner {
             notes.append(texts.proofIsOf(learner))
         } else if file == nil {

@@ -97,8 +97,13 @@ struct LearnerEditor: Sendable {
         if request.isOnMaster, let workspace, let name = workspace.name(of: request.path),
             let file = workspace.prepareForEditor(name, contents)
         {
-            let status = Self.run(editor, on: file) { _ in }
-            return (workspace.contents(of: name) ?? contents, status)
+            var saved = contents
+            let status = Self.run(editor, on: file) { _ in
+                guard let new = workspace.contents(of: name), new != saved else { return }
+                saved = new
+                request.save(request.path, new)
+            }
+            return (saved, status)
         }
         guard let copy = EditorCopy(request, trash: trash) else { return (contents, 1) }
         let status = Self.run(editor, on: copy.path) { isLast in

@@ -166,7 +166,7 @@ package final class PromptLoop {
         return Completer(context).complete(line, cursor: cursor)
     }
 
-    /// False if the prompt is given back.
+    /// False if the prompt is given back, or the terminal is gone.
     private func readAndFeed(_ terminal: SessionTerminal, _ editor: LineEditor) -> Bool {
         let prompt = terminal.prompt ?? ""
         (reading, standing) = (terminal.name, prompt)
@@ -174,6 +174,8 @@ package final class PromptLoop {
         reading = nil
         pacer.wake()
         if change != nil { return true }
+        // A closed terminal reads like Ctrl-D, which the learner has not typed.
+        if input == .endOfFile, isatty(STDIN_FILENO) != 1 { return false }
         let isGivingBack =
             input == .line("resume") || (input == .endOfFile && prompt.contains("@"))
         if givesBack, isGivingBack { return false }

@@ -52,6 +52,11 @@ package struct SessionRecording: Sendable, Hashable {
         (firstRelease, release) = (behavior, Defaults.release)
     }
 
+    /// Gives it `options` if it is of a release that did not record them, and had to be given them again.
+    package mutating func assume(_ options: ClusterOptions) {
+        if release < 4 { self.options = options }
+    }
+
     /// The names of the workspace's files whose content it holds, each once. **Order**: sorted.
     package var workspaceFiles: [String] {
         let paths = entries.compactMap { entry -> String? in

@@ -64,10 +64,15 @@ extension Attempts {
     }
 
     /// Whether `seed` came from `--learner` and `--class`.
-    func isLearners(_ seed: UInt64) -> Bool {
+    package func isLearners(_ seed: UInt64) -> Bool {
         proofs.contains {
             self.seed(of: $0) == seed && summary(of: $0.attempt)?.hasLearnersSeed == true
         }
+    }
+
+    /// The most points that the prompt has given an attempt with `seed`; nil if only releases 1 and 2 have one.
+    package func claimedPoints(with seed: UInt64) -> Int? {
+        proofs.filter { self.seed(of: $0) == seed }.compactMap(\.points).max()
     }
 
     /// The proof from `seed` to which `judge` gives the most points; nil if there is none.

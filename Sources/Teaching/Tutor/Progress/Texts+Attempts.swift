@@ -91,10 +91,10 @@ extension Texts {
                 + "使用 --cluster、--data-dir 或 --store 时也不生成证明。请在完成实验的电脑上重新导出，或重做一次：kubarium run \(lab)"
         )
     }
-    package func replacedOtherProof(_ path: String, of lab: String) -> String {
+    package func replacedOtherProof(_ path: String, of lab: String, seed: UInt64) -> String {
         pick(
-            "\(path) held a proof of lab \(lab), which is now in the trash (kubarium restore)",
-            "\(path) 中原有实验 \(lab) 的证明，现已放入回收站（kubarium restore）")
+            "\(path) held a proof of lab \(lab) with seed \(seed), which is now in the trash (kubarium restore)",
+            "\(path) 中原有实验 \(lab)（种子 \(seed)）的证明，现已放入回收站（kubarium restore）")
     }
     var nothingIsKept: String {
         pick(
@@ -144,13 +144,20 @@ extension Texts {
             "an attempt with \(counted(loss.claimed, "point")) does not count: \(loss.reason)",
             "一次得 \(loss.claimed) 分的尝试不计入成绩：\(loss.reason)")
     }
+    package func gradedWithWord(_ word: String, learner: String) -> String {
+        pick(
+            "it counts only if your teacher's class word is \"\(word)\", and your name there is \"\(learner)\"",
+            "仅当老师的班级口令是“\(word)”、且你在名单上的名字是“\(learner)”时才有效")
+    }
     package func gradedWithSeed(_ seed: UInt64) -> String {
         pick(
             "it counts only if your teacher grades it with seed \(seed), not with the lab's own",
             "仅当老师使用种子 \(seed)（而非实验默认的种子）评分时才有效")
     }
-    package func otherSeeds(_ seeds: [UInt64]) -> String {
-        let list = seeds.map(String.init).joined(separator: ", ")
+    package func otherSeeds(_ seeds: [(seed: UInt64, points: Int?)]) -> String {
+        let list = seeds.map { seed, points in
+            String(seed) + (points.map { pick(" with \(counted($0, "point"))", "：\($0) 分") } ?? "")
+        }.joined(separator: ", ")
         return pick(
             "you also have attempts from other seeds (\(list)); --seed chooses among them",
             "你还有使用其他种子（\(list)）的尝试；可用 --seed 选择")

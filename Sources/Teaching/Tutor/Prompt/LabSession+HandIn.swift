@@ -96,9 +96,10 @@ extension LabSession {
             return verdict
         }
         if isInterrupted { return [texts.judgingInterrupted] }
-        let isOtherSeed = best != nil && seed != self.seed(for: lab)
+        let isLearners = seed == learnersSeed && !lab.hasFixedSeed
+        let condition = isLearners ? seedNote : seed == lab.seed ? nil : texts.gradedWithSeed(seed)
         return [
-            best?.loss.map(texts.lost), isOtherSeed ? texts.gradedWithSeed(seed) : nil,
+            best?.loss.map(texts.lost), best == nil ? nil : condition,
             texts.teacherSees(best?.handIn.points ?? 0, in: lab),
         ].compactMap(\.self)
     }

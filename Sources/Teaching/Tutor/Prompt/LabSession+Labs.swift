@@ -40,7 +40,7 @@ extension LabSession {
         var start = lab.start
         start.pace = session.control.pace
         start.seed = seed(for: lab)
-        if !lab.isStaged { start.options = (aside ?? state).plan.options }
+        if lab.prelude == nil { start.options = options(for: lab) }
         if let number = lab.isExam ? attempts?.numbers.last : attempts?.unfinished, !startsAgain,
             lab.isExam || !asks || ask?(question) ?? false, goOn(with: number, at: lab)
         {
@@ -53,6 +53,11 @@ extension LabSession {
         notePlace()
     }
 
+    /// The add-ons and admission plugins of the command line, unless `lab` makes a cluster of its own.
+    private func options(for lab: Lab) -> ClusterOptions {
+        lab.isStaged ? ClusterOptions() : (aside ?? state).plan.options
+    }
+
     /// The seed of this learner's cluster for `lab`.
     func seed(for lab: Lab) -> UInt64 { lab.hasFixedSeed ? lab.seed : learnersSeed ?? lab.seed }
 
@@ -60,11 +65,12 @@ extension LabSession {
     @discardableResult
     func goOn(with number: Int, at lab: Lab?) -> Bool {
         guard let store else { return false }
-        let attempt: Attempts.Kept
+        var attempt: Attempts.Kept
         do { attempt = try store.attempts(at: lab).session(number) } catch {
             say("## \(error)\n")
             return false
         }
+        if let lab { attempt.recording.assume(options(for: lab)) }
         guard switchSession(to: attempt.recording, isOwn: lab == nil) else { return false }
         if lab != nil { say("## \(texts.wentOn(commands.count))\n") }
         resume(attempt)

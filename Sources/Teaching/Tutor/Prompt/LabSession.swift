@@ -76,6 +76,8 @@ package final class LabSession {
     var lastJudged: (text: String, verdict: Verdict)?
     /// Takes the text from an editor that `undo` drops; nil where the learner cannot reach a trash.
     package var trash: Trash?
+    /// What the learner's seed was made from, as a sentence; nil in a class, whose word is secret.
+    package var seedNote: String?
     /// Whether the proof goes to a device when the session ends: `--proof /dev/stdout`.
     package var streamsProof = false
     private var onShown: @Sendable (Shown) -> Void
@@ -177,9 +179,10 @@ package final class LabSession {
     }
 
     /// Says that the seed comes from `--learner` and `--class`: later labs get it, too, and `submit`
-    /// prefers it.
-    package func noteLearnersSeed() {
-        (learnersSeed, state.attempt.hasLearnersSeed) = (state.plan.seed, true)
+    /// prefers it. `seed` is that seed, if the open lab has a fixed one of its own.
+    package func noteLearnersSeed(_ seed: UInt64? = nil) {
+        learnersSeed = seed ?? state.plan.seed
+        state.attempt.hasLearnersSeed = learnersSeed == state.plan.seed
     }
 
     /// Gives `entries` to the session without showing anything.
