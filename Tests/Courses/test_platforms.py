@@ -101,6 +101,11 @@ class PlatformTests(InFolder):
         self.assertEqual(cells, ["4", "4", ""])
         self.assertNotIn("the same as", shown)
 
+    def test_a_group_that_is_not_in_the_list_is_not_taken_for_one_whose_name_begins_alike(self):
+        table = "Identifier,Full name,Group,Grade\nParticipant 1,Ann,Team A,\nParticipant 2,Bo,Team A,\n"
+        files = {moodle("Team A-2", 1): self.whole, moodle("Team A", 7): self.part}
+        self.assertEqual(self.fill(files, table)[0], ["4", "4"])
+
     def test_a_stray_file_that_names_another_lab_does_not_change_the_scale(self):
         files = {"Ann/x.proof": self.whole, "Ann/2.png": b"\x89PNG\0\0", "Ann/1.txt": "notes"}
         self.assertEqual(self.fill(files, "Name,Grade,Maximum grade\nAnn,,100\n", "--scale", column=1)[0], ["100"])

@@ -63,8 +63,7 @@ extension Roster {
         let numbered = upload?.number.map { number in members.filter { $0.number == number } } ?? []
         let both = named.filter { $0.number != nil && $0.number == upload?.number }
         if !both.isEmpty { return only(both) }
-        // Older releases of Moodle give each member a copy, as `GROUP-MEMBER_NUMBER`.
-        let group = numbered.compactMap(\.group).first { name.hasPrefix(Self.inFileName($0) + "-") }
+        let group = numbered.first { Self.isCopy(called: name, for: $0) }?.group
         let own = members(ofGroup: name)
         if case let team = own.isEmpty ? group.map(members(ofGroup:)) ?? [] : own, !team.isEmpty {
             let isOne = Set(team.map(\.group)).count == 1 && (named.isEmpty || upload != nil)
@@ -89,6 +88,14 @@ extension Roster {
         }
         let spelled = named.filter { $0.spellings[0] == name }
         return only([withDigits, spelled].first { !$0.isEmpty } ?? named)
+    }
+
+    /// Older releases of Moodle give each member of a group a copy, as `GROUP-MEMBER_NUMBER`.
+    private static func isCopy(called name: String, for member: Member) -> Bool {
+        guard let group = member.group.map({ inFileName($0) + "-" }), name.hasPrefix(group)
+        else { return false }
+        let rest = String(name.dropFirst(group.count))
+        return member.keys.contains(key(rest)) || MoodleWords.isParticipant(rest)
     }
 
     private static func inFileName(_ name: String) -> String { name.replacing("_", with: " ") }
