@@ -5,7 +5,8 @@ import Phrases
 
 /// A row for each learner and a column for each lab. Of a learner's files for one lab, the best counts.
 ///
-/// A file that fits nobody on the class list has a row without points. The tasks of an exam share a column. Drills and a class's moments are practice, and have none.
+/// A file that fits nobody on the class list has a row without points. The tasks of an exam share a
+/// column. Drills and a class's moments are practice, and have none.
 package struct Gradebook {
     struct Column: Hashable {
         let name: String
