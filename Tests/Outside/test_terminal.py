@@ -1,6 +1,7 @@
 """What needs a real terminal and real processes: the learner's own editor, Ctrl-C for scripts, and snapshots."""
 
 import json
+import os
 import re
 import signal
 import time
@@ -72,6 +73,20 @@ class TerminalTests(InFolder):
         self.assertIn("kubarium restore 1", prompt.type("undo"))
         self.assertIn("No such file", prompt.type("cat u.txt"))
         self.assertEqual(self.run_program(KUBARIUM, "restore", "1", "--to", "-"), "mine\n")
+
+    def test_an_editor_s_text_is_printed_if_the_trash_cannot_take_it(self):
+        state = Path(self.variables["KUBARIUM_STATE"])
+        state.mkdir(exist_ok=True)
+        (state / "trash").touch()
+        (self.folder / f"kubarium-trash-{os.geteuid()}").touch()
+        self.use_editor('echo "# mine" >> "$1"; echo other > taken.txt; exit 1')
+        prompt = self.open("run", "3")
+        prompt.type("touch taken.txt")
+        prompt.type("kubectl create configmap c")
+        for line, text in [("vi u.txt", "other"), ("undo", "# mine"), ("kubectl edit configmap c", "# mine")]:
+            shown = prompt.type(line)
+            self.assertRegex(shown, f"(?s)copy it from here.*\n{text}")
+            self.assertNotIn("kubarium restore", shown)
 
     def interrupt(self, prompt):
         """Presses Ctrl-C until it is heard: one that comes before the script has begun is for the typed command."""

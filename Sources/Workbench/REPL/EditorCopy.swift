@@ -11,7 +11,6 @@ final class EditorCopy {
     /// The file as the editor has saved it last.
     private(set) var contents: [UInt8]
     private let request: EditRequest
-    private let trash: Trash
     private let folder: PrivateFolder
     private let name: String
     /// **Shape**: a name in the folder to its version at the last look, and to the version that was passed on.
@@ -19,12 +18,12 @@ final class EditorCopy {
     private var taken: [String: FileVersion] = [:]
 
     /// Nil if the copy cannot be made.
-    init?(_ request: EditRequest, trash: Trash) {
+    init?(_ request: EditRequest) {
         var template = Array((NSTemporaryDirectory() + "/kubarium-XXXXXX").utf8CString)
         guard mkdtemp(&template) != nil else { return nil }
         folder = PrivateFolder(
             String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self))
-        (self.request, self.trash) = (request, trash)
+        self.request = request
         (name, contents) = (Path.name(request.path), request.contents ?? [])
         path = folder.path + "/" + name
         guard (try? folder.write(contents, to: name)) != nil else {
@@ -49,16 +48,11 @@ final class EditorCopy {
         }
     }
 
-    /// Passes on the last writes, and removes the folder. Returns the paths that the machine could not
-    /// take; their contents are in the trash.
-    func close() -> [String] {
+    /// Passes on the last writes, and removes the folder. Returns the files that the machine could not take.
+    func close() -> [(path: String, contents: [UInt8])] {
         defer { folder.removeWhole() }
-        var keeper = FileKeeper(cause: "\(request.program) \(request.name)", trash: trash)
-        return savedFiles.filter { !take($0) }.map { file in
-            if let saved = try? folder.read(file) {
-                try? keeper.keep(saved, ofSimulated: file)
-            }
-            return target(file)
+        return savedFiles.filter { !take($0) }.compactMap { file in
+            (try? folder.read(file)).map { (target(file), $0) }
         }
     }
 

@@ -74,10 +74,20 @@ struct LearnerEditor: Sendable {
             return new
         }
         // As in the real one, `:cq` cancels the edit.
-        var keeper = FileKeeper(cause: "kubectl edit", trash: trash)
-        try? keeper.keep(new, ofSimulated: request.path)
-        Screen.show("## \(texts.editCancelled(editor, status))\n")
+        setAside(
+            new, of: request.path, cause: "kubectl edit",
+            saying: texts.editCancelled(editor, status))
         return old
+    }
+
+    /// Puts saved text that the session does not get into the trash, or else on the screen.
+    private func setAside(_ saved: [UInt8], of path: String, cause: String, saying reason: String) {
+        var keeper = FileKeeper(cause: cause, trash: trash)
+        guard (try? keeper.keep(saved, ofSimulated: path)) == nil else {
+            return Screen.show("## \(texts.inTrash(because: reason))\n")
+        }
+        Screen.show(
+            "## \(texts.notInTrash(because: reason))\n\(String(decoding: saved, as: UTF8.self))\n")
     }
 
     private func editWithOwn(_ request: EditRequest, missing: String? = nil) -> [UInt8]? {
@@ -105,10 +115,13 @@ struct LearnerEditor: Sendable {
             }
             return (saved, status)
         }
-        guard let copy = EditorCopy(request, trash: trash) else { return (contents, 1) }
+        guard let copy = EditorCopy(request) else { return (contents, 1) }
         let status = Self.run(editor, on: copy.path) { isLast in
             guard isLast else { return copy.takeWrites() }
-            for path in copy.close() { Screen.show("## \(texts.fileNotKept(path))\n") }
+            for (path, saved) in copy.close() {
+                let cause = "\(request.program) \(request.name)"
+                setAside(saved, of: path, cause: cause, saying: texts.fileNotKept(path))
+            }
         }
         return (copy.contents, status)
     }

@@ -90,10 +90,22 @@ struct PromptTexts: Sendable {
             "\(program) 以代码 \(status) 结束；文件内容为你最后一次保存的版本")
     }
 
+    func inTrash(because reason: String) -> String {
+        reason
+            + choose("; `kubarium restore` has what you saved", "；你保存的内容可用 `kubarium restore` 找回")
+    }
+
+    func notInTrash(because reason: String) -> String {
+        reason
+            + choose(
+                "; the trash cannot take what you saved, so copy it from here:",
+                "；回收站无法保存你的内容，请从这里复制：")
+    }
+
     func editCancelled(_ program: String, _ status: Int32) -> String {
         choose(
-            "\(program) ended with code \(status), so the object stays as it was; `kubarium restore` has what you saved",
-            "\(program) 以代码 \(status) 结束，因此对象保持不变；你保存的内容可用 `kubarium restore` 找回")
+            "\(program) ended with code \(status), so the object stays as it was",
+            "\(program) 以代码 \(status) 结束，因此对象保持不变")
     }
 
     func noScreen(_ program: String) -> String {
@@ -147,8 +159,8 @@ struct PromptTexts: Sendable {
 
     func fileNotKept(_ path: String) -> String {
         choose(
-            "\(path) exists or cannot be written, so it stays as it was; `kubarium restore` has what you saved",
-            "\(path) 已存在或无法写入，因此保持不变；你保存的内容可用 `kubarium restore` 找回")
+            "\(path) exists or cannot be written, so it stays as it was",
+            "\(path) 已存在或无法写入，因此保持不变")
     }
 
     func savedLines(_ count: Int) -> String {

@@ -251,6 +251,11 @@ extension Texts {
     func workspaceKeeps(_ names: String) -> String {
         pick("the workspace keeps its files as they are: \(names)", "工作目录中的文件保持不变：\(names)")
     }
+    func editNotInTrash(_ path: String) -> String {
+        pick(
+            "the trash cannot take what you saved as \(path), so copy it from here:",
+            "回收站无法保存你存为 \(path) 的内容，请从这里复制：")
+    }
     func editsInTrash(_ entries: String) -> String {
         pick(
             "what you saved in the editor is in the trash: kubarium restore \(entries)",

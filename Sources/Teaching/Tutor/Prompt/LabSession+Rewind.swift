@@ -146,7 +146,10 @@ extension LabSession {
             guard place >= index, let saved,
                 file?.isOnMaster != true || workspace?.name(of: saved.path) == nil
             else { continue }
-            try? keeper.keep(saved.contents, ofSimulated: saved.path)
+            do { try keeper.keep(saved.contents, ofSimulated: saved.path) } catch {
+                say(lines: [texts.editNotInTrash(saved.path)])
+                showAsItIs(String(decoding: saved.contents, as: UTF8.self) + "\n")
+            }
         }
         return keeper.keptEntries
     }
