@@ -116,6 +116,7 @@ generate:
 	@Scripts/setup.sh python3-yaml
 	@$(PYTHON) -B Scripts/schema/make-schema.py
 	@$(PYTHON) -B Scripts/make-bootstrap.py >Sources/ControlPlane/APIServer/Bootstrap/BootstrapRBACData.swift
+	@Scripts/embed.sh
 	@$(SWIFT) format --in-place --recursive --parallel Sources/Machinery/API
 
 check-generated:
