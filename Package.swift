@@ -21,6 +21,11 @@ let hotAtThePrompt = ["Simulation", "Encoding", "API", "Client", "Etcd"]
 let optimizedInQuick = SwiftSetting.unsafeFlags(
     ["-Xfrontend", "-O"], .when(configuration: .release))
 
+/// These have a folder `Embedded`, which `Scripts/embed.sh` turns into `Embedded.swift`.
+let withEmbeddedFiles = [
+    "API", "APIServer", "ImageCatalog", "JQ", "Kubectl", "Scheduler", "Settings",
+]
+
 /// One component: a folder under `Sources/<tier>`, what it may import, and (by default) its tests,
 /// which read the files of `testdata` where they lie.
 func component(
@@ -30,7 +35,8 @@ func component(
     var targets: [Target] = [
         .target(
             name: name, dependencies: imports, path: "Sources/\(tier)/\(name)",
-            exclude: ["README.md"], resources: resources,
+            exclude: ["README.md"] + (withEmbeddedFiles.contains(name) ? ["Embedded"] : []),
+            resources: resources,
             swiftSettings: settings + (hotInTests.contains(name) ? [optimizedInDebug] : [])
                 + (hotAtThePrompt.contains(name) ? [optimizedInQuick] : []))
     ]

@@ -8,13 +8,11 @@ package import Simulation
 /// Differs: image sizes and digests are plausible, but not those of the real images. An image that
 /// `docs/reference/images.md` calls a stand-in only starts and passes its probes, and says so.
 package final class ImageCatalog: ImageSource {
-    /// The unparsed YAML of each row, by the familiar name of its repository.
+    /// The unparsed YAML of each row in `Embedded/images`, by the familiar name of its repository.
     static let texts: [String: Substring] = {
         var (texts, name) = ([String: Substring](), "")
-        for line in [
-            Rows.systems, Rows.servers, Rows.addOns, Rows.tests, Rows.courses, Rows.applications,
-            Rows.standIns,
-        ].flatMap({ $0.utf8.split(separator: 10) }) where line.first != UInt8(ascii: "#") {
+        for line in Embedded.images.flatMap({ $0.text.utf8.split(separator: 10) })
+        where line.first != UInt8(ascii: "#") {
             let key = line.first == 32 ? line.prefix(0) : line.prefix { $0 != UInt8(ascii: ":") }
             if !key.isEmpty { name = String(Substring(key)) }
             texts[name, default: ""] +=
@@ -90,6 +88,3 @@ package final class ImageCatalog: ImageSource {
         return made.value[reference]
     }
 }
-
-/// The rows, in YAML; `ImageRow` explains the fields.
-enum Rows {}

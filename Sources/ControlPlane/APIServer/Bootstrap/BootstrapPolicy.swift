@@ -30,7 +30,7 @@ package enum BootstrapPolicy {
 
     /// RBAC: the API server's own defaults, then what kubeadm adds.
     package static let roles: [Value] =
-        BootstrapPolicyParser.parse(BootstrapRBACData.text, marksDefaults: true)
+        BootstrapPolicyParser.parse(BootstrapRBACData.text.description, marksDefaults: true)
         + BootstrapPolicyParser.parse(KubeadmPolicyData.text, marksDefaults: false)
 
     private static let priorityClasses: [Value] = [

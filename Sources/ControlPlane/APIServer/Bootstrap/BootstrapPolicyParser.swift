@@ -38,10 +38,9 @@ struct BootstrapPolicyParser {
     }
 
     /// The objects that `text` describes, in its order.
-    static func parse(_ text: StaticString, marksDefaults: Bool) -> [Value] {
+    static func parse(_ text: String, marksDefaults: Bool) -> [Value] {
         var parser = BootstrapPolicyParser(marksDefaults: marksDefaults)
-        let whole = text.withUTF8Buffer { String(decoding: $0, as: UTF8.self) }
-        for line in whole.utf8.split(separator: UInt8(ascii: "\n")) { parser.read(Substring(line)) }
+        for line in text.utf8.split(separator: UInt8(ascii: "\n")) { parser.read(Substring(line)) }
         parser.aggregate()
         return parser.drafts.map(parser.object)
     }

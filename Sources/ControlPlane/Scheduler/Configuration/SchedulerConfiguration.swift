@@ -85,49 +85,5 @@ package struct SchedulerConfiguration: Sendable {
     }
 
     private static let schema = Schema(
-        group: "kubescheduler/v1",
-        text: """
-            KubeSchedulerConfiguration
-             kind - string
-             apiVersion - string
-             parallelism - int32
-             leaderElection - LeaderElection
-             clientConnection - ClientConnection
-             enableProfiling - bool
-             enableContentionProfiling - bool
-             percentageOfNodesToScore - int32
-             podInitialBackoffSeconds - int64
-             podMaxBackoffSeconds - int64
-             profiles - []KubeSchedulerProfile
-             extenders - []raw
-             delayCacheUntilActive - bool
-            LeaderElection
-             leaderElect - bool
-             leaseDuration - string
-             renewDeadline - string
-             retryPeriod - string
-             resourceLock - string
-             resourceName - string omit
-             resourceNamespace - string omit
-            ClientConnection
-             kubeconfig - string omit
-             acceptContentTypes - string
-             contentType - string
-             qps - double
-             burst - int32
-            KubeSchedulerProfile
-             schedulerName - string
-             percentageOfNodesToScore - int32
-             plugins - {}PluginSet
-             pluginConfig - []PluginConfig
-            PluginSet
-             enabled - []Plugin
-             disabled - []Plugin
-            Plugin
-             name - string
-             weight - int32
-            PluginConfig
-             name - string
-             args - raw
-            """)
+        group: "kubescheduler/v1", text: Embedded.configurationSchema)
 }

@@ -62,78 +62,7 @@ struct KubeconfigFile {
     /// The types of a kubeconfig. What they do not name is dropped, as upstream does.
     ///
     /// Upstream: client-go tools/clientcmd/api/v1/types.go.
-    private static let schema = Schema(
-        group: "config/v1",
-        text: """
-            Config
-             apiVersion - string omit
-             clusters - []NamedCluster zero
-             contexts - []NamedContext zero
-             current-context - string zero
-             extensions - []NamedExtension omit
-             kind - string omit
-             preferences - Preferences omit
-             users - []NamedAuthInfo zero
-            Preferences
-             colors - bool omit
-             extensions - []NamedExtension omit
-            NamedCluster
-             cluster - Cluster zero
-             name - string zero
-            Cluster
-             certificate-authority - string omit
-             certificate-authority-data - bytes omit
-             disable-compression - bool omit
-             extensions - []NamedExtension omit
-             insecure-skip-tls-verify - bool omit
-             proxy-url - string omit
-             server - string zero
-             tls-server-name - string omit
-            NamedContext
-             context - Context zero
-             name - string zero
-            Context
-             cluster - string zero
-             extensions - []NamedExtension omit
-             namespace - string omit
-             user - string zero
-            NamedAuthInfo
-             name - string zero
-             user - AuthInfo zero
-            AuthInfo
-             as - string omit
-             as-groups - []string omit
-             as-uid - string omit
-             as-user-extra - {}[]string omit
-             auth-provider - AuthProviderConfig
-             client-certificate - string omit
-             client-certificate-data - bytes omit
-             client-key - string omit
-             client-key-data - bytes omit
-             exec - ExecConfig
-             extensions - []NamedExtension omit
-             password - string omit
-             token - string omit
-             tokenFile - string omit
-             username - string omit
-            AuthProviderConfig
-             config - {}string zero
-             name - string zero
-            ExecConfig
-             apiVersion - string omit
-             args - []string zero
-             command - string zero
-             env - []ExecEnvVar zero
-             installHint - string omit
-             interactiveMode - string omit
-             provideClusterInfo - bool zero
-            ExecEnvVar
-             name - string zero
-             value - string zero
-            NamedExtension
-             extension - any
-             name - string zero
-            """)
+    private static let schema = Schema(group: "config/v1", text: Embedded.kubeconfigSchema)
 
     // MARK: - Entries
 
