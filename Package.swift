@@ -23,7 +23,8 @@ let optimizedInQuick = SwiftSetting.unsafeFlags(
 
 /// These have a folder `Embedded`, which `Scripts/embed.sh` turns into `Embedded.swift`.
 let withEmbeddedFiles = [
-    "API", "APIServer", "ImageCatalog", "JQ", "Kubectl", "Scheduler", "Settings",
+    "API", "APIServer", "Cluster", "ImageCatalog", "Ingress", "JQ", "Kubectl", "LoadBalancer",
+    "LogCollection", "Metrics", "PublicFiles", "Scheduler", "Settings", "Storage",
 ]
 
 /// One component: a folder under `Sources/<tier>`, what it may import, and (by default) its tests,

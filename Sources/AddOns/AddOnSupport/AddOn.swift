@@ -1,5 +1,5 @@
 import Encoding
-package import API
+import API
 
 /// A component that a cluster gets from others: a manifest, and the programs of its images.
 package struct AddOn: Sendable {
@@ -71,67 +71,30 @@ package struct AddOn: Sendable {
         }
     }
 
-    /// The YAML of a ServiceAccount with a ClusterRole. Each rule is `VERBS RESOURCES [GROUP]`, with
-    /// commas within the lists.
-    package static func account(_ name: String, in namespace: String, _ rules: String...) -> String
-    {
-        let entries = rules.map { rule in
-            let parts = rule.split(separator: " ").map { $0.replacing(",", with: ", ") }
-            return
-                "- apiGroups: [\"\(parts.count > 2 ? parts[2] : "")\"]\n  resources: [\(parts[1])]\n  verbs: [\(parts[0])]"
-        }
-        return """
-            apiVersion: v1
-            kind: ServiceAccount
-            metadata: {name: \(name), namespace: \(namespace)}
-            ---
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: ClusterRole
-            metadata: {name: \(name)}
-            rules:
-            \(entries.joined(separator: "\n"))
-            ---
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: ClusterRoleBinding
-            metadata: {name: \(name)}
-            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: \(name)}
-            subjects:
-            - {kind: ServiceAccount, name: \(name), namespace: \(namespace)}
-            """
-    }
-
-    /// The YAML of a CustomResourceDefinition that accepts any fields. `columns` are titles and JSONPaths.
-    package static func definition<Kind: APIObject>(
-        of _: Kind.Type, columns: KeyValuePairs<String, String>
-    ) -> String {
-        definition(Kind.kind, Kind.resource, isNamespaced: Kind.isNamespaced, columns: columns)
-    }
-
-    /// The same for a kind that no Swift type stands for.
-    package static func definition(
+    /// The YAML of a CustomResourceDefinition that accepts any fields.
+    private static func definition(
         _ kind: String, _ resource: GroupVersionResource, isNamespaced: Bool,
-        shortNames: [String] = [], columns: KeyValuePairs<String, String> = [:]
+        shortNames: [String]
     ) -> String {
-        let lines = columns.map { "    - {name: \($0), type: string, jsonPath: \($1)}" }
-        return """
-            apiVersion: apiextensions.k8s.io/v1
-            kind: CustomResourceDefinition
-            metadata:
-              name: \(resource.resource).\(resource.group)
-              annotations: {api-approved.kubernetes.io: unapproved}
-            spec:
-              group: \(resource.group)
-              scope: \(isNamespaced ? "Namespaced" : "Cluster")
-              names: {kind: \(kind), plural: \(resource.resource), shortNames: \(shortNames)}
-              versions:
-              - name: \(resource.version)
-                served: true
-                storage: true
-                subresources: {status: {}}
-                schema:
-                  openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
-                additionalPrinterColumns:
-            \(lines.joined(separator: "\n"))
-            """
+        """
+        apiVersion: apiextensions.k8s.io/v1
+        kind: CustomResourceDefinition
+        metadata:
+          name: \(resource.resource).\(resource.group)
+          annotations: {api-approved.kubernetes.io: unapproved}
+        spec:
+          group: \(resource.group)
+          scope: \(isNamespaced ? "Namespaced" : "Cluster")
+          names: {kind: \(kind), plural: \(resource.resource), shortNames: \(shortNames)}
+          versions:
+          - name: \(resource.version)
+            served: true
+            storage: true
+            subresources: {status: {}}
+            schema:
+              openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            additionalPrinterColumns:
+
+        """
     }
 }

@@ -89,7 +89,8 @@ package enum Charts {
 
     /// An add-on's manifest as a chart. Its namespace goes into `crds`, which no release owns.
     static func wrapping(_ addOn: AddOn) -> FileBundle {
-        var files = ["Chart.yaml": metadata(addOn.name, "1.0.0", app: "1.0.0")]
+        let values = ["NAME": addOn.name, "VERSION": "1.0.0", "APP_VERSION": "1.0.0"]
+        var files = ["Chart.yaml": Embedded.chartChart.filling(values)]
         for document in addOn.manifest().split(separator: "---\n") {
             files[
                 document.contains("kind: Namespace\n")
@@ -99,67 +100,18 @@ package enum Charts {
         return FileBundle(files)
     }
 
-    private static func metadata(_ name: String, _ version: String, app: String) -> String {
-        "apiVersion: v2\nname: \(name)\ndescription: Runs \(name)\ntype: application\nversion: \(version)\nappVersion: \"\(app)\"\n"
-    }
-
+    /// The files of `Embedded/chart`, with their placeholders filled.
     private static func chart(
         _ name: String, version: String, image: String, tag: String, port: Int,
         logins: [Login] = [], isPublic: Bool = false
     ) -> FileBundle {
-        var files = templates.mapValues { $0 + "\n" }
+        var files = Dictionary(uniqueKeysWithValues: Embedded.chart.map { ($0.path, $0.text) })
         if !logins.isEmpty { addTemplates(for: logins, to: &files) }
-        files = files.mapValues { $0.replacing("CHART", with: name) }
-        files["Chart.yaml"] = metadata(name, version, app: tag)
-        files["values.yaml"] = """
-            replicaCount: 1
-
-            image:
-              repository: \(image)
-              # Empty means the appVersion of Chart.yaml.
-              tag: ""
-              pullPolicy: IfNotPresent
-
-            # Replaces RELEASE-CHART as the name of the objects.
-            fullnameOverride: ""
-
-            containerPort: \(port)
-            service:
-              type: \(isPublic ? "LoadBalancer" : "ClusterIP")
-              port: \(port)
-
-            # Variables of the container, kept in a Secret.
-            secretEnv: {}
-
-            serviceAccount:
-              create: true
-              # Empty means the name of the other objects.
-              name: ""
-
-            ingress:
-              enabled: false
-              className: ""
-              annotations: {}
-              hosts:
-              - host: chart-example.local
-                paths:
-                - path: /
-                  pathType: ImplementationSpecific
-              tls: []
-
-            autoscaling:
-              enabled: false
-              minReplicas: 1
-              maxReplicas: 100
-              targetCPUUtilizationPercentage: 80
-
-            resources: {}
-            nodeSelector: {}
-            tolerations: []
-            affinity: {}
-            podAnnotations: {}
-
-            """
+        let values = [
+            "NAME": name, "VERSION": version, "APP_VERSION": tag, "IMAGE": image, "PORT": "\(port)",
+            "SERVICE_TYPE": isPublic ? "LoadBalancer" : "ClusterIP",
+        ]
+        files = files.mapValues { $0.filling(values) }
         if !logins.isEmpty {
             files["values.yaml", default: ""] +=
                 "\nauth:\n  enabled: true\n"
@@ -179,7 +131,7 @@ package enum Charts {
             """
                     - name: \($0.variable)
                       valueFrom:
-                        secretKeyRef: {name: {{ include "CHART.fullname" . }}, key: \($0.secretKey)}
+                        secretKeyRef: {name: {{ include "%NAME%.fullname" . }}, key: \($0.secretKey)}
             """
         }
         files["templates/secret.yaml"] = """
@@ -188,7 +140,7 @@ package enum Charts {
             {{- end }}
             apiVersion: v1
             kind: Secret
-            {{ include "CHART.metadata" . }}
+            {{ include "%NAME%.metadata" . }}
             data:
             \(data.joined(separator: "\n"))
               {{- range $name, $value := .Values.secretEnv }}
@@ -206,176 +158,4 @@ package enum Charts {
 
             """
     }
-
-    private static let templates = [
-        "templates/_helpers.tpl": """
-        {{/* The name of the objects. A file that begins with _ gives no manifest. */}}
-        {{- define "CHART.fullname" -}}
-        {{- $both := list .Release.Name .Chart.Name | join "-" -}}
-        {{- $name := contains .Chart.Name .Release.Name | ternary .Release.Name $both -}}
-        {{ coalesce .Values.fullnameOverride $name }}
-        {{- end }}
-
-        {{- define "CHART.serviceAccountName" -}}
-        {{- $own := .Values.serviceAccount.create | ternary (include "CHART.fullname" .) "default" -}}
-        {{ .Values.serviceAccount.name | default $own }}
-        {{- end }}
-
-        {{- define "CHART.labels" -}}
-        app.kubernetes.io/name: {{ .Chart.Name }}
-        app.kubernetes.io/instance: {{ .Release.Name }}
-        {{- end }}
-
-        {{- define "CHART.metadata" -}}
-        metadata:
-          name: {{ include "CHART.fullname" . }}
-          labels: {{- include "CHART.labels" . | nindent 4 }}
-            helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
-        {{- end }}
-        """,
-        "templates/deployment.yaml": """
-        apiVersion: apps/v1
-        kind: Deployment
-        {{ include "CHART.metadata" . }}
-        spec:
-          {{- if not .Values.autoscaling.enabled }}
-          replicas: {{ .Values.replicaCount }}
-          {{- end }}
-          selector:
-            matchLabels: {{- include "CHART.labels" . | nindent 6 }}
-          template:
-            metadata:
-              labels: {{- include "CHART.labels" . | nindent 8 }}
-              {{- with .Values.podAnnotations }}
-              annotations: {{ toJson . }}
-              {{- end }}
-            spec:
-              {{- with .Values.tolerations }}
-              tolerations: {{ toJson . }}
-              {{- end }}
-              {{- with .Values.affinity }}
-              affinity: {{ toJson . }}
-              {{- end }}
-              serviceAccountName: {{ include "CHART.serviceAccountName" . }}
-              {{- with .Values.nodeSelector }}
-              nodeSelector: {{ toJson . }}
-              {{- end }}
-              containers:
-              - name: {{ .Chart.Name }}
-                {{- with .Values.image }}
-                image: {{ .repository }}:{{ .tag | default $.Chart.AppVersion }}
-                imagePullPolicy: {{ .pullPolicy }}
-                {{- end }}
-                {{- if .Values.secretEnv }}
-                envFrom:
-                - secretRef:
-                    name: {{ include "CHART.fullname" . }}
-                {{- end }}
-                readinessProbe:
-                  tcpSocket:
-                    port: {{ .Values.containerPort }}
-                resources: {{- toYaml .Values.resources | nindent 10 }}
-        """,
-        "templates/service.yaml": """
-        apiVersion: v1
-        kind: Service
-        {{ include "CHART.metadata" . }}
-        spec:
-          type: {{ .Values.service.type }}
-          selector: {{- include "CHART.labels" . | nindent 4 }}
-          ports:
-          - port: {{ .Values.service.port }}
-            targetPort: {{ .Values.containerPort }}
-        """,
-        "templates/serviceaccount.yaml": """
-        {{- if .Values.serviceAccount.create }}
-        apiVersion: v1
-        kind: ServiceAccount
-        metadata:
-          name: {{ include "CHART.serviceAccountName" . }}
-          labels: {{- include "CHART.labels" . | nindent 4 }}
-        {{- end }}
-        """,
-        "templates/ingress.yaml": """
-        {{- if .Values.ingress.enabled }}
-        apiVersion: networking.k8s.io/v1
-        kind: Ingress
-        {{ include "CHART.metadata" . }}
-          {{- with .Values.ingress.annotations }}
-          annotations: {{ toJson . }}
-          {{- end }}
-        spec:
-          {{- with .Values.ingress.className }}
-          ingressClassName: {{ . }}
-          {{- end }}
-          {{- with .Values.ingress.tls }}
-          tls: {{ toJson . }}
-          {{- end }}
-          rules:
-          {{- range .Values.ingress.hosts }}
-          - host: {{ quote .host }}
-            http:
-              paths:
-              {{- range .paths }}
-              - path: {{ .path }}
-                pathType: {{ .pathType | default "ImplementationSpecific" }}
-                backend:
-                  service:
-                    name: {{ include "CHART.fullname" $ }}
-                    port:
-                      number: {{ $.Values.service.port }}
-              {{- end }}
-          {{- end }}
-        {{- end }}
-        """,
-        "templates/hpa.yaml": """
-        {{- if .Values.autoscaling.enabled }}
-        apiVersion: autoscaling/v2
-        kind: HorizontalPodAutoscaler
-        {{ include "CHART.metadata" . }}
-        spec:
-          scaleTargetRef:
-            apiVersion: apps/v1
-            kind: Deployment
-            name: {{ include "CHART.fullname" . }}
-          minReplicas: {{ .Values.autoscaling.minReplicas }}
-          maxReplicas: {{ .Values.autoscaling.maxReplicas }}
-          metrics:
-          - type: Resource
-            resource:
-              name: cpu
-              target:
-                type: Utilization
-                averageUtilization: {{ .Values.autoscaling.targetCPUUtilizationPercentage }}
-        {{- end }}
-        """,
-        "templates/secret.yaml": """
-        {{- if .Values.secretEnv }}
-        apiVersion: v1
-        kind: Secret
-        {{ include "CHART.metadata" . }}
-        data:
-          {{- range $name, $value := .Values.secretEnv }}
-          {{ $name }}: {{ toString $value | b64enc }}
-          {{- end }}
-        {{- end }}
-        """,
-        "templates/tests/test-connection.yaml": """
-        apiVersion: v1
-        kind: Pod
-        metadata:
-          name: {{ include "CHART.fullname" . }}-test
-          annotations:
-            helm.sh/hook: test
-        spec:
-          restartPolicy: Never
-          containers:
-          - name: connect
-            image: busybox
-            args: [nc, -z, {{ include "CHART.fullname" . }}, {{ quote .Values.service.port }}]
-        """,
-        "templates/NOTES.txt": """
-        Pods reach it at {{ include "CHART.fullname" . }}.{{ .Release.Namespace }}:{{ .Values.service.port }}.
-        """,
-    ]
 }

@@ -21,7 +21,7 @@ extension AddOn {
         AddOn(
             "flannel",
             url: "https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",
-            manifest: flannel),
+            manifest: Embedded.flannel),
     ]
 
     private static let certManagerNamespace = """
@@ -29,30 +29,6 @@ extension AddOn {
         apiVersion: v1 #+
         kind: Namespace #+
         metadata: {name: cert-manager} #+
-
-        """
-
-    private static let flannel = """
-        # A stand-in: the pods of this cluster keep Calico's network.
-        apiVersion: v1
-        kind: Namespace
-        metadata: {name: kube-flannel}
-        ---
-        apiVersion: apps/v1
-        kind: DaemonSet
-        metadata: {name: kube-flannel-ds, namespace: kube-flannel}
-        spec:
-          selector:
-            matchLabels: {app: flannel}
-          template:
-            metadata:
-              labels: {app: flannel} #-
-              labels: {app: flannel, k8s-app: flannel, tier: node} #+
-            spec:
-              hostNetwork: true
-              tolerations: [{operator: Exists}]
-              containers:
-              - {name: kube-flannel, image: "ghcr.io/flannel-io/flannel:v0.27.4"}
 
         """
 }

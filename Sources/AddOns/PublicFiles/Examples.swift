@@ -12,7 +12,8 @@ enum Examples {
         "jpetazzo/container.training": bundle(["dockercoins.yaml": coins], in: "k8s"),
     ]
 
-    /// By their paths below `k8s.io/examples`.
+    /// By their paths below `k8s.io/examples`. The files of the tasks and tutorials on kubernetes.io
+    /// are in `Embedded/examples`.
     static let website: [String: String] = {
         var files = Dictionary(
             uniqueKeysWithValues: guestbook.map { ("application/guestbook/" + $0, $1) })
@@ -42,7 +43,7 @@ enum Examples {
         files["controllers/job.yaml"] = object(
             "batch/v1", "Job", "pi",
             ["template": ["spec": pi.overlaid(with: ["restartPolicy": "Never"])]])
-        return files.merging(tasks) { $1 }
+        return files.merging(Embedded.examples.map { ($0.path, $0.text) }) { $1 }
     }()
 
     private static let guestbook = application([

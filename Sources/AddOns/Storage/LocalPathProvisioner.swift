@@ -89,42 +89,6 @@ struct LocalPathProvisioner {
         }
         try await client.delete(Pod.self, namespace: namespace, name: name)
     }
-
-    private static let rights = AddOn.account(
-        "local-path-provisioner", in: "local-path-storage", "list,watch persistentvolumeclaims",
-        "list,watch,create,delete persistentvolumes", "get,create,delete pods",
-        "list,watch storageclasses storage.k8s.io")
-
-    fileprivate static let manifest = """
-        apiVersion: v1
-        kind: Namespace
-        metadata: {name: local-path-storage}
-        ---
-        \(rights)
-        ---
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: {name: local-path-provisioner, namespace: local-path-storage}
-        spec:
-          selector:
-            matchLabels: {app: local-path-provisioner}
-          template:
-            metadata:
-              labels: {app: local-path-provisioner}
-            spec:
-              serviceAccountName: local-path-provisioner
-              containers:
-              - name: local-path-provisioner
-                image: rancher/local-path-provisioner:v0.0.32
-                command: [local-path-provisioner, start] #+
-        ---
-        apiVersion: storage.k8s.io/v1
-        kind: StorageClass
-        metadata: {name: local-path}
-        provisioner: \(name)
-        volumeBindingMode: WaitForFirstConsumer
-
-        """
 }
 
 extension AddOn {
@@ -135,5 +99,5 @@ extension AddOn {
             "https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml",
         programs: [
             "local-path-provisioner": { try await LocalPathProvisioner(container: $0).run() }
-        ], manifest: LocalPathProvisioner.manifest)
+        ], manifest: Embedded.localPathProvisioner)
 }

@@ -22,7 +22,7 @@ package enum AddOns {
                 "calico",
                 url:
                     "https://raw.githubusercontent.com/projectcalico/calico/v3.25.0/manifests/calico.yaml",
-                manifest: AddOnManifests.calico),
+                manifest: Embedded.calico),
         ] + AddOn.withoutControllers + [.gatewayAPI, .gatewayFabric]
 
     /// The add-on of this name. **Throws** a sentence that lists the names.

@@ -15,11 +15,12 @@ extension AddOn {
                 global: "GatewayClass gc"), with: GatewayDefinitions.manifest))
 
     /// A controller for the GatewayClass `nginx`, behind a Service of type LoadBalancer.
-    package static let gatewayFabric = gatewayFabric("default", fabric)
+    package static let gatewayFabric = gatewayFabric("default", Embedded.nginxGatewayFabric)
 
     /// The same behind a Service of type NodePort.
     package static let gatewayFabricOnNodePorts = gatewayFabric(
-        "nodeport", fabric.replacing("type: LoadBalancer", with: "type: NodePort"))
+        "nodeport",
+        Embedded.nginxGatewayFabric.replacing("type: LoadBalancer", with: "type: NodePort"))
 
     /// The controller's own kinds, which its guide installs first. Nothing acts on their objects.
     package static let gatewayFabricKinds = AddOn(
@@ -37,69 +38,4 @@ extension AddOn {
             programs: ["nginx-gateway": { try await GatewayController($0).run() }],
             flags: ["gateway-ctlr-name", "service"], needs: gatewayAPI.name, manifest: manifest())
     }
-
-    private static let fabricRights = account(
-        "nginx-gateway", in: "nginx-gateway", "list,watch namespaces,services,secrets",
-        "list,watch endpointslices discovery.k8s.io",
-        "list,watch gatewayclasses,gateways,httproutes,grpcroutes,referencegrants gateway.networking.k8s.io",
-        "patch gatewayclasses/status,gateways/status,httproutes/status gateway.networking.k8s.io")
-
-    private static let fabricLabels =
-        "{app.kubernetes.io/name: nginx-gateway, app.kubernetes.io/instance: nginx-gateway}"
-
-    private static let fabric = """
-        # The add-on gateway-api must be installed first.
-        apiVersion: v1
-        kind: Namespace
-        metadata: {name: nginx-gateway}
-        ---
-        \(fabricRights)
-        ---
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata:
-          name: nginx-gateway
-          namespace: nginx-gateway
-          labels: \(fabricLabels)
-        spec:
-          selector:
-            matchLabels: \(fabricLabels)
-          template:
-            metadata:
-              labels: \(fabricLabels)
-            spec:
-              serviceAccountName: nginx-gateway
-              containers:
-              - name: nginx-gateway
-                image: ghcr.io/nginx/nginx-gateway-fabric:1.6.2
-                args:
-                - --gateway-ctlr-name=gateway.nginx.org/nginx-gateway-controller
-                - --service=nginx-gateway
-                env:
-                - name: POD_NAMESPACE
-                  valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-                ports: [{name: http, containerPort: 80}, {name: https, containerPort: 443}]
-        ---
-        # A listener with another port needs an entry here.
-        apiVersion: v1
-        kind: Service
-        metadata:
-          name: nginx-gateway
-          namespace: nginx-gateway
-          labels: \(fabricLabels)
-        spec:
-          type: LoadBalancer
-          externalTrafficPolicy: Local
-          selector: \(fabricLabels)
-          ports:
-          - {name: http, port: 80}
-          - {name: https, port: 443}
-        ---
-        # A Gateway with gatewayClassName: nginx belongs to this controller.
-        apiVersion: gateway.networking.k8s.io/v1
-        kind: GatewayClass
-        metadata: {name: nginx}
-        spec: {controllerName: gateway.nginx.org/nginx-gateway-controller}
-
-        """
 }

@@ -1,3 +1,4 @@
+import AddOnSupport
 import Encoding
 import Machine
 import PKI
@@ -60,32 +61,11 @@ enum KubeletFiles {
     static func configure(_ node: Topology.Node, of topology: Topology, in files: FileSystem)
         throws(FileError)
     {
-        let text = """
-            apiVersion: kubelet.config.k8s.io/v1beta1
-            authentication:
-              anonymous:
-                enabled: false
-              webhook:
-                enabled: true
-              x509:
-                clientCAFile: \(authority)
-            authorization:
-              mode: Webhook
-            cgroupDriver: systemd
-            clusterDNS:
-            - \(topology.dnsService)
-            clusterDomain: \(topology.clusterDomain)
-            containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
-            evictionPressureTransitionPeriod: 0s
-            fileCheckFrequency: 0s
-            httpCheckFrequency: 0s
-            kind: KubeletConfiguration
-            logging:
-              verbosity: 0
-            rotateCertificates: true
-            staticPodPath: /etc/kubernetes/manifests
-
-            """
+        let text = Embedded.kubeletConfig.filling([
+            "AUTHORITY_FILE": authority,
+            "DNS_SERVICE": "\(topology.dnsService)",
+            "CLUSTER_DOMAIN": topology.clusterDomain,
+        ])
         try files.put(configuration, text)
         let taint = "--register-with-taints=node-role.kubernetes.io/control-plane:NoSchedule"
         let isTainted = node.isControlPlane && topology.profile?.taintsControlPlane != false

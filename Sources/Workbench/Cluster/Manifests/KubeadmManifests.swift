@@ -1,3 +1,4 @@
+import AddOnSupport
 import Encoding
 
 /// The objects that `kubeadm init` creates for nodes that join the cluster.
@@ -6,57 +7,21 @@ import Encoding
 enum KubeadmManifests {
     /// YAML of all objects, in the order in which they are created.
     static func yaml(_ topology: Topology, authorityPEM: String) -> String {
-        """
-        apiVersion: v1
-        kind: ConfigMap
-        metadata: {name: kubeadm-config, namespace: kube-system}
-        data:
-          ClusterConfiguration: |
-            \(clusterConfiguration(topology).replacing("\n", with: "\n    "))
-        ---
-        apiVersion: v1
-        kind: ConfigMap
-        metadata: {name: cluster-info, namespace: kube-public}
-        data:
-          kubeconfig: |
-            apiVersion: v1
-            clusters:
-            - cluster:
-                certificate-authority-data: \(Base64.encode(Array(authorityPEM.utf8)))
-                server: \(topology.apiURL)
-              name: ""
-            contexts: null
-            current-context: ""
-            kind: Config
-            preferences: {}
-            users: null
-
-        """
+        Embedded.kubeadmObjects.filling([
+            "CLUSTER_CONFIGURATION": clusterConfiguration(topology).replacing("\n", with: "\n    "),
+            "AUTHORITY_DATA": Base64.encode(Array(authorityPEM.utf8)),
+            "API_URL": topology.apiURL,
+        ])
     }
 
+    /// YAML of kubeadm's ClusterConfiguration, without a newline at its end.
     static func clusterConfiguration(_ topology: Topology) -> String {
-        """
-        apiServer: {}
-        apiVersion: kubeadm.k8s.io/v1beta4
-        caCertificateValidityPeriod: 87600h0m0s
-        certificateValidityPeriod: 8760h0m0s
-        certificatesDir: /etc/kubernetes/pki
-        clusterName: kubernetes
-        controllerManager: {}
-        dns: {}
-        encryptionAlgorithm: RSA-2048
-        etcd:
-          local:
-            dataDir: /var/lib/etcd
-        imageRepository: registry.k8s.io
-        kind: ClusterConfiguration
-        kubernetesVersion: \(topology.kubernetesVersion)
-        networking:
-          dnsDomain: \(topology.clusterDomain)
-          podSubnet: \(topology.podNetwork)
-          serviceSubnet: \(topology.serviceNetwork)
-        proxy: {}
-        scheduler: {}
-        """
+        let text = Embedded.clusterConfiguration.filling([
+            "KUBERNETES_VERSION": topology.kubernetesVersion,
+            "CLUSTER_DOMAIN": topology.clusterDomain,
+            "POD_NETWORK": "\(topology.podNetwork)",
+            "SERVICE_NETWORK": "\(topology.serviceNetwork)",
+        ])
+        return String(text.dropLast())
     }
 }

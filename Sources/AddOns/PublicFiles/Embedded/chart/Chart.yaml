@@ -1,0 +1,6 @@
+apiVersion: v2
+name: %NAME%
+description: Runs %NAME%
+type: application
+version: %VERSION%
+appVersion: "%APP_VERSION%"

@@ -1,0 +1,12 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: command-demo
+  labels: {purpose: demonstrate-command}
+spec:
+  restartPolicy: OnFailure
+  containers:
+  - name: command-demo-container
+    image: debian
+    command: [printenv]
+    args: [HOSTNAME, KUBERNETES_PORT]
