@@ -58,7 +58,9 @@ final class Evaluator {
         (self.context, self.dialect) = (context, dialect)
     }
 
-    func run(_ filter: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws {
+    /// It is `dynamic`, or the optimizer copies the whole evaluator for each closure that is passed
+    /// as `emit`, which makes megabytes of code.
+    dynamic func run(_ filter: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws {
         try budget.enter()
         defer { budget.leave() }
         switch filter {
