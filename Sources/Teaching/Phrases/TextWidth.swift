@@ -8,6 +8,18 @@ package enum TextWidth {
 
     package static func columns(_ character: Character) -> Int { character.columns }
 
+    /// The width of each column of a table: that of its widest cell.
+    package static func widths(of rows: [[String]]) -> [Int] {
+        var widths: [Int] = []
+        for row in rows {
+            for (column, cell) in row.enumerated() {
+                if column == widths.count { widths.append(0) }
+                widths[column] = max(widths[column], columns(cell))
+            }
+        }
+        return widths
+    }
+
     /// `text`, or as much of it as fits `width` with `...` behind it.
     package static func shortened(_ text: String, to width: Int) -> String {
         columns(text) <= width ? text : wrap(text, to: width - 3)[0] + "..."

@@ -7,9 +7,7 @@ enum TextTable {
     /// One line for each row. Control characters in a cell become `?`.
     static func text(_ rows: [[String]]) -> String {
         let rows = rows.map { $0.map(\.withoutControlCharacters) }
-        let widths = (0..<(rows.map(\.count).max() ?? 0)).map { column in
-            rows.map { column < $0.count ? TextWidth.columns($0[column]) : 0 }.max() ?? 0
-        }
+        let widths = TextWidth.widths(of: rows)
         return rows.map { row in
             let cells = zip(row, widths).map { cell, width in
                 cell + String(repeating: " ", count: width - TextWidth.columns(cell) + 3)

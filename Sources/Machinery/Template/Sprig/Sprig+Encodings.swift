@@ -1,4 +1,5 @@
 import API
+import Digests
 import Encoding
 
 /// YAML, JSON, TOML, base64 and checksums.
@@ -88,10 +89,10 @@ extension Sprig {
             }
         }
         guard let members = datum.content.map?.sorted, !members.isEmpty else { return plain(value) }
-        return try members.flatMap { name, inner in
+        return try members.flatMap { name, inner -> [String] in
             let (key, lines) = (plain(.string(name))[0] + ":", try prettyYAML(inner))
-            return inner.text == nil && inner.count ?? 0 > 0
-                ? [key] + lines.map { "  " + $0 } : [key + " " + lines[0]] + lines.dropFirst()
+            if inner.text == nil, inner.count ?? 0 > 0 { return [key] + lines.map { "  \($0)" } }
+            return ["\(key) \(lines[0])"] + lines.dropFirst()
         }
     }
 

@@ -46,9 +46,7 @@ package enum PlainMarkdown {
                 inline($0[...]).trimmed
             }
         }
-        let widths = (0..<(rows.map(\.count).max() ?? 0)).map { column in
-            rows.map { column < $0.count ? TextWidth.columns($0[column]) : 0 }.max() ?? 0
-        }
+        let widths = TextWidth.widths(of: rows)
         return rows.map {
             String(
                 (indent + zip($0, widths).map { $0.padding(to: $1 + 3) }.joined())[...].trimmedEnd)

@@ -69,7 +69,7 @@ extension KubeadmProgram {
     private static let simulatedFields = Set(
         ["apiVersion", "kubernetesVersion", "certificateValidityPeriod", "etcd.local.dataDir"]
             + ["apiServer", "controllerManager", "scheduler", "etcd.local"].flatMap {
-                [$0 + ".extraArgs", $0 + ".extraVolumes"]
+                (part: String) -> [String] in ["\(part).extraArgs", "\(part).extraVolumes"]
             })
 
     /// The paths below `path` at which `value` is not as `usual`, and has no effect.

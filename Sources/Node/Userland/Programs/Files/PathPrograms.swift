@@ -300,10 +300,10 @@ enum PathPrograms {
             let device =
                 row[0].count > widths[0] && !options.has("P")
                 ? row[0] + "\n" + "".leftAligned(widths[0]) : row[0].leftAligned(widths[0])
-            try await call.print(
-                ([device] + (options.has("T") ? [row[1].leftAligned(widths[1])] : [])
-                    + (2...5).map { row[$0].rightAligned(widths[$0]) } + [row[6]]).joined(
-                        separator: " "))
+            var cells = [device]
+            if options.has("T") { cells.append(row[1].leftAligned(widths[1])) }
+            for column in 2...5 { cells.append(row[column].rightAligned(widths[column])) }
+            try await call.print((cells + [row[6]]).joined(separator: " "))
         }
         return status
     }

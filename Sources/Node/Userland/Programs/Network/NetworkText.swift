@@ -111,12 +111,14 @@ package struct NetworkText {
     }
 
     var ifconfig: [String] {
-        namespace.links.flatMap { link in
-            ["\(link.name.leftAligned(9)) Link encap:Ethernet  HWaddr \(link.mac.uppercased())  "]
-                + link.addresses.prefix(1).map {
-                    "          inet addr:\($0.address)  Bcast:0.0.0.0  Mask:\(mask($0.network))"
-                }
-                + ["          UP BROADCAST RUNNING MULTICAST  MTU:\(link.mtu)  Metric:1\n"]
+        namespace.links.flatMap { link -> [String] in
+            let name = link.name.leftAligned(9)
+            var lines = ["\(name) Link encap:Ethernet  HWaddr \(link.mac.uppercased())  "]
+            lines += link.addresses.prefix(1).map {
+                "          inet addr:\($0.address)  Bcast:0.0.0.0  Mask:\(mask($0.network))"
+            }
+            lines.append("          UP BROADCAST RUNNING MULTICAST  MTU:\(link.mtu)  Metric:1\n")
+            return lines
         } + [
             "lo        Link encap:Local Loopback  ",
             "          inet addr:127.0.0.1  Mask:255.0.0.0",

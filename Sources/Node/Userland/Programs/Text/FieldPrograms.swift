@@ -162,10 +162,11 @@ enum FieldPrograms {
                     ? stride(from: exchange(&dashes, with: dashes + 1), to: input.count, by: turns)
                         .map { input[$0] } : try await call.content(name).lines)
         }
-        let rows =
+        let height: Int = columns.map(\.count).max() ?? 0
+        let rows: [[ArraySlice<UInt8>]] =
             options.has("s")
             ? columns
-            : (0..<(columns.map(\.count).max() ?? 0)).map { row in
+            : (0..<height).map { row in
                 columns.map { row < $0.count ? $0[row] : [] }
             }
         for row in rows {
