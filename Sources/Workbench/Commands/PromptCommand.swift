@@ -33,15 +33,18 @@ struct PromptCommand: ParsableCommand {
 
     /// The profile that `word` names: one that comes with the labs, or else a file.
     private func readProfile(_ word: String) throws(Failure) -> Profile {
-        let folder = (try? language.library()).map { $0.home + "/labs/profiles" } ?? ""
-        let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
-            .map { $0.replacing(".yaml", with: "") }
+        let library = try? language.library()
+        let files = [library?.root, library?.home].compactMap(\.self).flatMap {
+            (try? FileManager.default.contentsOfDirectory(atPath: $0 + "/labs/profiles")) ?? []
+        }
+        let names = Set(files).sorted().map { $0.replacing(".yaml", with: "") }
         guard names.contains(word) || FileManager.default.fileExists(atPath: word) else {
             throw Failure(
                 "there is no profile or file \(word); the profiles are: \(names.joined(separator: ", "))"
             )
         }
-        let text = try UserFile.text(names.contains(word) ? "\(folder)/\(word).yaml" : word)
+        let named = names.contains(word) ? library?.shared("profiles/\(word).yaml") : nil
+        let text = try UserFile.text(named ?? word)
         do { return try Profile(parsing: text) } catch { throw Failure("\(word): \(error)") }
     }
 

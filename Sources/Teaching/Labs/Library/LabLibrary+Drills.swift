@@ -8,7 +8,7 @@ import Transcript
 extension LabLibrary {
     /// **Throws** a sentence if the application cannot be read, or `ownFaults` is no folder.
     package func faultCatalog() throws(LabError) -> FaultCatalog {
-        let folder = home + "/labs/drills"
+        let folder = shared("drills")
         if let ownFaults, (try? FileManager.default.contentsOfDirectory(atPath: ownFaults)) == nil {
             throw LabError("KUBARIUM_FAULTS names no folder that can be read: \(ownFaults)")
         }

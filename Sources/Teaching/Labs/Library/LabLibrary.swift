@@ -8,7 +8,7 @@ import Transcript
 package struct LabLibrary: Sendable {
     /// The folder that holds `labs` and `transcripts`.
     package let root: String
-    /// The folder with the page, the profiles and the drills. It is not `root` if that holds only somebody's own labs.
+    /// The folder with the page and Kubarium's own labs. It is not `root` if that holds only somebody's own labs.
     package private(set) var home: String
     /// The folders of the courses. **Order**: of two with one name, the first counts.
     package var coursePaths: [String] = []
@@ -67,6 +67,12 @@ package struct LabLibrary: Sendable {
             ?? [Course.root(around: workingDirectory)].compactMap(\.self)
             + (CourseShelf(environment: environment)?.paths ?? [])
         return library
+    }
+
+    /// The path of `labs/NAME`: beside the labs if it is there, or else in `home`.
+    package func shared(_ name: String) -> String {
+        let own = "\(root)/labs/\(name)"
+        return FileManager.default.fileExists(atPath: own) ? own : "\(home)/labs/\(name)"
     }
 
     static func parents(of path: String) -> [String] {
