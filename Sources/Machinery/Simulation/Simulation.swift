@@ -75,6 +75,7 @@ package final class Simulation: Sendable {
         trail = Trail(history, executor: executor)
         reconciles = ReconcileGate(executor: executor)
         state = Confined(executor, State(now: start, work: InstantWork(limit: jobsPerInstant)))
+        SimulationScope.current?.add(self)
     }
 
     /// The cluster's time.

@@ -1,4 +1,5 @@
 package import Labs
+import Simulation
 package import Tutor
 import ScreenImport
 package import Cluster
@@ -59,7 +60,7 @@ package struct FileJudge {
             return judge.broken(texts.refused(.large(bytes: text.utf8.count)))
         }
         func work() -> Verdict { judge.exact(text, workbench) ?? judge.broken(texts.noPrompt) }
-        guard ForkPool.canFork else { return work() }
+        guard ForkPool.canFork else { return SimulationScope.run(work) }
         return switch inCopy({ .decided(work()) }) {
         case .decided(let verdict): verdict
         case .failed(let fault): judge.broken(fault.finding.message)

@@ -1,5 +1,6 @@
 import Drills
 package import Labs
+import Simulation
 package import Tutor
 import ScreenImport
 import Cluster
@@ -161,6 +162,7 @@ package struct Grader {
         // Each forked process inherits it; nil where each learner has their own.
         var fresh: LabWorkbench.FreshSession?
         if isolation != .none, case .lab = seeds { fresh = try? workbench.session(for: lab) }
+        defer { fresh?.session.shutDown() }
         var failed: [Job] = []
         carryOut(jobs, of: lab, judge, from: fresh) { job, answer in
             switch answer {
@@ -185,6 +187,7 @@ package struct Grader {
     /// process would build those of the judge and of the lab's commands again.
     private func warmUp(_ judge: SubmissionJudge, on lab: Lab) {
         guard let spare = try? workbench.console(for: lab) else { return }
+        defer { spare.session.shutDown() }
         ForkPool(limits: limits, width: 1).run(1) { _ in
             var screen = ""
             _ = LabRunner(lab, on: spare, texts: texts).run { screen += $0.rendered }
@@ -201,7 +204,7 @@ package struct Grader {
         finished: (Job, StrictAnswer) -> Void
     ) {
         guard case .processes(let width) = isolation else {
-            for job in jobs { finished(job, work(job, judge, lab, fresh)) }
+            for job in jobs { finished(job, SimulationScope.run { work(job, judge, lab, fresh) }) }
             return
         }
         ForkPool(limits: limits, width: width).run(jobs.count) { index in

@@ -136,6 +136,7 @@ struct VerifyCommand: ParsableCommand {
     private func proof(of lab: Lab, _ workbench: LabWorkbench) throws(ClusterError) -> Finding? {
         for way in lab.ways {
             let console = try workbench.console(for: way)
+            defer { console.session.shutDown() }
             let finding = LabRunner(way, on: console, texts: language.texts).run()
             if let finding { return finding }
         }

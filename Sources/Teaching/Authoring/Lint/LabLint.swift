@@ -1,5 +1,6 @@
 import Phrases
 package import Labs
+import Simulation
 import Tutor
 package import Cluster
 import Session
@@ -99,33 +100,35 @@ package struct LabLint {
     }
 
     private func rehearse(_ lab: Lab) throws(ClusterError) -> [Rehearsal] {
-        var rehearsals: [Rehearsal] = []
-        let last = performances.count - 1
-        for (index, performance) in performances.enumerated() {
+        try performances.indices.map { index throws(ClusterError) in
             onProgress(index, performances.count)
-            var lab = lab
-            lab.seed &+= performance.seedOffset
-            let session = try LabWorkbench(library: nil, texts: texts).session(for: lab).session
-            let (failure, console) = (
-                LabWorkbench.layOut(lab, in: session).failure, SessionConsole(session)
-            )
-            console.session.advance(until: { false }, limit: performance.start)
-            var rehearser = Rehearser(
-                lab, on: console, questions: QuestionLint(lab, texts), looks: index == 0
-            ) {
-                if performance.pause > .zero {
-                    console.session.advance(until: { false }, limit: performance.pause)
-                }
-            }
-            rehearsals.append(
-                rehearser.run(offering: index == last ? FileLint(lab, texts).manifests : []))
-            if let failure {
-                rehearsals[index].failures = [
-                    .init(line: lab.steps[0].line, reason: "set-up: " + failure)
-                ]
+            return try SimulationScope.run { () throws(ClusterError) in try rehearse(lab, index) }
+        }
+    }
+
+    /// Plays the performance at `index` on a new cluster.
+    private func rehearse(_ lab: Lab, _ index: Int) throws(ClusterError) -> Rehearsal {
+        let performance = performances[index]
+        var lab = lab
+        lab.seed &+= performance.seedOffset
+        let session = try LabWorkbench(library: nil, texts: texts).session(for: lab).session
+        let (failure, console) = (
+            LabWorkbench.layOut(lab, in: session).failure, SessionConsole(session)
+        )
+        console.session.advance(until: { false }, limit: performance.start)
+        var rehearser = Rehearser(
+            lab, on: console, questions: QuestionLint(lab, texts), looks: index == 0
+        ) {
+            if performance.pause > .zero {
+                console.session.advance(until: { false }, limit: performance.pause)
             }
         }
-        return rehearsals
+        let isLast = index == performances.count - 1
+        var rehearsal = rehearser.run(offering: isLast ? FileLint(lab, texts).manifests : [])
+        if let failure {
+            rehearsal.failures = [.init(line: lab.steps[0].line, reason: "set-up: " + failure)]
+        }
+        return rehearsal
     }
 
     private func syntaxFinding(_ error: LabError) -> LintFinding {

@@ -86,6 +86,7 @@ package struct LabRecorder {
         _ inputs: [TypedInput], _ remarks: inout [String]
     ) throws(LabError) -> LabDraft {
         let console = try console(seed)
+        defer { console.session.shutDown() }
         var draft = LabDraft()
         var begun: [StateCondition] = []
         var open: Transcript.Command?
@@ -196,6 +197,7 @@ package struct LabRecorder {
             // The last part is the proof.
             onProgress(outputs.count, takes.count + 1)
             let console = try console(take.seed)
+            defer { console.session.shutDown() }
             nodes = console.session.cluster.nodes.map(\.plan.name)
             let (shown, done) = type(draft, on: console, pause: take.pause)
             if deeds.isEmpty { deeds = done }
@@ -288,8 +290,11 @@ package struct LabRecorder {
             name: name.first?.isNumber == true ? name : "0-" + name, transcript: transcript,
             files: [:])
         for proof in [seed, seed &+ UInt64(round) &* 7, seed &+ UInt64(round) &* 90_001] {
-            let runner = LabRunner(lab, on: try console(proof), texts: texts)
-            if let finding = runner.run() { return (proof, finding) }
+            let console = try console(proof)
+            defer { console.session.shutDown() }
+            if let finding = LabRunner(lab, on: console, texts: texts).run() {
+                return (proof, finding)
+            }
         }
         return nil
     }
