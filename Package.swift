@@ -42,7 +42,7 @@ func component(
                 + (hotAtThePrompt.contains(name) ? [optimizedInQuick] : []))
     ]
     if let tests {
-        let siblings = tests.map { Target.Dependency(stringLiteral: $0) }
+        let siblings = (tests + ["TestSupport"]).map { Target.Dependency(stringLiteral: $0) }
         targets.append(
             .testTarget(
                 name: "\(name)Tests",
@@ -84,18 +84,20 @@ let asn1: Target.Dependency = .product(name: "SwiftASN1", package: "swift-asn1")
 let machinery: [Target] =
     [
         .target(
-            name: "TestSupport", path: "Tests/TestSupport", exclude: ["README.md"],
+            name: "TestSupport", dependencies: ["Simulation"], path: "Tests/TestSupport",
+            exclude: ["README.md"],
             swiftSettings: settings),
         .systemLibrary(
             name: "CZlib", path: "Sources/Machinery/CZlib", providers: [.apt(["zlib1g-dev"])]),
     ]
-    + component("Simulation", in: "Machinery", imports: [heap], tests: ["TestSupport"])
-    + component("Encoding", in: "Machinery", imports: ["CZlib", crypto])
+    + component("Simulation", in: "Machinery", imports: [heap])
+    + component("Encoding", in: "Machinery", imports: ["CZlib"], tests: ["Digests"])
+    + component("Digests", in: "Machinery", imports: ["Encoding", crypto], tests: nil)
     + component(
-        "API", in: "Machinery", imports: ["Encoding", "Simulation"], tests: ["TestSupport"])
+        "API", in: "Machinery", imports: ["Encoding", "Simulation"])
     + component("CEL", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
     + component(
-        "Template", in: "Machinery", imports: ["API", "Encoding", "Simulation"],
+        "Template", in: "Machinery", imports: ["API", "Digests", "Encoding", "Simulation"],
         testdata: ["testdata"])
     + component("Patterns", in: "Machinery")
     + component(
@@ -107,17 +109,18 @@ let machinery: [Target] =
         "Settings", in: "Machinery", imports: ["API", "Encoding", "GoCommandLine", "Simulation"])
     + component(
         "PKI", in: "Machinery",
-        imports: ["Encoding", "Simulation", crypto, cryptoExtras, x509, asn1])
+        imports: ["Digests", "Encoding", "Simulation", crypto, cryptoExtras, x509, asn1])
     + component("Client", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
 
 let controlPlane: [Target] =
     component(
-        "Raft", in: "ControlPlane", tests: ["RaftSimulation", "TestSupport"],
+        "Raft", in: "ControlPlane", tests: ["RaftSimulation"],
         testdata: ["testdata"])
     + component("RaftSimulation", in: "ControlPlane", imports: ["Raft", "Simulation"], tests: nil)
     + component(
-        "Etcd", in: "ControlPlane", imports: ["CSQLite", "Encoding", "Raft", "Simulation", grdb],
-        tests: ["EtcdConformance", "TestSupport"], testdata: ["testdata"])
+        "Etcd", in: "ControlPlane",
+        imports: ["CSQLite", "Digests", "Encoding", "Raft", "Simulation", grdb],
+        tests: ["EtcdConformance"], testdata: ["testdata"])
     + [
         .systemLibrary(
             name: "CSQLite", path: "Sources/ControlPlane/CSQLite",
@@ -132,15 +135,15 @@ let controlPlane: [Target] =
         tests: nil)
     + component(
         "APIServer", in: "ControlPlane",
-        imports: ["API", "CEL", "Encoding", "Etcd", "Kinds", "PKI", "Simulation"],
-        tests: ["RequestFuzz", "TestSupport"], testdata: ["testdata"])
+        imports: ["API", "CEL", "Digests", "Encoding", "Etcd", "Kinds", "PKI", "Simulation"],
+        tests: ["RequestFuzz"], testdata: ["testdata"])
     + component(
         "RequestFuzz", in: "ControlPlane", imports: ["API", "Encoding", "Simulation"], tests: nil)
     + component(
         "ManifestFuzz", in: "ControlPlane", imports: ["API", "Encoding", "Simulation"], tests: nil)
     + component(
         "ControllerManager", in: "ControlPlane",
-        imports: ["API", "Client", "Encoding", "Simulation"],
+        imports: ["API", "Client", "Digests", "Encoding", "Simulation"],
         tests: ["APIServer", "Etcd", "PKI", "Scheduler"])
     + component(
         "Scheduler", in: "ControlPlane",
@@ -157,18 +160,21 @@ let node: [Target] =
     + component(
         "Userland", in: "Node",
         imports: [
-            "API", "Editors", "Encoding", "Machine", "PKI", "Patterns", "PodNetwork", "Simulation",
+            "API", "Digests", "Editors", "Encoding", "Machine", "PKI", "Patterns", "PodNetwork",
+            "Simulation",
         ],
         testdata: ["testdata"])
     + component(
         "ContainerRuntime", in: "Node",
-        imports: ["Encoding", "Machine", "PKI", "PodNetwork", "Simulation", "Userland"],
+        imports: ["Digests", "Encoding", "Machine", "PKI", "PodNetwork", "Simulation", "Userland"],
         tests: ["ImageCatalog"])
     + component("ImageCatalog", in: "Node", imports: onMachine + ["ContainerRuntime", "PKI"])
-    + component("Databases", in: "Node", imports: onMachine + ["CSQLite"], tests: nil)
+    + component("Databases", in: "Node", imports: onMachine + ["CSQLite", "Digests"], tests: nil)
     + component(
         "CNI", in: "Node",
-        imports: ["API", "ContainerRuntime", "Encoding", "Machine", "PodNetwork", "Simulation"],
+        imports: [
+            "API", "ContainerRuntime", "Digests", "Encoding", "Machine", "PodNetwork", "Simulation",
+        ],
         tests: nil)
     + component(
         "NodeTools", in: "Node", imports: onMachine + ["ContainerRuntime", "JQ", "PKI"], tests: nil)
@@ -178,8 +184,8 @@ let node: [Target] =
         tests: ["ImageCatalog"])
     + component(
         "Proxy", in: "Node",
-        imports: ["API", "Client", "Encoding", "PodNetwork", "Settings", "Simulation"],
-        tests: ["NodeTools", "TestSupport"])
+        imports: ["API", "Client", "Digests", "Encoding", "PodNetwork", "Settings", "Simulation"],
+        tests: ["NodeTools"])
 
 /// What a program in a container works with.
 let inContainer = onMachine + ["Client"]
@@ -189,7 +195,7 @@ let addOns: [Target] =
         "DNS", in: "AddOns", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"])
     + component("AddOnSupport", in: "AddOns", imports: inContainer, tests: nil)
     + component("PromQL", in: "AddOns", imports: ["API", "Encoding"], testdata: ["testdata"])
-    + addOn("Ingress", ["PKI"]) + addOn("LoadBalancer") + addOn("Storage")
+    + addOn("Ingress", ["Digests", "PKI"]) + addOn("LoadBalancer") + addOn("Storage")
     + addOn("Metrics", ["PKI", "PromQL"]) + addOn("LogCollection") + addOn("PublicFiles")
 
 /// An add-on that runs as pods; the sessions in `SessionTests` test it.
@@ -200,15 +206,18 @@ let addOns: [Target] =
 let tools: [Target] =
     component(
         "Kubectl", in: "Tools",
-        imports: ["API", "Client", "Encoding", "GoCommandLine", "PKI", "Simulation", "Template"],
-        tests: ["TestSupport"])
+        imports: [
+            "API", "Client", "Digests", "Encoding", "GoCommandLine", "PKI", "Simulation",
+            "Template",
+        ])
     + component(
         "Etcdctl", in: "Tools", imports: ["Encoding", "Etcd", "GoCommandLine", "Simulation"],
         testdata: ["testdata"])
     + component(
         "Helm", in: "Tools", imports: onMachine + ["PKI", "PublicFiles", "Template"], tests: nil)
     + component(
-        "Docker", in: "Tools", imports: onMachine + ["CNI", "ContainerRuntime", "Template"],
+        "Docker", in: "Tools",
+        imports: onMachine + ["CNI", "ContainerRuntime", "Digests", "Template"],
         tests: nil)
 
 /// What the modules that judge and teach work with.
@@ -233,27 +242,29 @@ let explaining: [Target] =
 let teaching: [Target] =
     component("Transcript", in: "Teaching", imports: ["Encoding"])
     + component(
-        "Drills", in: "Teaching", imports: ["Encoding", "Phrases", "Simulation"], tests: nil)
+        "Drills", in: "Teaching", imports: ["Digests", "Encoding", "Phrases", "Simulation"],
+        tests: nil)
     // Its tests are those of the whole tier.
     + component(
         "Labs", in: "Teaching",
-        imports: inSession + ["Drills", "Etcdctl", "Kubectl", "Scenes", "Userland"],
+        imports: inSession + ["Digests", "Drills", "Etcdctl", "Kubectl", "Scenes", "Userland"],
         tests: [
-            "Authoring", "Gateway", "Grading", "PKI", "REPL", "ScreenImport", "TestSupport",
+            "Authoring", "Gateway", "Grading", "PKI", "REPL", "ScreenImport",
             "Tutor",
         ],
         testdata: ["routes", "testdata"])
     + component(
         "Tutor", in: "Teaching",
         imports: inSession + [
-            "ContainerRuntime", "Drills", "GoCommandLine", "Kubectl", "Labs", "Scenes", "Settings",
+            "ContainerRuntime", "Digests", "Drills", "GoCommandLine", "Kubectl", "Labs", "Scenes",
+            "Settings",
             "Userland",
         ],
         tests: nil)
     + component("ScreenImport", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
     + component(
         "Grading", in: "Teaching",
-        imports: inSession + ["Drills", "Labs", "ScreenImport", "Tutor"],
+        imports: inSession + ["Digests", "Drills", "Labs", "ScreenImport", "Tutor"],
         tests: nil)
     + component(
         "Authoring", in: "Teaching",
@@ -266,16 +277,18 @@ let workbench: [Target] =
         "Cluster", in: "Workbench",
         imports: [
             "API", "APIServer", "CNI", "Client", "ContainerRuntime", "ControllerManager", "DNS",
-            "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI", "PodNetwork",
+            "Digests", "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI",
+            "PodNetwork",
             "Proxy", "Scheduler", "Settings", "Simulation", "Userland", "Etcdctl",
             "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
             "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
             "UserFiles", "CSQLite", grdb,
-        ], tests: ["ManifestFuzz", "TestSupport"])
+        ], tests: ["ManifestFuzz"])
     + component(
         "Gateway", in: "Workbench",
         imports: [
-            "API", "APIServer", "Cluster", "Encoding", "PKI", "Simulation", "UserFiles", websocket,
+            "API", "APIServer", "Cluster", "Digests", "Encoding", "PKI", "Simulation", "UserFiles",
+            websocket,
         ] + nio,
         testLibraries: [.product(name: "NIOEmbedded", package: "swift-nio")])
     + component(
@@ -289,7 +302,7 @@ let workbench: [Target] =
         "EtcdGRPC", in: "Workbench",
         imports: ["Encoding", "Etcd", "PKI", "Simulation", niotls] + grpc + nio,
         tests: [
-            "API", "Client", "Cluster", "EtcdConformance", "Etcdctl", "RealEtcd", "TestSupport",
+            "API", "Client", "Cluster", "EtcdConformance", "Etcdctl", "RealEtcd",
         ],
         testdata: ["testdata"])
     + component(
@@ -298,12 +311,13 @@ let workbench: [Target] =
     + component(
         "Session", in: "Workbench",
         imports: [
-            "API", "APIServer", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Encoding",
+            "API", "APIServer", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Digests",
+            "Encoding",
             "Etcd", "Etcdctl",
             "Machine",
             "PKI", "Phrases", "PodNetwork", "Scenes", "Simulation", "Transcript", "UserFiles",
             "Userland",
-        ], tests: ["TestSupport"], testdata: ["testdata"])
+        ], testdata: ["testdata"])
     + component(
         "REPL", in: "Workbench",
         imports: [
@@ -312,7 +326,7 @@ let workbench: [Target] =
             "Etcdctl", "Grading",
             "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation",
             "Transcript", "Tutor", "UserFiles", "Userland",
-        ], tests: ["TestSupport"])
+        ])
     // The labs travel as resources when this package is a dependency of another.
     + component(
         "Commands", in: "Workbench",
@@ -326,11 +340,12 @@ let workbench: [Target] =
     + component(
         "Classroom", in: "Workbench",
         imports: [
-            "API", "Drills", "Encoding", "Grading", "Labs", "PKI", "Phrases", "REPL", "Session",
+            "API", "Digests", "Drills", "Encoding", "Grading", "Labs", "PKI", "Phrases", "REPL",
+            "Session",
             "Simulation", "Tutor", "UserFiles",
             websocket,
         ]
-            + nio, tests: ["TestSupport"], testdata: ["testdata"])
+            + nio, testdata: ["testdata"])
     + component(
         "Benchmarks", in: "Workbench",
         imports: [
@@ -353,7 +368,9 @@ let workbench: [Target] =
                 "RealKubernetes", "RequestFuzz", "Session",
                 "Simulation", "UserFiles", arguments,
             ]),
-        .testTarget(name: "TidyTests", path: "Tests/TidyTests", swiftSettings: settings),
+        .testTarget(
+            name: "TidyTests", dependencies: ["TestSupport"], path: "Tests/TidyTests",
+            swiftSettings: settings),
     ]
 
 /// The test targets that `make test ONLY=...` has chosen; nil for all. SwiftPM links all test

@@ -1,3 +1,4 @@
+import Digests
 import Encoding
 
 /// The name of a drill's lab: all that is needed to make it again, without naming a fault.

@@ -1,4 +1,5 @@
 import ContainerRuntime
+import Digests
 import Encoding
 import Machine
 import Simulation

@@ -1,3 +1,4 @@
+import Digests
 import Encoding
 
 /// Decides who comes in.

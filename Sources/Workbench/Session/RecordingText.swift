@@ -1,4 +1,5 @@
 import Cluster
+import Digests
 import Phrases
 import Encoding
 import Machine

@@ -1,4 +1,5 @@
 import API
+import Digests
 import Encoding
 import Simulation
 

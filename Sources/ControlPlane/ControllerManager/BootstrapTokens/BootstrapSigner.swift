@@ -1,5 +1,6 @@
 import API
 import Client
+import Digests
 import Encoding
 import Simulation
 

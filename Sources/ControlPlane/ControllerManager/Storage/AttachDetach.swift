@@ -1,5 +1,6 @@
 import API
 import Client
+import Digests
 import Encoding
 import Simulation
 
@@ -80,7 +81,8 @@ struct AttachDetach: Reconciler {
                 )
                 continue
             }
-            var attachment = VolumeAttachment(name: source.attachmentName(on: node))
+            let digest = Digest.sha256.hex(Array((source.handle + source.driver + node).utf8))
+            var attachment = VolumeAttachment(name: "csi-" + digest)
             attachment.value["spec"] = [
                 "attacher": .string(source.driver), "nodeName": .string(node),
                 "source": ["persistentVolumeName": .string(name.name)],

@@ -1,3 +1,4 @@
+import Digests
 import Encoding
 
 /// A password as stored in the log and on disk: salted, and hashed many times.

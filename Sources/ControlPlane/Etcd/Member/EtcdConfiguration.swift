@@ -1,3 +1,4 @@
+import Digests
 import Encoding
 
 /// The name, URLs and settings of one member.

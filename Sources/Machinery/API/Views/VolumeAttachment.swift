@@ -49,11 +49,6 @@ package struct CSISource: Sendable {
     package let driver: String
     /// The driver's own id of the volume.
     package let handle: String
-
-    /// The name of the VolumeAttachment for `node`.
-    package func attachmentName(on node: String) -> String {
-        "csi-" + Digest.sha256.hex(Array((handle + driver + node).utf8))
-    }
 }
 
 extension PersistentVolume {

@@ -1,3 +1,4 @@
+import Digests
 import Encoding
 package import PodNetwork
 import Simulation

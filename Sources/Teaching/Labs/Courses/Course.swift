@@ -1,3 +1,4 @@
+import Digests
 import Session
 import API
 import Encoding

@@ -1,3 +1,4 @@
+import Digests
 package import Labs
 import Encoding
 import Foundation

@@ -1,3 +1,4 @@
+import Digests
 import Labs
 import Encoding
 import UserFiles

@@ -1,4 +1,5 @@
 import API
+import Digests
 import Encoding
 
 /// `--append-hash`: a suffix of a ConfigMap's or a Secret's name that follows from its contents.

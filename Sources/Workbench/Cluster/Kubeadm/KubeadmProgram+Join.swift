@@ -1,6 +1,7 @@
 import API
 import Client
 import ContainerRuntime
+import Digests
 import Encoding
 import Kubectl
 import Kubelet

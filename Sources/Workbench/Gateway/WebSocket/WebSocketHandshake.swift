@@ -1,4 +1,5 @@
 import API
+import Digests
 import Encoding
 
 /// The WebSocket opening handshake: validates the request and builds the response.

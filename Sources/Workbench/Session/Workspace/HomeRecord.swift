@@ -1,3 +1,4 @@
+import Digests
 import Encoding
 package import Machine
 import Simulation

@@ -1,3 +1,4 @@
+import Digests
 import Encoding
 
 /// The file that `etcdctl snapshot save` writes: everything of one member, and a hash of it.

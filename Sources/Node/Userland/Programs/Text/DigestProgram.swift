@@ -1,3 +1,4 @@
+import Digests
 import Machine
 import Encoding
 import Simulation

@@ -1,4 +1,5 @@
 import Crypto
+import Encoding
 
 /// Signs a text with a shared secret: a JSON Web Signature (RFC 7515) with HMAC-SHA-256. The
 /// payload is left out, since the verifier already has it.

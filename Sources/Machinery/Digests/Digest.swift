@@ -1,4 +1,5 @@
 import Crypto
+import Encoding
 
 /// Hash functions (RFC 1321, RFC 3174, FIPS 180-4), for checksums only; no secret depends on them.
 package enum Digest: Sendable {
