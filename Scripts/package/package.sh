@@ -45,4 +45,4 @@ Description: simulated Kubernetes cluster with labs
  its master. It needs no containers, no root and no network.
 END
 dpkg-deb --root-owner-group -Zxz --build "$work/deb" dist >/dev/null
-du -h dist/*
+Scripts/package/sizes.sh "$work/deb/usr" dist/kubarium_*.deb dist/kubarium-*.tar.xz

@@ -100,11 +100,10 @@ try_debian() {
     command -v debootstrap >/dev/null || fail "install debootstrap"
     command -v curl >/dev/null || fail "install curl"
     compgen -G 'dist/*.deb' >/dev/null || fail "run make package first"
-    [ -z "$(find dist -type f -size +40000000c)" ] || fail "a download is over 40 MB"
     bootstrap "$1"
 
     tar -C "$root/opt" --strip-components=1 -xf dist/*.tar.xz
-    [ "$(du -sb "$root/opt" | cut -f1)" -lt 120000000 ] || fail "the installation is over 120 MB"
+    Scripts/package/sizes.sh "$root/opt" dist/*.deb dist/*.tar.xz
     [ -s "$root/opt/share/doc/kubarium/licences/GPL-3" ] || fail "the licences are missing"
     try_labs "${inside[@]}" /opt/bin/kubarium
     try_serve "$root/tmp/config" "${inside[@]}" /opt/bin/kubarium-server
@@ -123,7 +122,7 @@ test_debian12() { try_debian bookworm; }
 
 test_debian13() { try_debian trixie; }
 
-# The tests run a debug build, so only this notices a fault of the optimizer.
+# The tests run a mostly unoptimized build, so only this notices a fault of the optimizer.
 test_labs() {
     [ -x "$root/usr/bin/kubarium" ] || try_debian bookworm
     "${inside[@]}" kubarium verify --all
