@@ -1,7 +1,8 @@
 # Kubarium: everything a fresh Debian machine with a Swift toolchain needs, and the commands to use it.
 #
 #   make run     install what is missing, build, open the prompt (ARGS='run 3' for a lab)
-#   make test    the same, and run every test; make test ONLY=Scheduler for one module (or ONLY=JQ,CEL)
+#   make test    the same, and run the unit tests and one route through every lab; ONLY=JQ,CEL chooses modules
+#   make test-all  run the long tests as well (Tests/long.txt); make test-long runs only those
 #   make lint    check the Swift, Python, shell and JavaScript files; make linters installs the tools
 #   make build   build with full optimization: .build/release/kubarium and kubarium-server
 #   make install build and install below PREFIX (/usr/local)
@@ -14,8 +15,9 @@ PREFIX ?= /usr/local
 PYTHON = /usr/bin/python3
 PAGE_PACKAGES = libjs-xterm node-xterm libjs-codemirror libjs-marked
 CLASS_PACKAGES = $(PAGE_PACKAGES) python3-websocket
+BROWSER_PACKAGES = $(CLASS_PACKAGES) chromium-driver python3-selenium
 
-.PHONY: site run build server install package package-test test bench soak lint linters format generate setup
+.PHONY: site run build server install package package-test test test-long test-all bench soak lint linters format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-labs compare-nodes compare-scheduler compare-tools
 .PHONY: record-faults compare-prometheus bench-real bench-class browser-test homework check-generated test-releases
 .NOTPARALLEL:
@@ -43,12 +45,15 @@ package-test:
 
 test:
 	@Scripts/setup.sh python3
-	@Scripts/test.sh
+	@Scripts/test.sh --tier quick $(ARGS)
+
+test-long test-all:
+	@Scripts/setup.sh $(BROWSER_PACKAGES)
+	@Scripts/test.sh --tier $(@:test-%=%) $(ARGS)
 
 browser-test:
-	@Scripts/setup.sh $(CLASS_PACKAGES) chromium-driver python3-selenium
-	@Scripts/build.sh debug --build-tests
-	@$(PYTHON) -B -W ignore -m unittest discover -s Tests/Browser
+	@Scripts/setup.sh $(BROWSER_PACKAGES)
+	@Scripts/test.sh --filter '^Browser/'
 
 test-releases: build
 	@ALL=1 KUBARIUM=$(CURDIR)/.build/release/kubarium $(PYTHON) -B -m unittest discover -s Tests/Releases

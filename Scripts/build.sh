@@ -29,6 +29,8 @@ release)
 quick)
     scratch=.build/quick
     options+=(-Xswiftc -Onone "${unverified[@]}")
+    # The tests use the same modules, so they keep their assertions and show their internals.
+    options+=(-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -enable-testing)
     options+=(-Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen)
     ;;
 debug)
@@ -57,6 +59,7 @@ if ! is_usable; then
 fi
 if is_usable; then options+=(-Xcxx -include-pch -Xcxx "$header.pch"); fi
 
+Scripts/embed.sh
 product=kubariumPackageTests
 if [ "${1:-}" = --product ]; then product=$2; fi
 log=$(mktemp)

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Builds under the import check, and runs the tests. Arguments go to `swift test`.
+# Builds the tests on top of what `make run` has built, and runs them. --help lists the options.
 #
 #   ONLY=Scheduler,JQ   builds and runs only Tests/SchedulerTests and Tests/JQTests
+#   BUILD=debug         uses a second build, which takes long at first, but then recompiles single files
 set -euo pipefail
 cd "$(dirname "$0")/.."
-swift=${SWIFT:-swift}
 # What tests replace must not fill the trash of whoever runs them.
 export KUBARIUM_STATE=$PWD/.build/test-state
 rm -rf "$KUBARIUM_STATE"
@@ -24,18 +24,12 @@ if [ -n "${ONLY:-}" ]; then
     export KUBARIUM_TESTS
     grep -rqw BuiltProgram "${folders[@]/#/Tests/}" || goal=(--product kubariumPackageTests)
 fi
-Scripts/build.sh debug "${goal[@]}"
-
-if [ $# -gt 0 ]; then exec "$swift" test --skip-build --parallel "$@"; fi
-# gRPC needs the threads that the other tests keep busy: alone it is quick, beside them it starves.
-if [ "${KUBARIUM_TESTS:-}" != EtcdGRPCTests ]; then
-    "$swift" test --skip-build --parallel --skip EtcdGRPCTests
-fi
-if [[ ${KUBARIUM_TESTS:-EtcdGRPCTests} == *EtcdGRPCTests* ]]; then
-    "$swift" test --skip-build --no-parallel --filter EtcdGRPCTests
-fi
-if [ -z "${ONLY:-}" ]; then
-    # Two at a time: each keeps one core busy at most, and Outside mostly waits for the wall clock.
-    printf 'Tests/%s\n' Outside Courses Manual Releases Tools |
-        KUBARIUM=$PWD/.build/debug/kubarium xargs -n 1 -P 2 python3 -B -m unittest discover -s
-fi
+build=${BUILD:-quick}
+case $build in
+quick) folder=.build/quick/release ;;
+debug) folder=.build/debug ;;
+*) echo "kubarium: BUILD is quick or debug, not $build." >&2 && exit 2 ;;
+esac
+Scripts/build.sh "$build" "${goal[@]}"
+# Debian's own Python sees the modules of Debian's packages.
+exec /usr/bin/python3 -B Scripts/run-tests.py --build "$folder" "$@"

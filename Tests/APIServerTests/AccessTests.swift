@@ -1,11 +1,13 @@
 import API
+import Digests
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Authentication and authorization")
+@Suite("Authentication and authorization", .contained)
 struct AccessTests {
     private static let bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings"
 
@@ -269,7 +271,7 @@ struct AccessTests {
     }
 }
 
-@Suite("Rights that are taken on, and rights that are given")
+@Suite("Rights that are taken on, and rights that are given", .contained)
 struct RightsTests {
     private static let group = "/apis/rbac.authorization.k8s.io/v1"
 

@@ -1,11 +1,12 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Admission plugins")
+@Suite("Admission plugins", .contained)
 struct AdmissionTests {
     private static let pods = "/api/v1/namespaces/default/pods"
 
@@ -137,7 +138,7 @@ struct AdmissionTests {
     }
 }
 
-@Suite("Admission webhooks")
+@Suite("Admission webhooks", .contained)
 struct WebhookTests {
     /// Answers as its test says, without a network.
     private struct Scripted: WebhookTransport {

@@ -1,11 +1,12 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("apply requests")
+@Suite("apply requests", .contained)
 struct ApplyRequestTests {
     private static let deployments = "/apis/apps/v1/namespaces/default/deployments"
 

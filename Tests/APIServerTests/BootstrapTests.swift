@@ -5,7 +5,7 @@ import Testing
 
 @testable import APIServer
 
-@Suite("BootstrapPolicy")
+@Suite("BootstrapPolicy", .contained)
 struct BootstrapTests {
     /// The object without what the registry adds.
     private func bare(_ object: Value) -> Value {

@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
 /// Definitions whose versions a webhook converts: `hostPort: "a:1"` in v1 is `host` and `port` in v2.
-@Suite("Conversion by webhook")
+@Suite("Conversion by webhook", .contained)
 struct ConversionTests {
     private static let definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
     private static let group = "/apis/stable.example.com"

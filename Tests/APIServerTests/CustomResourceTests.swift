@@ -6,7 +6,7 @@ import Testing
 
 @testable import APIServer
 
-@Suite("Custom resources")
+@Suite("Custom resources", .contained)
 struct CustomResourceTests {
     static let definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
     static let websites = "/apis/extensions.example.com/v1/namespaces/default/websites"

@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("The schemas of custom resources")
+@Suite("The schemas of custom resources", .contained)
 struct CustomSchemaTests {
     private static func schema(_ properties: Value) -> StructuralSchema {
         StructuralSchema(["type": "object", "properties": properties])

@@ -5,7 +5,7 @@ import Testing
 
 @testable import APIServer
 
-@Suite("Discovery")
+@Suite("Discovery", .contained)
 struct DiscoveryTests {
     private func ask(_ path: String, accept: String? = nil) -> Discovery.Answer? {
         Discovery.respond(

@@ -1,4 +1,5 @@
 import API
+import TestSupport
 import Testing
 
 @testable import APIServer
@@ -25,7 +26,7 @@ private func policy(_ spec: String) -> String {
     #"{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"n"},"spec":\#(spec)}"#
 }
 
-@Suite("Validation of the smaller kinds")
+@Suite("Validation of the smaller kinds", .contained)
 struct KindValidationTests {
     private static let existsText =
         "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, "

@@ -5,7 +5,7 @@ import Testing
 @testable import APIServer
 @testable import Kinds
 
-@Suite("Kinds against the recordings")
+@Suite("Kinds against the recordings", .contained)
 struct KindsTests {
     /// Recorded objects without what the registry, admission and controllers add.
     private func bare(_ object: Value) -> Value {
@@ -199,7 +199,7 @@ struct KindsTests {
     }
 }
 
-@Suite("Kinds")
+@Suite("Kinds", .contained)
 struct KindRulesTests {
     private func pod(_ container: Value = ["name": "c", "image": "nginx"]) -> Value {
         [

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("managedFields")
+@Suite("managedFields", .contained)
 struct ManagedFieldsTests {
     private func fields(_ value: Value, _ manager: String) -> String? {
         let entry = value["metadata"]["managedFields"].array?.first {

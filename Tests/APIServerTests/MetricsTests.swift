@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Metrics")
+@Suite("Metrics", .contained)
 struct MetricsTests {
     @Test("requests, etcd's answers and stored objects are counted")
     func counts() throws {

@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
 /// What mutating admission policies make of objects.
-@Suite("Mutating admission policies")
+@Suite("Mutating admission policies", .contained)
 struct MutatingPolicyTests {
     private static let group = "/apis/admissionregistration.k8s.io/v1"
     private static let policies = group + "/mutatingadmissionpolicies"

@@ -1,11 +1,12 @@
 import API
 import Encoding
+import TestSupport
 import Testing
 
 @testable import APIServer
 
 /// `Accept`, and what comes of it.
-@Suite("Negotiation")
+@Suite("Negotiation", .contained)
 struct NegotiationTests {
     private static let metadata = ";as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
     private static let metadataList = ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"

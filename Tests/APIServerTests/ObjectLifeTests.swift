@@ -1,11 +1,12 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Objects: create, update, conflict, delete")
+@Suite("Objects: create, update, conflict, delete", .contained)
 struct ObjectLifeTests {
     @Test("a created object has uid, version and time, and is read back as it was written")
     func createAndGet() throws {

@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("times of other centuries")
+@Suite("times of other centuries", .contained)
 struct OldTimeTests {
     private static let leases = "/apis/coordination.k8s.io/v1/namespaces/default/leases"
     private static let events = "/api/v1/namespaces/default/events"

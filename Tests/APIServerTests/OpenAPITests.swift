@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("OpenAPI")
+@Suite("OpenAPI", .contained)
 struct OpenAPITests {
     private static let core = OpenAPIV3.document("api/v1", catalog: .shared)
 

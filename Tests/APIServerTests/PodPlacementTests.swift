@@ -1,11 +1,12 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Pods without a node, and how they get one and leave it")
+@Suite("Pods without a node, and how they get one and leave it", .contained)
 struct PodPlacementTests {
     private static let pods = "/api/v1/namespaces/default/pods"
     private static let pod: Value = [

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Pod security")
+@Suite("Pod security", .contained)
 struct PodSecurityTests {
     private static let namespaces = "/api/v1/namespaces"
     private static let restricted =

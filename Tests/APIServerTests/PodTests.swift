@@ -1,11 +1,12 @@
 import API
 import Etcd
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Pods and services on the way into the store")
+@Suite("Pods and services on the way into the store", .contained)
 struct PodTests {
     static let pods = "/api/v1/namespaces/default/pods"
 

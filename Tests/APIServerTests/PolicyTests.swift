@@ -1,12 +1,13 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
 /// What admission policies refuse, told by the requests that meet them.
-@Suite("Admission policies")
+@Suite("Admission policies", .contained)
 struct PolicyTests {
     private static let group = "/apis/admissionregistration.k8s.io/v1"
     private static let policies = group + "/validatingadmissionpolicies"

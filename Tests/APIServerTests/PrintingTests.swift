@@ -6,7 +6,7 @@ import Testing
 @testable import APIServer
 @testable import Kinds
 
-@Suite("TablePrinter")
+@Suite("TablePrinter", .contained)
 struct PrintingTests {
     private let now = CivilTime(year: 2023, month: 3, day: 15, hour: 12).instant
 

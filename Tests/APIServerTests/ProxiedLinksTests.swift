@@ -1,10 +1,11 @@
 import API
 import Encoding
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("links through the proxy")
+@Suite("links through the proxy", .contained)
 struct ProxiedLinksTests {
     private let links = ProxiedLinks(target: "/a/", seenAs: "/api/v1/pods/web/proxy/a/")
 

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Quotas and limit ranges")
+@Suite("Quotas and limit ranges", .contained)
 struct QuotaTests {
     private static let pods = "/api/v1/namespaces/default/pods"
     private static let quotas = "/api/v1/namespaces/default/resourcequotas"

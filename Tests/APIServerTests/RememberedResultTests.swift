@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 @testable import Kinds
 
-@Suite("Results that the API server does not compute again")
+@Suite("Results that the API server does not compute again", .contained)
 struct RememberedResultTests {
     @Test("a new object gets the same managedFields whatever was created before it")
     func createdFields() throws {

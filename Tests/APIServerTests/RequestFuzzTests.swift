@@ -1,9 +1,10 @@
 import API
 import APIServer
 import RequestFuzz
+import TestSupport
 import Testing
 
-@Suite("spoiled requests")
+@Suite("spoiled requests", .contained)
 struct RequestFuzzTests {
     @Test("whatever is sent, the server answers and lives on", arguments: [1, 2] as [UInt64])
     func fuzz(seed: UInt64) throws {

@@ -1,10 +1,11 @@
 import API
+import TestSupport
 import Testing
 
 @testable import APIServer
 
 /// What a real API server of 1.36 says of values that a custom resource's schema does not allow.
-@Suite("Values of custom resources")
+@Suite("Values of custom resources", .contained)
 struct SchemaValidatorTests {
     private func problems(_ value: Value, _ schema: Value) -> [String] {
         SchemaValidator.problems(value, StructuralSchema(schema), at: "spec.x")

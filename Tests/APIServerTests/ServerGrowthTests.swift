@@ -1,13 +1,14 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 @testable import Kinds
 
 /// Counts the objects and watchers that the server looks at; no test here measures time.
-@Suite("The API server with many objects")
+@Suite("The API server with many objects", .contained)
 struct ServerGrowthTests {
     private static let sizes = [200, 2000]
 

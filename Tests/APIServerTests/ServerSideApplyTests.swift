@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
 /// The merge engine alone: YAML in, YAML and owners out.
-@Suite("server-side apply")
+@Suite("server-side apply", .contained)
 struct ServerSideApplyTests {
     /// A live object and its managers, changed by one apply after another.
     private struct World {

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("The addresses of services")
+@Suite("The addresses of services", .contained)
 struct ServiceAddressTests {
     private static let services = "/api/v1/namespaces/default/services"
     private static let networking = "/apis/networking.k8s.io/v1"

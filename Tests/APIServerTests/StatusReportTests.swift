@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
 /// What parts of the server itself write beside clients, and what is asked of everybody who does.
-@Suite("Reports of the server's own parts")
+@Suite("Reports of the server's own parts", .contained)
 struct StatusReportTests {
     private static func managers(_ object: Value) -> [String] {
         (object["metadata"]["managedFields"].array ?? []).map {

@@ -2,12 +2,13 @@ import API
 import Etcd
 import Simulation
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import APIServer
 
 /// How the API server uses an etcd that is not its own, or that has its limits.
-@Suite("Storage")
+@Suite("Storage", .contained)
 struct StorageTests {
     @Test("of a shared etcd only the registry is watched, and reads are fresh all the same")
     func sharedEtcd() throws {

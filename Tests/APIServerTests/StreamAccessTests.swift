@@ -1,11 +1,12 @@
 import API
 import PKI
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Streams and proxies at the API server")
+@Suite("Streams and proxies at the API server", .contained)
 struct StreamAccessTests {
     @Test("a WebSocket takes create, though it is opened by GET; a plain GET only get")
     func createPermission() throws {

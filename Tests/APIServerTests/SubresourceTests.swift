@@ -1,11 +1,12 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Parts of objects")
+@Suite("Parts of objects", .contained)
 struct SubresourceTests {
     private static let pods = "/api/v1/namespaces/default/pods"
 

@@ -9,7 +9,7 @@ import Testing
 /// A line is a verb and YAML. The verb names an object that is right (`objects`, `parts`), the YAML
 /// is laid over it. `A => B` first makes an object of A, then changes it by B; `A ~> B` reports B as
 /// its status.
-@Suite("Validation, told in files")
+@Suite("Validation, told in files", .contained)
 struct ValidationFileTests {
     /// Whole objects.
     private static let objects: [String: Value] = [

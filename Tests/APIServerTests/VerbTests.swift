@@ -1,11 +1,12 @@
 @testable import API
 import Simulation
 import Encoding
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("verbs")
+@Suite("verbs", .contained)
 struct VerbTests {
     @Test("a list that was cut goes on until its revision is compacted, then at the newest")
     func continueAfterCompaction() throws {

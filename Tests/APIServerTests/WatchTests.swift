@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import APIServer
 
-@Suite("Lists and watches")
+@Suite("Lists and watches", .contained)
 struct WatchTests {
     @Test("a watch without version begins with what is there")
     func initialEvents() throws {

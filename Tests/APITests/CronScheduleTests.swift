@@ -1,8 +1,9 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("Cron's schedules")
+@Suite("Cron's schedules", .contained)
 struct CronScheduleTests {
     @Test(
         "the next time",

@@ -3,7 +3,7 @@ import Testing
 
 @testable import API
 
-@Suite("Decoding into canonical form")
+@Suite("Decoding into canonical form", .contained)
 struct DecodingTests {
     private func decode(_ json: String, fillsZeros: Bool = true) throws -> DecodedObject {
         let document = try JSONParser.document(Array(json.utf8))

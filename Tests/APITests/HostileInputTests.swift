@@ -1,4 +1,5 @@
 import Encoding
+import TestSupport
 import Testing
 
 @testable import API
@@ -26,7 +27,7 @@ struct HostileTexts: Sequence, IteratorProtocol {
     }
 }
 
-@Suite("Hostile input")
+@Suite("Hostile input", .contained)
 struct HostileInputTests {
     @Test("no text crashes a parser, and what is read is written so that it reads the same")
     func parsers() {

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import API
 
-@Suite("JSONPath")
+@Suite("JSONPath", .contained)
 struct JSONPathTests {
     private let data = #"""
         {"kind":"List","items":[

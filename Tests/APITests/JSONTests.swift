@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import API
 
-@Suite("JSON")
+@Suite("JSON", .contained)
 struct JSONTests {
     private func roundTrip(_ text: String) throws -> String {
         JSONWriter.text(try JSONParser.parse(text))

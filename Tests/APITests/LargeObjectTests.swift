@@ -1,8 +1,9 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("Objects with many members")
+@Suite("Objects with many members", .contained)
 struct LargeObjectTests {
     @Test("sorted or not, an object behaves like a dictionary", arguments: [true, false])
     func likeDictionary(startsSorted: Bool) {

@@ -1,7 +1,8 @@
 import API
+import TestSupport
 import Testing
 
-@Suite("Manifest")
+@Suite("Manifest", .contained)
 struct ManifestTests {
     private func names(_ text: String) -> [String] {
         Manifest.partial(text).documents.map { $0.value["k"].string ?? "" }

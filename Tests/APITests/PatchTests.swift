@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import API
@@ -51,7 +52,7 @@ struct SmallSchema: SchemaLookup {
     func type(of kind: GroupVersionKind) -> TypeSchema? { types[kind.kind] }
 }
 
-@Suite("Patches")
+@Suite("Patches", .contained)
 struct PatchTests {
     private let schema = SmallSchema()
     private var deployment: TypeSchema? { schema.type(named: "Deployment") }

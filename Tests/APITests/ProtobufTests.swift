@@ -3,7 +3,7 @@ import Testing
 
 @testable import API
 
-@Suite("Protobuf")
+@Suite("Protobuf", .contained)
 struct ProtobufTests {
     private func received(_ digits: String) throws -> String {
         let value = try ProtobufCodec.decode(KubectlBodies.bytes(digits))

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import API
 
-@Suite("Quantity")
+@Suite("Quantity", .contained)
 struct QuantityTests {
     @Test(
         "a quantity is written in its canonical form",

@@ -1,9 +1,10 @@
+import TestSupport
 import Testing
 
 @testable import API
 
 /// The patches of recordings of Kubernetes 1.36, with the schema of the API itself.
-@Suite("Patches of real kinds")
+@Suite("Patches of real kinds", .contained)
 struct RealSchemaPatchTests {
     private let deployment = GroupVersionKind(apiVersion: "apps/v1", kind: "Deployment")
     private let service = GroupVersionKind(apiVersion: "v1", kind: "Service")

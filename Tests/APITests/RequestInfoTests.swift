@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import API
 
-@Suite("RequestInfo")
+@Suite("RequestInfo", .contained)
 struct RequestInfoTests {
     private func read(_ method: String, _ target: String) -> String {
         let (path, query) = URLQuery.split(target)

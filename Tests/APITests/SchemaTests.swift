@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import API
 
-@Suite("Schema")
+@Suite("Schema", .contained)
 struct SchemaTests {
     @Test("types are found by name and by kind, in upstream's field order")
     func types() throws {

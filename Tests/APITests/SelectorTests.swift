@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import API
 
-@Suite("Selectors")
+@Suite("Selectors", .contained)
 struct SelectorTests {
     private func error(_ text: String) -> String? {
         do throws(SelectorError) {

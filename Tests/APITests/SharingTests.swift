@@ -1,7 +1,8 @@
 import API
+import TestSupport
 import Testing
 
-@Suite("Sharing memory between values")
+@Suite("Sharing memory between values", .contained)
 struct SharingTests {
     private static let texts = [
         #"{"a":{"x":1,"y":[1,2]},"b":"é"}"#, #"{"a":{"y":[1,2],"x":1},"b":"é"}"#,

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import API
 
-@Suite("Status")
+@Suite("Status", .contained)
 struct StatusTests {
     private let deployments = GroupResource(group: "apps", resource: "deployments")
 

@@ -1,9 +1,10 @@
 import Encoding
+import TestSupport
 import Testing
 
 @testable import API
 
-@Suite("Views")
+@Suite("Views", .contained)
 struct ViewTests {
     @Test("a view reads and writes the tree beneath it")
     func pod() {

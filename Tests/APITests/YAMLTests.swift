@@ -3,7 +3,7 @@ import Testing
 
 @testable import API
 
-@Suite("YAML")
+@Suite("YAML", .contained)
 struct YAMLTests {
     private func json(_ text: String) throws -> String {
         JSONWriter.text(try YAMLParser.parse(text), escapesHTML: false)

@@ -3,12 +3,13 @@ import Client
 import Cluster
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Benchmarks
 
 /// Counts the objects, watchers and nodes that components look at; no test here measures time.
-@Suite("Growth")
+@Suite("Growth", .contained)
 struct GrowthTests {
     private func work(nodes: Int, pods: Int) throws -> Int {
         let cluster = try Cluster(

@@ -11,7 +11,7 @@ from pathlib import Path
 import websocket
 
 ROOT = Path(__file__).resolve().parents[2]
-KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/debug/kubarium-server"))
+KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/quick/release/kubarium-server"))
 PROMPT = "[root@server4-master ~]$"
 # Seconds until a test gives up; nothing is expected to take this long.
 PATIENCE = int(os.environ.get("PATIENCE", 120))

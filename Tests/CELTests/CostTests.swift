@@ -1,10 +1,11 @@
+import TestSupport
 import Testing
 
 @testable import CEL
 
 /// Estimated costs as a real API server of 1.36 has them: it names the factor by which a rule is too
 /// dear, so that a rule repeated often enough tells its cost to the unit.
-@Suite("costs of CEL expressions")
+@Suite("costs of CEL expressions", .contained)
 struct CostTests {
     private struct Sizes: SizedType {
         var sizeMax = 0.0

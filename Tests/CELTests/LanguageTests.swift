@@ -1,9 +1,10 @@
 import API
 import CEL
+import TestSupport
 import Testing
 
 /// The language by examples: an expression, and what it comes to.
-@Suite("CEL")
+@Suite("CEL", .contained)
 struct LanguageTests {
     /// What `source` evaluates to, written as `%s` of a format; or what is wrong with it.
     private func outcome(_ source: String, budget limit: Int = 100_000) -> String {

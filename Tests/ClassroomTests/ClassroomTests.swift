@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import Classroom
 
-@Suite("The classroom's rules")
+@Suite("The classroom's rules", .contained)
 struct ClassroomTests {
     @Test("after ten wrong codes an address waits a minute, even with the right one; others do not")
     func guessing() throws {

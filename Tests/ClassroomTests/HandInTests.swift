@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import Classroom
 
-@Suite("Hand-ins")
+@Suite("Hand-ins", .contained)
 struct HandInTests {
     @Test("every hand-in is kept, and the best counts, also after a restart")
     func best() throws {

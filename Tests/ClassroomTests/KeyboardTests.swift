@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Classroom
 
-@Suite("A learner's keyboard")
+@Suite("A learner's keyboard", .contained)
 final class KeyboardTests {
     private let terminal: PseudoTerminal
     private let session: Int32

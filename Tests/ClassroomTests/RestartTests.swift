@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Classroom
 
-@Suite("A class over its restart")
+@Suite("A class over its restart", .contained)
 struct RestartTests {
     private func refusal(_ body: () throws -> Any) -> String {
         do { return "accepted: \(try body())" } catch { return "\(error)" }

@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Client
 
-@Suite("EventCorrelator")
+@Suite("EventCorrelator", .contained)
 struct EventCorrelatorTests {
     private let start = Simulation(seed: 1).now
 

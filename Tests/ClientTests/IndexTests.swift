@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Client
 
-@Suite("The indexes of an informer")
+@Suite("The indexes of an informer", .contained)
 struct IndexTests {
     private struct NoServer: APITransport {
         func send(_ request: APIRequest) throws(TransportError) -> APIResponse { throw .cancelled }

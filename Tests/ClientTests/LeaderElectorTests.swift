@@ -1,10 +1,11 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 /// Checks which candidate is the leader, second by second.
-@Suite("LeaderElector")
+@Suite("LeaderElector", .contained)
 struct LeaderElectorTests {
     private let simulation = Simulation(seed: 1)
     private let server: LeaseServer

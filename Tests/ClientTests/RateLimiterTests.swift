@@ -1,8 +1,9 @@
 import Client
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("RateLimiter")
+@Suite("RateLimiter", .contained)
 struct RateLimiterTests {
     @Test("a burst passes at once, the others at the rate, and a rest fills the bucket again")
     func burst() throws {

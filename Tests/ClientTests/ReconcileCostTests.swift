@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Client
 
-@Suite("The cost of a reconcile")
+@Suite("The cost of a reconcile", .contained)
 struct ReconcileCostTests {
     private struct Scanner: Reconciler {
         let pods: Confined<Int>

@@ -1,8 +1,9 @@
 import Client
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("WorkQueue")
+@Suite("WorkQueue", .contained)
 struct WorkQueueTests {
     @Test("an item added while processing is processed once more")
     func addedWhileProcessing() throws {

@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
-@Suite("busy instants")
+@Suite("busy instants", .contained)
 struct BusyInstantTests {
     @Test("a cluster that starts, and gets many pods at once, is far from endless work")
     func honestWork() throws {

@@ -2,12 +2,13 @@ import API
 import Client
 import Machine
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
 /// A pod's claim, from the volume's object down to the bytes on the node.
-@Suite("Claimed volumes", .serialized)
+@Suite("Claimed volumes", .contained, .serialized)
 struct ClaimedVolumeTests {
     private static func volume(_ name: String, policy: String) -> Value {
         [

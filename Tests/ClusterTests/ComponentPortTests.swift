@@ -4,12 +4,13 @@ import Encoding
 import PKI
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
 /// What kube-scheduler and kube-controller-manager report about themselves on the master.
-@Suite("The ports of the control plane's components")
+@Suite("The ports of the control plane's components", .contained)
 struct ComponentPortTests {
     private let cluster: Cluster
 

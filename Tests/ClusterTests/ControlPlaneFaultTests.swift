@@ -5,6 +5,7 @@ import Etcd
 import Machine
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -12,7 +13,7 @@ import Testing
 /// What a learner sees who moves a manifest out of `/etc/kubernetes/manifests`, and back again.
 ///
 /// One cluster serves all tests, one after the other; each leaves it whole.
-@Suite("Control plane faults", .serialized)
+@Suite("Control plane faults", .containedAsWhole, .serialized)
 struct ControlPlaneFaultTests {
     private static let booted = Result {
         let cluster = try Cluster(

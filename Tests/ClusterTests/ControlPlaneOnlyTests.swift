@@ -3,11 +3,12 @@ import Client
 import Encoding
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
-@Suite("A cluster without nodes")
+@Suite("A cluster without nodes", .contained)
 struct ControlPlaneOnlyTests {
     @Test("its controllers work, and pods stay as they were written")
     func pods() throws {

@@ -2,9 +2,10 @@ import API
 import Client
 import Cluster
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("The names of CustomResourceDefinitions")
+@Suite("The names of CustomResourceDefinitions", .contained)
 struct DefinitionNamesTests {
     private static let path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 

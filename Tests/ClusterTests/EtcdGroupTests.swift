@@ -5,12 +5,13 @@ import Etcd
 import Machine
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
 /// A cluster whose etcd has five members on machines of their own.
-@Suite("An etcd of several members")
+@Suite("An etcd of several members", .contained)
 struct EtcdGroupTests {
     private static func booted() throws -> Cluster {
         let cluster = try Cluster(

@@ -3,12 +3,13 @@ import Client
 import Encoding
 import PKI
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
 /// Servers in pods that the API server asks: for a whole group, for a verdict, for another version.
-@Suite("Servers that extend the API", .serialized)
+@Suite("Servers that extend the API", .contained, .serialized)
 struct ExtensionServerTests {
     private let simulation = Simulation(seed: 6)
     private let cluster: Cluster

@@ -4,6 +4,7 @@ import Etcd
 import Foundation
 import PKI
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -22,7 +23,7 @@ final class ScratchDirectory: Sendable {
     func path(_ name: String) -> String { url.appending(path: name).path(percentEncoded: false) }
 }
 
-@Suite("A kept data directory")
+@Suite("A kept data directory", .contained)
 struct KeptDirectoryTests {
     /// What has to be the same after a power cut.
     private struct Snapshot {

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// The real thing: a process with `--data-dir`, and SIGKILL.
-@Suite("A killed process")
+@Suite("A killed process", .contained)
 struct KilledProcessTests {
     /// Whenever the kill comes, in the middle of whichever write: the claim holds for what was
     /// printed until then, so that the verdict does not depend on the moment.

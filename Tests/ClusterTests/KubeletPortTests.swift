@@ -5,12 +5,13 @@ import Machine
 import PKI
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
 /// What port 10250 of a node answers, to the API server's proxy and to direct clients.
-@Suite("The kubelet's port", .serialized)
+@Suite("The kubelet's port", .containedAsWhole, .serialized)
 struct KubeletPortTests {
     private static let booted = Result {
         let cluster = try Cluster(

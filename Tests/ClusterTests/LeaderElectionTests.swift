@@ -4,12 +4,13 @@ import ContainerRuntime
 import Machine
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
 /// Which scheduler and which controller manager may work, and how everybody sees it.
-@Suite("Leader election", .serialized)
+@Suite("Leader election", .containedAsWhole, .serialized)
 struct LeaderElectionTests {
     private static let booted = Result {
         let cluster = try Cluster(

@@ -1,11 +1,12 @@
 import ManifestFuzz
 import PKI
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
-@Suite("odd manifests")
+@Suite("odd manifests", .contained)
 struct ManifestFuzzTests {
     @Test("a cluster lives on, whatever its workloads ask for", arguments: [1, 2] as [UInt64])
     func fuzz(seed: UInt64) throws {

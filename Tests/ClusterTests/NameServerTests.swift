@@ -2,11 +2,12 @@ import API
 import Client
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
-@Suite("The cluster's name server")
+@Suite("The cluster's name server", .contained)
 struct NameServerTests {
     private static let corefile = """
         .:53 {

@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import Cluster
 
-@Suite("The guard of a real cluster")
+@Suite("The guard of a real cluster", .contained)
 struct NamespaceGuardTests {
     private func isSent(_ method: String, _ path: String) -> Bool {
         NamespaceGuard(namespace: "own").refusal(of: APIRequest(method: method, path: path)) == nil

@@ -2,12 +2,13 @@ import Encoding
 import Machine
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 import Userland
 
 @testable import Cluster
 
-@Suite("The world outside the cluster")
+@Suite("The world outside the cluster", .contained)
 struct OutsideWorldTests {
     @Test("only etcd's releases are to be had, each by its own name")
     func releases() {

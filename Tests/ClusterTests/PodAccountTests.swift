@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
-@Suite("Pods and their accounts")
+@Suite("Pods and their accounts", .contained)
 struct PodAccountTests {
     @Test("a pod's token is replaced before it ends, and the API server takes each")
     func rotation() throws {

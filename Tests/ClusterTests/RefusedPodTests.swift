@@ -1,12 +1,13 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
 /// Workloads whose pods are pinned to a node that refuses them: each failed pod brings the next.
-@Suite("pods that their node refuses", .serialized)
+@Suite("pods that their node refuses", .containedAsWhole, .serialized)
 struct RefusedPodTests {
     private static let booted = Result {
         let cluster = try Cluster(simulation: Simulation(seed: 9), topology: Topology(nodeCount: 2))

@@ -2,11 +2,12 @@ import AddOnSupport
 import Foundation
 import Settings
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Cluster
 
-@Suite("The tables of settings")
+@Suite("The tables of settings", .contained)
 struct SettingTests {
     @Test("each setting that is declared to act is read, and kubeadm's cluster announces none")
     func areRead() throws {

@@ -2,11 +2,12 @@ import Encoding
 import Machine
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ContainerRuntime
 
-@Suite("NodeRuntime")
+@Suite("NodeRuntime", .contained)
 struct NodeRuntimeTests {
     @Test("a container runs to its end and leaves an exit code and a log")
     func runsToTheEnd() throws {

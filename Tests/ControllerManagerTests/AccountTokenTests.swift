@@ -2,12 +2,13 @@ import API
 import Client
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
 /// Secrets that ask for the token of a service account.
-@Suite("Tokens in Secrets")
+@Suite("Tokens in Secrets", .contained)
 struct AccountTokenTests {
     private static func secret(_ name: String, for account: String) -> Secret {
         Secret([

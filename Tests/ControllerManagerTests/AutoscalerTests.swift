@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("autoscalers")
+@Suite("autoscalers", .contained)
 struct AutoscalerTests {
     /// Pods that each request half a CPU.
     private static func calculator(_ count: Int, uses usage: [Int]) -> ReplicaCalculator {

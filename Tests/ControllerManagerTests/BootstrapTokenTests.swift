@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("Bootstrap tokens")
+@Suite("Bootstrap tokens", .contained)
 struct BootstrapTokenTests {
     @Test(
         "each token signs the cluster's address; one that is over goes, and its signature with it")

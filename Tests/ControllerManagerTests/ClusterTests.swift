@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("cluster controllers on a real API server")
+@Suite("cluster controllers on a real API server", .contained)
 struct ClusterTests {
     @Test("a new namespace gets its service account and the cluster's CA; a deleted one ends")
     func namespaces() throws {

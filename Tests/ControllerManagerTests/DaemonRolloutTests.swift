@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("DaemonRollout")
+@Suite("DaemonRollout", .contained)
 struct DaemonRolloutTests {
     /// Two nodes, `a` and `b`, and a set with the given limits.
     private func rollout(surge: Int, unavailable: Int) -> DaemonRollout {

@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("Disruption budgets")
+@Suite("Disruption budgets", .contained)
 struct DisruptionTests {
     private static let epoch = SimulatedInstant(secondsSinceEpoch: 0)
 

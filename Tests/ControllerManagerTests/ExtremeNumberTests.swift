@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
 /// Manifests may have any number that fits in their fields.
-@Suite("controllers and extreme numbers")
+@Suite("controllers and extreme numbers", .contained)
 struct ExtremeNumberTests {
     @Test("of too many ended pods the evicted and the oldest go")
     func surplusPods() {

@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
 /// The decisions for Jobs that say what each failure and each success means.
-@Suite("Jobs with policies")
+@Suite("Jobs with policies", .contained)
 struct JobPolicyTests {
     private let now = SimulatedInstant(secondsSinceEpoch: 10_000)
 

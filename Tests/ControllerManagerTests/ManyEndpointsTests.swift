@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("A Service with many pods")
+@Suite("A Service with many pods", .contained)
 struct ManyEndpointsTests {
     private func backends(_ numbers: some Sequence<Int>, readyBelow: Int = .max) -> ServiceEndpoints
     {

@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("Namespaces that end")
+@Suite("Namespaces that end", .contained)
 struct NamespaceTests {
     private static let group = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolic"
 

@@ -1,12 +1,13 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
 /// What the controllers write on nodes.
-@Suite("Nodes")
+@Suite("Nodes", .contained)
 struct NodeTests {
     @Test("nodes of larger clusters may keep Secrets for longer")
     func timeToLive() throws {

@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("stateful sets, cron jobs and replication controllers")
+@Suite("stateful sets, cron jobs and replication controllers", .contained)
 struct OrderedWorkloadTests {
     private static func set(_ name: String, _ members: Value) -> StatefulSet {
         var set = StatefulSet(namespace: "default", name: name)

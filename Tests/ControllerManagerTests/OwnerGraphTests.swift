@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("Owner graph")
+@Suite("Owner graph", .contained)
 struct OwnerGraphTests {
     private static func pod(_ name: String, owner: String, blocks: Bool, deleting: Bool) -> Value {
         var metadata: Value = [

@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("pods that must go")
+@Suite("pods that must go", .contained)
 struct PriorityTests {
     private static func pod(_ name: String, _ spec: Value) -> Pod {
         var pod = Pod(namespace: "default", name: name)

@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("claims of devices")
+@Suite("claims of devices", .contained)
 struct ResourceClaimTests {
     private static let template: Value = [
         "apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaimTemplate",

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("StatefulSet plans")
+@Suite("StatefulSet plans", .contained)
 struct StatefulSetTests {
     private static func set(_ spec: Value, replicas: Int = 4) -> StatefulSet {
         var set = StatefulSet(namespace: "default", name: "web")

@@ -1,12 +1,13 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
 /// Claims and volumes: how they are bound, and what is reported. Texts as in the recordings.
-@Suite("persistent volumes and claims")
+@Suite("persistent volumes and claims", .contained)
 struct StorageTests {
     static func volume(
         _ name: String, size: String, _ members: Value = [:]

@@ -1,11 +1,12 @@
 import API
 import Client
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ControllerManager
 
-@Suite("workload controllers on a real API server")
+@Suite("workload controllers on a real API server", .contained)
 struct WorkloadTests {
     @Test("a deployment rolls out, is updated step by step, and takes its pods with it")
     func deploymentLife() throws {

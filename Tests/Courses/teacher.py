@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/debug/kubarium"))
+KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/quick/release/kubarium"))
 SCENARIOS = ROOT / "Tests/Material/scenarios"
 FIRST = "kubectl apply -f shop/tea.yaml"
 SECOND = "kubectl create configmap coffee --from-literal=price=12"

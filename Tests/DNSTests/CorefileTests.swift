@@ -1,10 +1,11 @@
 import Encoding
 import PodNetwork
+import TestSupport
 import Testing
 
 @testable import DNS
 
-@Suite("Corefile")
+@Suite("Corefile", .contained)
 struct CorefileTests {
     private func blocks(_ text: String) throws(CorefileError) -> [ServerBlock] {
         try ServerBlock.all(text) { path in

@@ -1,10 +1,11 @@
 import API
 import PodNetwork
+import TestSupport
 import Testing
 
 @testable import DNS
 
-@Suite("DNS")
+@Suite("DNS", .contained)
 struct DNSTests {
     private func zone() -> ClusterZone {
         var web = Service(namespace: "default", name: "web")

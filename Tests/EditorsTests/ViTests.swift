@@ -1,8 +1,9 @@
 import Editors
+import TestSupport
 import Testing
 
 /// What keys do to the file is compared with Vim in `Tests/Tools`.
-@Suite("vi on a screen")
+@Suite("vi on a screen", .contained)
 struct ViTests {
     private func vi(
         _ text: String, _ keys: String,

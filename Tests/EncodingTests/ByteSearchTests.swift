@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Encoding
 
-@Suite("Search for bytes")
+@Suite("Search for bytes", .contained)
 struct ByteSearchTests {
     @Test(
         "the first occurrence is found, also at either end and inside CR LF",

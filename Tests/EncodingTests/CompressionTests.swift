@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Encoding
 
-@Suite("gzip and DEFLATE")
+@Suite("gzip and DEFLATE", .contained)
 struct CompressionTests {
     /// Files that Python's zlib made: with a code of its own, with the fixed code, without any, and
     /// with a name in the head.

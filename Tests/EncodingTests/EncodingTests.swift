@@ -1,7 +1,9 @@
+import Digests
 import Encoding
+import TestSupport
 import Testing
 
-@Suite("Encoding")
+@Suite("Encoding", .contained)
 struct EncodingTests {
     @Test(
         "base64 agrees with RFC 4648",

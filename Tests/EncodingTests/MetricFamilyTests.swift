@@ -1,7 +1,8 @@
 import Encoding
+import TestSupport
 import Testing
 
-@Suite("Metrics")
+@Suite("Metrics", .contained)
 struct MetricFamilyTests {
     @Test("a histogram counts every observation in all buckets that are wide enough")
     func histogram() {

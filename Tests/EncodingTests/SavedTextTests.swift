@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Encoding
 
-@Suite("SavedText")
+@Suite("SavedText", .contained)
 struct SavedTextTests {
     @Test("the same text is read from every form in which programs save it")
     func forms() {

@@ -1,7 +1,8 @@
 import Encoding
+import TestSupport
 import Testing
 
-@Suite("Strings by their bytes")
+@Suite("Strings by their bytes", .contained)
 struct StringBytesTests {
     /// Every length around the 15 bytes that lie inline, with and without bytes beyond ASCII.
     private static let texts = ["", "é", "e\u{301}", "\0"].flatMap { start in

@@ -1,7 +1,8 @@
 import Encoding
+import TestSupport
 import Testing
 
-@Suite("Unified differences")
+@Suite("Unified differences", .contained)
 struct UnifiedDiffTests {
     @Test(
         "differences as diff -u prints them",

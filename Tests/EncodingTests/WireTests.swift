@@ -1,7 +1,8 @@
 import Encoding
+import TestSupport
 import Testing
 
-@Suite("Protobuf's wire")
+@Suite("Protobuf's wire", .contained)
 struct WireTests {
     private func fields(_ bytes: [UInt8]) throws -> WireFields { try WireFields(bytes[...]) }
 

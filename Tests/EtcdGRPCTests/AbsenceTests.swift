@@ -9,7 +9,7 @@ import Testing
 
 /// A real etcd that does not answer for a while, as the API server's client meets it.
 @Suite(
-    "An etcd that is away", .serialized,
+    "An etcd that is away", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct AbsenceTests {
     /// Lets `action` happen outside, while the simulation waits for answers.

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import EtcdGRPC
 
-@Suite("Addresses of etcd")
+@Suite("Addresses of etcd", .contained)
 struct AddressTests {
     @Test(
         "names, numbers and IPv6 with and without a scheme",

@@ -11,7 +11,7 @@ import Testing
 
 /// The whole cluster on a real etcd.
 @Suite(
-    "A cluster on a real etcd", .serialized,
+    "A cluster on a real etcd", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct ClusterOnEtcdTests {
     /// A cluster of one node on `real`, up.

@@ -5,7 +5,7 @@ import Simulation
 import TestSupport
 import Testing
 
-@Suite("A cluster on an etcd outside its process")
+@Suite("A cluster on an etcd outside its process", .contained)
 struct ClusterShutDownTests {
     @Test("says what is not kept, and leaves no task when it is shut down")
     func shutDown() async throws {

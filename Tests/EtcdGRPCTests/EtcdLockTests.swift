@@ -9,7 +9,7 @@ import Testing
 @testable import EtcdGRPC
 
 /// Several processes that want one etcd, on one of ours.
-@Suite("EtcdLock", .serialized)
+@Suite("EtcdLock", .contained, .serialized)
 struct EtcdLockTests {
     private static let key = Key("/kubarium/lock")
 

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// `kubarium etcdctl` as a process, against our own etcd.
-@Suite("kubarium etcdctl", .serialized)
+@Suite("kubarium etcdctl", .contained, .serialized)
 struct EtcdctlCommandTests {
     @Test("a value comes from standard input, however long", arguments: [0, 6, 300_000])
     func standardInput(length: Int) async throws {

@@ -5,7 +5,7 @@ import Testing
 
 /// Debian's etcdctl against our etcd, line by line beside a real one.
 @Suite(
-    "etcdctl", .serialized,
+    "etcdctl", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct EtcdctlTests {
     private struct Step {

@@ -4,11 +4,12 @@ import GRPCCore
 import NIOCore
 import NIOPosix
 import RealEtcd
+import TestSupport
 import Testing
 
 @testable import EtcdGRPC
 
-@Suite("etcd's gRPC port")
+@Suite("etcd's gRPC port", .contained)
 struct GarbageTests {
     private let isOver = DispatchSemaphore(value: 0)
 

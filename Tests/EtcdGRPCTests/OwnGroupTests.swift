@@ -10,7 +10,7 @@ import Testing
 @testable import EtcdGRPC
 
 /// Groups of our own members, asked as their real clients ask them.
-@Suite("A group of ours", .serialized)
+@Suite("A group of ours", .contained, .serialized)
 struct OwnGroupTests {
     @Test("three members behind gRPC behave as etcd does, case after case")
     func overGRPC() async throws {

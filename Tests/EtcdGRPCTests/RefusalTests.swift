@@ -9,7 +9,7 @@ import Testing
 @testable import EtcdGRPC
 
 /// What is asked wrongly, or cannot be done, and etcd's own words for it.
-@Suite("Refusals over gRPC", .serialized)
+@Suite("Refusals over gRPC", .contained, .serialized)
 struct RefusalTests {
     private struct Step {
         var words: [String]

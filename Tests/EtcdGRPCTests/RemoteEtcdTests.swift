@@ -9,7 +9,7 @@ import Testing
 @testable import EtcdGRPC
 
 @Suite(
-    "RemoteEtcd", .serialized,
+    "RemoteEtcd", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct RemoteEtcdTests {
     @Test("keys, transactions, watches and leases of a real etcd")
@@ -169,7 +169,7 @@ struct RemoteEtcdTests {
 }
 
 /// What is said when etcd cannot be reached.
-@Suite("RemoteEtcd without an etcd")
+@Suite("RemoteEtcd without an etcd", .contained)
 struct UnreachableTests {
     private func failure(
         _ address: String, _ credentials: EtcdCredentials = .none

@@ -9,7 +9,7 @@ import Testing
 
 /// Snapshots go from our etcd to a real one, and back.
 @Suite(
-    "Snapshots of both", .serialized,
+    "Snapshots of both", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct SnapshotTests {
     /// Keys enough for several pages, a long value, a deletion, a compaction and a lease.

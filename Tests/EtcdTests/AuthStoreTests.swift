@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("AuthStore")
+@Suite("AuthStore", .contained)
 struct AuthStoreTests {
     @Test(
         "intervals that touch or overlap are one",

@@ -2,9 +2,10 @@ import Etcd
 import EtcdConformance
 import Foundation
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("Conformance of members and groups")
+@Suite("Conformance of members and groups", .contained)
 struct ConformanceTests {
     @Test("in memory, it behaves as etcd does", arguments: ConformanceCase.all)
     func inMemory(promise: ConformanceCase) throws {

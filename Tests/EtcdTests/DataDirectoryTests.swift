@@ -1,12 +1,13 @@
 import Foundation
 import GRDB
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
 /// What opening a data directory does to its files.
-@Suite("Data directory")
+@Suite("Data directory", .contained)
 struct DataDirectoryTests {
     /// Kinds of damage to what a killed etcd left: a database and a log with newer commits.
     enum Damage: CaseIterable {

@@ -1,10 +1,11 @@
 import Foundation
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("Disk")
+@Suite("Disk", .contained)
 struct DiskTests {
     /// What a killed process leaves is what its files hold at that moment: they are copied then.
     @Test("whatever was acknowledged is there after a kill at any moment")

@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("EtcdMember")
+@Suite("EtcdMember", .contained)
 struct EtcdMemberTests {
     @Test("what a process acknowledged is there after it was killed and started again")
     func restart() throws {

@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("EtcdProcess")
+@Suite("EtcdProcess", .contained)
 struct EtcdProcessTests {
     @Test("a watch from the past reads the history and then goes on with what happens")
     func watchFromThePast() throws {

@@ -1,11 +1,12 @@
 import Foundation
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
 /// Members of a group whose logs are on SQLite.
-@Suite("A group on disks")
+@Suite("A group on disks", .contained)
 struct GroupDiskTests {
     /// Writes one key after another to three members below `root/data`; `look` sees each moment
     /// at which a write has just been acknowledged.

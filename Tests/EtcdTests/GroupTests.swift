@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("A group of members")
+@Suite("A group of members", .contained)
 struct GroupTests {
     @Test("what one member is told all have, and each names the same leader", arguments: [1, 3, 5])
     func agrees(count: Int) throws {

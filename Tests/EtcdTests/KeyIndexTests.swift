@@ -3,7 +3,7 @@ import Testing
 
 @testable import Etcd
 
-@Suite("KeyIndex")
+@Suite("KeyIndex", .contained)
 struct KeyIndexTests {
     @Test("generations begin with a put, end with a tombstone, and shrink by compaction")
     func generations() throws {

@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("MVCCStore")
+@Suite("MVCCStore", .contained)
 struct MVCCStoreTests {
     @Test("the first write has revision 2, and a transaction that writes nothing moves nothing")
     func revisions() throws {

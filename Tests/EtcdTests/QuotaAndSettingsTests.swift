@@ -1,10 +1,11 @@
 import Foundation
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("Quota, settings and snapshots of a member")
+@Suite("Quota, settings and snapshots of a member", .contained)
 struct QuotaAndSettingsTests {
     @Test("a full quota raises the alarm; deleting, compacting and disarming make way again")
     func quota() throws {

@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("EtcdStateMachine")
+@Suite("EtcdStateMachine", .contained)
 struct StateMachineTests {
     private static let now = SimulatedInstant(nanosecondsSinceEpoch: 0)
 

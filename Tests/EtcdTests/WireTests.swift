@@ -1,10 +1,11 @@
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcd
 
-@Suite("etcd's wire")
+@Suite("etcd's wire", .contained)
 struct WireTests {
     private func bytes(_ hex: String) -> [UInt8] {
         let digits = hex.filter(\.isHexDigit)

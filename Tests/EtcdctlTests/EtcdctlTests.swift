@@ -2,13 +2,14 @@ import Encoding
 import Etcd
 import Foundation
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcdctl
 
 /// Replays `testdata/*.txt`: commands, and what they print and return, as in the recordings of a
 /// real etcd. `\n` in `printf '...' | etcdctl` is standard input; `# ...` is a note.
-@Suite("etcdctl")
+@Suite("etcdctl", .contained)
 struct EtcdctlTests {
     @Test(
         "prints and returns what the recordings show",

@@ -1,11 +1,12 @@
 import Etcd
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Etcdctl
 
 /// Commands that start others, or go on for a while.
-@Suite("etcdctl's long commands")
+@Suite("etcdctl's long commands", .contained)
 struct LongCommandTests {
     /// An etcd, and etcdctl on a machine beside it.
     private struct Bench: Sendable {

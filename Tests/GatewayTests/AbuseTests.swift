@@ -1,11 +1,12 @@
 import API
 import Foundation
 import Gateway
+import TestSupport
 import Testing
 
 /// Requests that no decent client sends: each gets a clear answer, and the server lives on.
 @Suite(
-    "Abuse of the gateway", .serialized,
+    "Abuse of the gateway", .contained, .serialized,
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/curl")))
 struct AbuseTests {
     /// A server that tells what it was asked: method, path as it came, bytes of the body.

@@ -3,10 +3,11 @@ import Dispatch
 import Foundation
 import Gateway
 import Simulation
+import TestSupport
 import Testing
 
 /// Clients that misbehave: each is given up in time, and harms nobody else.
-@Suite("Bad clients of the gateway", .serialized)
+@Suite("Bad clients of the gateway", .contained, .serialized)
 struct BadClientTests {
     private static var hurried: ClientTimeouts {
         var timeouts = ClientTimeouts()

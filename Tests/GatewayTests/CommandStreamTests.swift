@@ -3,10 +3,11 @@ import Dispatch
 import Foundation
 import Gateway
 import Simulation
+import TestSupport
 import Testing
 
 /// `exec` over WebSockets, before commands of the test's own.
-@Suite("Streams of commands", .serialized)
+@Suite("Streams of commands", .contained, .serialized)
 struct CommandStreamTests {
     private static let path = "/api/v1/namespaces/default/pods/web/exec"
 

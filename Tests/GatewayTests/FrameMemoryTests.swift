@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import Gateway
 
-@Suite("FrameMemory")
+@Suite("FrameMemory", .contained)
 struct FrameMemoryTests {
     private static func event(_ type: WatchEvent.Kind, _ colour: String) -> WatchEvent {
         WatchEvent(

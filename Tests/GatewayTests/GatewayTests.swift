@@ -5,10 +5,11 @@ import Foundation
 import Gateway
 import PKI
 import Simulation
+import TestSupport
 import Testing
 
 @Suite(
-    "Gateway", .serialized,
+    "Gateway", .contained, .serialized,
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/curl")))
 struct GatewayTests {
     static let versions = ["--http1.1", "--http2"]

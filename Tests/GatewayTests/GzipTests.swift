@@ -1,9 +1,10 @@
 import Encoding
+import TestSupport
 import Testing
 
 @testable import Gateway
 
-@Suite("Gzip")
+@Suite("Gzip", .contained)
 struct GzipTests {
     @Test("what is packed is much shorter and is read back")
     func roundTrip() throws {

@@ -2,12 +2,13 @@ import API
 import Foundation
 import PKI
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Gateway
 
 /// `serve --kubeconfig FILE`: the file of somebody who has other clusters, too.
-@Suite("A kubeconfig that serve adds to")
+@Suite("A kubeconfig that serve adds to", .contained)
 struct KubeconfigFileTests {
     private let folder: URL
     private var path: String { folder.appendingPathComponent("config").path }

@@ -2,12 +2,13 @@ import API
 import Encoding
 import Foundation
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Gateway
 
 /// Port-forward, from SPDY's bytes to whole tunnels.
-@Suite("Tunnels to ports of pods", .serialized)
+@Suite("Tunnels to ports of pods", .contained, .serialized)
 struct PortTunnelTests {
     @Test("the dictionary of SPDY's headers is the one that everybody has")
     func dictionary() {

@@ -2,9 +2,10 @@ import Dispatch
 import Gateway
 import Simulation
 import Synchronization
+import TestSupport
 import Testing
 
-@Suite("The driver of a served cluster")
+@Suite("The driver of a served cluster", .contained)
 struct RealTimeDriverTests {
     /// The clock on the wall, which a test can move on.
     private final class Wall: Sendable {

@@ -1,12 +1,13 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Gateway
 
 /// `exec` over SPDY, as client-go's older executor asks for it.
-@Suite("Commands over SPDY", .serialized)
+@Suite("Commands over SPDY", .contained, .serialized)
 struct SPDYCommandTests {
     /// A command that gives back what it reads, says so on its error stream, and exits with 3.
     private func makeServer() throws -> TestServer {

@@ -1,11 +1,12 @@
 import API
 import Foundation
 import Gateway
+import TestSupport
 import Testing
 
 /// What TLS says to clients and takes from them.
 @Suite(
-    "TLS of the gateway", .serialized,
+    "TLS of the gateway", .contained, .serialized,
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
 struct TLSTests {
     private func openssl(_ server: TestServer, _ arguments: [String]) throws -> String {

@@ -5,9 +5,10 @@ import Gateway
 import PKI
 import Simulation
 import Synchronization
+import TestSupport
 import Testing
 
-@Suite("Webhooks on this machine", .serialized)
+@Suite("Webhooks on this machine", .contained, .serialized)
 struct WebhookTests {
     /// What one question came to, told from the simulation's thread to the test's.
     private final class Outcome: Sendable {

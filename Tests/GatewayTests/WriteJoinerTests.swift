@@ -1,10 +1,11 @@
 import NIOCore
 import NIOEmbedded
+import TestSupport
 import Testing
 
 @testable import Gateway
 
-@Suite("WriteJoiner")
+@Suite("WriteJoiner", .contained)
 struct WriteJoinerTests {
     private func written(to channel: EmbeddedChannel) throws -> [String] {
         var texts: [String] = []

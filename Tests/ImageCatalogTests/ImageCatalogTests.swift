@@ -3,12 +3,13 @@ import ContainerRuntime
 import Foundation
 import Machine
 import Simulation
+import TestSupport
 import Testing
 
 @testable import ImageCatalog
 @testable import Userland
 
-@Suite("The catalog of images")
+@Suite("The catalog of images", .contained)
 struct ImageCatalogTests {
     private func bases() throws -> (Simulation, BaseImages) {
         let simulation = Simulation(seed: 1)

@@ -1,9 +1,10 @@
 import Foundation
 import JQ
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("jq")
+@Suite("jq", .contained)
 struct JQTests {
     private func run(_ source: String, _ input: String) throws -> JQValue {
         var outputs: [JQValue] = []

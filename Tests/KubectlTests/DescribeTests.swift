@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
 /// What no recording has; the texts are those of kubectl 1.36 about the same objects.
-@Suite("describe")
+@Suite("describe", .contained)
 struct DescribeTests {
     private func text(_ object: Value, _ write: (Value, inout Description) -> Void) -> String {
         var out = Description(now: SimulatedInstant(secondsSinceEpoch: 0))

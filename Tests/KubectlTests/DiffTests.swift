@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
-@Suite("kubectl diff and apply --server-side")
+@Suite("kubectl diff and apply --server-side", .contained)
 struct DiffTests {
     private let simulation = Simulation(seed: 1)
 

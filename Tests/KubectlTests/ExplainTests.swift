@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
 /// The layouts are those of recordings of Kubernetes 1.36.
-@Suite("kubectl explain")
+@Suite("kubectl explain", .contained)
 struct ExplainTests {
     private static let root = "#/components/schemas/"
     private static let schemas: Value = [

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
-@Suite("What kubectl's flags do")
+@Suite("What kubectl's flags do", .contained)
 struct FlagBehaviourTests {
     let simulation = Simulation(seed: 1)
 

@@ -2,6 +2,7 @@ import PKI
 import API
 import Foundation
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
@@ -11,7 +12,7 @@ import Testing
 /// A flag is *acted on* if the command asks for it in one of its sample lines below. Flags without
 /// an effect carry a reason in their declaration (`harmless`, `refused`), and those that are taken
 /// silently must stand in docs/reference/kubectl.md.
-@Suite("kubectl's flags")
+@Suite("kubectl's flags", .contained)
 struct FlagTests {
     /// Lines that lead each command past all that it does; `FLAG` is where the flag goes.
     static let samples: [String: [String]] = [

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
-@Suite("kubectl's help")
+@Suite("kubectl's help", .contained)
 struct HelpTests {
     private struct Command {
         var path: String

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
-@Suite("Kubeconfig")
+@Suite("Kubeconfig", .contained)
 struct KubeconfigTests {
     private let simulation = Simulation(seed: 1)
 

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
-@Suite("kubectl's words")
+@Suite("kubectl's words", .contained)
 struct KubectlWordsTests {
     let simulation = Simulation(seed: 1)
 

@@ -1,11 +1,12 @@
 import Encoding
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
-@Suite("Files that kubectl reads")
+@Suite("Files that kubectl reads", .contained)
 struct ManifestFileTests {
     private let simulation = Simulation(seed: 1)
 

@@ -1,6 +1,7 @@
 import API
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
@@ -62,7 +63,7 @@ struct FakeHost: KubectlHost {
     }
 }
 
-@Suite("kubectl proxy")
+@Suite("kubectl proxy", .contained)
 struct ProxyTests {
     let simulation = Simulation(seed: 1)
 

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Kubectl
 
-@Suite("recorded sessions")
+@Suite("recorded sessions", .contained)
 struct RecordingTests {
     @Test("create's generators write what kubectl writes")
     func generators() throws {

@@ -1,11 +1,12 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubectl
 
 /// Commands that people reach for when something has gone wrong.
-@Suite("kubectl's commands for repairs")
+@Suite("kubectl's commands for repairs", .contained)
 struct RepairTests {
     let simulation = Simulation(seed: 1)
 

@@ -3,11 +3,12 @@ import Client
 import ContainerRuntime
 import Machine
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubelet
 
-@Suite("Kubelet: the node")
+@Suite("Kubelet: the node", .contained)
 struct NodeTests {
     @Test("it registers its node, says it is Ready, and renews its lease each 10 seconds")
     func registers() throws {

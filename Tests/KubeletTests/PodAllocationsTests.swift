@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubelet
 
-@Suite("what a node grants")
+@Suite("what a node grants", .contained)
 struct PodAllocationsTests {
     private let simulation = Simulation(seed: 1)
     private let allocations: PodAllocations

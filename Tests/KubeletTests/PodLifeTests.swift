@@ -3,11 +3,12 @@ import Client
 import ContainerRuntime
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubelet
 
-@Suite("Kubelet: a pod's life")
+@Suite("Kubelet: a pod's life", .contained)
 struct PodLifeTests {
     private let sleeper: Value = [
         "containers": [

@@ -1,10 +1,11 @@
 import API
 import Client
+import TestSupport
 import Testing
 
 @testable import Kubelet
 
-@Suite("Kubelet: readiness")
+@Suite("Kubelet: readiness", .contained)
 struct ReadinessTests {
     private func container(_ members: Value) -> Value {
         var container: Value = ["name": "main", "image": "busybox", "command": ["sleep", "1000"]]

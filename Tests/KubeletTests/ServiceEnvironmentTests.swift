@@ -1,8 +1,9 @@
 import API
 import Client
+import TestSupport
 import Testing
 
-@Suite("The variables for Services")
+@Suite("The variables for Services", .contained)
 struct ServiceEnvironmentTests {
     private static func addService(_ name: String, to fixture: KubeletFixture) async throws {
         var service = Service(namespace: "default", name: name)

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubelet
 
-@Suite("A terminal at the far end of a connection")
+@Suite("A terminal at the far end of a connection", .contained)
 struct StreamTerminalTests {
     private func typed(_ text: String) -> (line: String, shown: String) {
         var line = EditedLine()

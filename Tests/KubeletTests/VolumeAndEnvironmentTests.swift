@@ -3,11 +3,12 @@ import Client
 import ContainerRuntime
 import Machine
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Kubelet
 
-@Suite("Kubelet: environment and volumes")
+@Suite("Kubelet: environment and volumes", .contained)
 struct VolumeAndEnvironmentTests {
     private let resources: Value = [
         "requests": ["cpu": "15m", "memory": "500Ki"], "limits": ["cpu": "100m", "memory": "8Mi"],

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@Suite("kubarium check")
+@Suite("kubarium check", .contained)
 struct CheckCommandTests {
     static func routes(of lab: String) -> String {
         "\(RealLab.root)/Tests/LabsTests/routes/\(lab).txt"
@@ -25,14 +25,22 @@ struct CheckCommandTests {
         try await onOwnThread { try body(folder) }
     }
 
-    @Test("every route ends with its lab done")
-    func allRoutes() async throws {
-        try await onOwnThread {
-            let (output, code) = try Self.check(RealLab.chosen.map(Self.routes))
+    /// Plays the routes of `lab` that `choose` takes from the list of all.
+    private func play(_ lab: String, _ choose: ([String]) -> ArraySlice<String>) async throws {
+        let text = try String(contentsOfFile: Self.routes(of: lab), encoding: .utf8)
+        let routes = choose(Array(("\n" + text).components(separatedBy: "\n== ").dropFirst()))
+        try await with(["\(lab).txt": routes.map { "== \($0)\n" }.joined()]) { folder in
+            let (output, code) = try Self.check([folder])
             #expect(code == 0, "\(output)")
-            #expect(output.ranges(of: ": passed (").count == RealLab.chosen.count)
+            #expect(output.contains(": passed (\(routes.count) route"), "\(output)")
         }
     }
+
+    @Test("the first route of each lab ends with the lab done", arguments: RealLab.chosen)
+    func firstRoute(_ lab: String) async throws { try await play(lab) { $0.prefix(1) } }
+
+    @Test("the other routes of each lab end with the lab done", arguments: RealLab.chosen)
+    func otherRoutes(_ lab: String) async throws { try await play(lab) { $0.dropFirst() } }
 
     @Test(
         "prompt, proof and screen agree on routes in other spellings, widths and paces",

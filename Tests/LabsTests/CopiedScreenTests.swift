@@ -1,12 +1,13 @@
 import Phrases
 @testable import ScreenImport
 import Session
+import TestSupport
 import Testing
 import Transcript
 
 @testable import Labs
 
-@Suite("Copied screens")
+@Suite("Copied screens", .contained)
 struct CopiedScreenTests {
     private static let host = "[root@server4-master ~]$ "
 

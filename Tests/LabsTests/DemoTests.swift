@@ -1,11 +1,12 @@
 import Phrases
 @testable import Authoring
+import TestSupport
 import Testing
 import Transcript
 
 @testable import Labs
 
-@Suite("Demo")
+@Suite("Demo", .contained)
 struct DemoTests {
     private static func player(speed: Double = 1, hasTeacher: Bool = false) throws -> DemoPlayer {
         DemoPlayer(
@@ -172,7 +173,7 @@ struct DemoTests {
     }
 }
 
-@Suite("PaneGrid")
+@Suite("PaneGrid", .contained)
 struct PaneGridTests {
     private func grid(_ width: Int, _ height: Int) -> PaneGrid {
         PaneGrid(names: ["", "bob"], firstTitle: "first", width: width, height: height)

@@ -9,7 +9,7 @@ import Testing
 @testable import Labs
 @testable import Tutor
 
-@Suite("Drills")
+@Suite("Drills", .contained)
 struct DrillTests {
     private let library = LabLibrary(root: BuiltProgram.root, language: .english)
 
@@ -127,11 +127,11 @@ struct DrillTests {
         #expect(table.contains(/ann +drill-1-1-74b3fb +passed +10\/10/), "\(table)")
     }
 
-    @Test("a teacher's fault works as the README shows it, and lint finds each unfair one")
+    @Test("a teacher's fault works as the manual shows it, and lint finds each unfair one")
     func ownFaults() throws {
         let desk = try Desk()
         let readme = try String(
-            contentsOfFile: BuiltProgram.root + "/labs/drills/README.md", encoding: .utf8)
+            contentsOfFile: BuiltProgram.root + "/docs/teach/writing-faults.md", encoding: .utf8)
         let good = String(try #require(readme.firstMatch(of: /```text\n([^`]+)```/)).1)
         let cases = [
             ("own", good.replacing("\n", with: "\r\n"), ""),

@@ -1,9 +1,10 @@
 import Labs
 import Session
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("What a command has done")
+@Suite("What a command has done", .contained)
 struct EffectTests {
     private let console: SessionConsole
 

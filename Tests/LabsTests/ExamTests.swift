@@ -9,7 +9,7 @@ import Testing
 @testable import Labs
 @testable import Tutor
 
-@Suite("Exams")
+@Suite("Exams", .contained)
 struct ExamTests {
     @Test("a paper gives all learners the same faults of different topics, in different instances")
     func paper() throws {

@@ -1,12 +1,13 @@
 import Phrases
 @testable import Tutor
 import Session
+import TestSupport
 import Testing
 import Transcript
 
 @testable import Labs
 
-@Suite("Explanation")
+@Suite("Explanation", .contained)
 struct ExplanationTests {
     private static let host = Prompt(terminal: "", text: "[root@server4-master ~]$ ")
 

@@ -3,6 +3,7 @@ import Phrases
 @testable import ScreenImport
 import Foundation
 import Session
+import TestSupport
 import Testing
 import Transcript
 
@@ -128,7 +129,7 @@ private struct HonestSession {
 }
 
 /// What somebody does who has not done the lab, or does not like what it showed.
-@Suite("Forgeries of the real labs")
+@Suite("Forgeries of the real labs", .contained)
 struct ForgeryTests {
     @Test(
         "any one line changed, dropped, doubled or invented is rejected",

@@ -2,6 +2,7 @@ import Phrases
 @testable import Tutor
 import Session
 import Simulation
+import TestSupport
 import Testing
 import Transcript
 
@@ -31,7 +32,7 @@ private final class EmptyView: ClusterView {
     }
 }
 
-@Suite("Goals of a step")
+@Suite("Goals of a step", .contained)
 struct GoalTests {
     private static let lab = """
         title: A sample

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// `kubarium grade` as a process: what it does to files that mean harm.
-@Suite("grade, as a command")
+@Suite("grade, as a command", .contained)
 struct GradeCommandTests {
     private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent()

@@ -4,12 +4,13 @@ import ScreenImport
 @testable import Grading
 import API
 import Encoding
+import TestSupport
 import Testing
 import Transcript
 
 @testable import Labs
 
-@Suite("Grading")
+@Suite("Grading", .contained)
 struct GradingTests {
     /// Judges a text as the grader does: strictly, and step by step if that fails.
     static func verdict(of text: String, replaying extra: String = "") throws -> Verdict {
@@ -94,7 +95,7 @@ struct GradingTests {
     }
 }
 
-@Suite("Submissions")
+@Suite("Submissions", .contained)
 struct SubmissionTests {
     @Test(
         "learner and lab are told by the path",
@@ -139,7 +140,7 @@ struct SubmissionTests {
 
 }
 
-@Suite("Copies")
+@Suite("Copies", .contained)
 struct CopyTests {
     private func marks(_ kind: CopyMark.Kind, _ names: Range<Int>) -> Set<CopyMark> {
         Set(names.map { CopyMark(kind, "\(kind) \($0)") })
@@ -218,7 +219,7 @@ struct CopyTests {
     }
 }
 
-@Suite("Grade formats")
+@Suite("Grade formats", .contained)
 struct GradeFormatTests {
     private static let report: GradeReport = {
         let steps = [

@@ -5,12 +5,13 @@ import Phrases
 import Encoding
 import Session
 import Simulation
+import TestSupport
 import Testing
 import Transcript
 
 @testable import Labs
 
-@Suite("Judge")
+@Suite("Judge", .contained)
 struct JudgeTests {
     private static let lines = SampleLab.session.split(
         separator: "\n", omittingEmptySubsequences: true
@@ -200,7 +201,7 @@ struct JudgeTests {
     }
 }
 
-@Suite("ClaimedClock")
+@Suite("ClaimedClock", .contained)
 struct ClaimedClockTests {
     private static func line(_ command: Int) -> TimingMask.Line {
         TimingMask.Line(

@@ -1,10 +1,11 @@
 import Labs
 import Session
+import TestSupport
 import Testing
 import Transcript
 
 /// What a step may say in a lab file, and what is said about mistakes.
-@Suite("Lab format")
+@Suite("Lab format", .contained)
 struct LabFormatTests {
     private func parse(
         _ step: String, points: Int = 10, transcript: String = ""

@@ -1,11 +1,12 @@
 import Phrases
 import Foundation
 import Labs
+import TestSupport
 import Testing
 import Transcript
 
 /// Labs as people copy, save and break them.
-@Suite("Lab library")
+@Suite("Lab library", .contained)
 struct LabLibraryTests {
     private let lab = "title: T\npoints: 3\n\nRead.\n\n```step look\nhint: Look.\n```\n"
     private let transcript = "=== look\n[root@server4-master ~]$ echo a\na\n"

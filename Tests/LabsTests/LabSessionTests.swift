@@ -5,6 +5,7 @@ import Phrases
 import Foundation
 import Session
 import Synchronization
+import TestSupport
 import Testing
 import Transcript
 import UserFiles
@@ -137,7 +138,7 @@ private final class Bench {
     }
 }
 
-@Suite("LabSession")
+@Suite("LabSession", .contained)
 struct LabSessionTests {
     @Test("each word says in a sentence when it cannot")
     func sentences() throws {
@@ -385,7 +386,7 @@ struct LabSessionTests {
     }
 }
 
-@Suite("What is kept between runs")
+@Suite("What is kept between runs", .contained)
 struct ProgressStoreTests {
     private func withStore(_ body: (ProgressStore, _ file: String) throws -> Void) throws {
         let folder = FileManager.default.temporaryDirectory

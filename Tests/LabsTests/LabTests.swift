@@ -1,10 +1,11 @@
 import Phrases
 import Labs
 import Session
+import TestSupport
 import Testing
 import Transcript
 
-@Suite("Lab")
+@Suite("Lab", .contained)
 struct LabTests {
     @Test("a lab is read in order")
     func reads() throws {
@@ -72,7 +73,7 @@ struct LabTests {
     }
 }
 
-@Suite("Intent")
+@Suite("Intent", .contained)
 struct IntentTests {
     private static let host = Prompt(terminal: "", text: "[root@server4-master ~]$ ")
     private static let container = Prompt(terminal: "", text: "/ $ ")

@@ -2,10 +2,13 @@ import Phrases
 @testable import Authoring
 import Foundation
 import Session
+import Synchronization
+import TestSupport
 import Testing
 import Transcript
 
 @testable import Labs
+@testable import Simulation
 
 /// The worked example of `docs/teach/writing-labs.md`, laid into a folder of its own.
 private struct ExampleLab: ~Copyable {
@@ -58,19 +61,20 @@ private struct ExampleLab: ~Copyable {
     }
 }
 
-@Suite("Lint")
+@Suite("Lint", .contained)
 struct LintTests {
-    /// The others take longer than a test should, the nineteen hours of lab 2 above all; `kubarium
-    /// lint` plays them all.
-    static let labs = ["03-downward-env", "21-optimistic-locking"]
-
-    @Test("a lab is good", arguments: labs)
+    @Test("a lab is good", arguments: RealLab.chosen)
     func realLabs(_ name: String) throws {
         let library = LabLibrary(root: RealLab.root, language: .english)
-        // `kubarium lint` plays each lab once more.
-        let lint = LabLint(library: library, texts: Texts(.english), rehearsals: 2)
-        let findings = try lint.findings(for: name)
+        let findings = try LabLint(library: library, texts: Texts(.english)).findings(for: name)
         #expect(findings.isEmpty, "\(findings.map { "\n\($0)" }.joined())")
+    }
+
+    @Test("lint shuts down the clusters on which it plays a lab")
+    func shutsDown() throws {
+        _ = try ExampleLab().findings()
+        let left = try #require(SimulationScope.current).simulations.withLock { $0 }
+        #expect(left.map(\.taskCount).reduce(0, +) == 0)
     }
 
     @Test("the texts of all labs are good")
@@ -199,7 +203,7 @@ struct LintTests {
     }
 }
 
-@Suite("Bless")
+@Suite("Bless", .contained)
 struct BlessTests {
     @Test("what no longer matches is rewritten, holes that fit stay")
     func rewrites() throws {

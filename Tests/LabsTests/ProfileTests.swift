@@ -2,12 +2,13 @@ import Phrases
 import Cluster
 import Foundation
 import Session
+import TestSupport
 import Testing
 
 @testable import Labs
 @testable import Tutor
 
-@Suite("Profiles")
+@Suite("Profiles", .contained)
 struct ProfileTests {
     private func window(_ text: String) throws -> Desk.Window {
         var recording = SessionRecording(seed: 3)

@@ -3,6 +3,7 @@ import Foundation
 import Phrases
 import Session
 import Synchronization
+import TestSupport
 import Testing
 import Transcript
 
@@ -11,7 +12,7 @@ import Transcript
 @testable import Labs
 @testable import Tutor
 
-@Suite("Questions")
+@Suite("Questions", .contained)
 struct QuizTests {
     private static func lab(_ body: String) throws -> Lab {
         let step =

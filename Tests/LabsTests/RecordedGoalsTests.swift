@@ -3,11 +3,12 @@ import Authoring
 import Labs
 import Session
 import Simulation
+import TestSupport
 import Testing
 import Transcript
 import Tutor
 
-@Suite("The goals that record takes from a session")
+@Suite("The goals that record takes from a session", .contained)
 struct RecordedGoalsTests {
     @Test("they name what each step changed, and no program's wording")
     func goals() throws {

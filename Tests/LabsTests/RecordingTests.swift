@@ -3,12 +3,13 @@ import Simulation
 
 @testable import Authoring
 import Session
+import TestSupport
 import Testing
 import Transcript
 
 @testable import Labs
 
-@Suite("HoleFinder")
+@Suite("HoleFinder", .contained)
 struct HoleFinderTests {
     /// The expected lines of commands, from what they showed in some takes.
     private func holes(_ takes: [[[String]]]) -> [HoleFinder.Output] {
@@ -92,7 +93,7 @@ struct HoleFinderTests {
     }
 }
 
-@Suite("LabDraft")
+@Suite("LabDraft", .contained)
 struct LabDraftTests {
     private static let prompt = Prompt(terminal: "", text: "[root@server4-master ~]$ ")
 

@@ -6,6 +6,7 @@ import Cluster
 import Encoding
 import Foundation
 import Session
+import TestSupport
 import Testing
 import Transcript
 
@@ -13,7 +14,7 @@ import Transcript
 
 /// What each release has written, as it lies in `testdata/release-N`; `docs/reference/releases.md` says
 /// what is promised about it.
-@Suite("What earlier releases wrote")
+@Suite("What earlier releases wrote", .contained)
 struct ReleaseTests {
     private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("testdata/release-1").path

@@ -1,9 +1,10 @@
 @testable import Grading
+import TestSupport
 import Testing
 
 @testable import Labs
 
-@Suite("Roster")
+@Suite("Roster", .contained)
 struct RosterTests {
     private func message(_ text: String) -> String {
         do throws(Roster.Failure) {

@@ -4,6 +4,7 @@ import Authoring
 import Foundation
 import Labs
 import Session
+import TestSupport
 import Testing
 import Transcript
 
@@ -169,7 +170,7 @@ private struct Route: Sendable, CustomTestStringConvertible {
         ])
 }
 
-@Suite("Other correct routes")
+@Suite("Other correct routes", .contained)
 struct RouteTests {
     @Test("every lab has five correct routes, and mistakes besides")
     func minimum() throws {

@@ -6,13 +6,14 @@ import Cluster
 import Encoding
 import Foundation
 import Session
+import TestSupport
 import Testing
 import UserFiles
 
 @testable import Labs
 import Simulation
 
-@Suite("Attempts, proofs and the workspace")
+@Suite("Attempts, proofs and the workspace", .contained)
 struct SavedWorkTests {
     @Test("what the cluster wrote into a file still counts as a fact after the learner's edit")
     func editedFile() throws {

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Labs
 
-@Suite("The Markdown of scenarios and courses")
+@Suite("The Markdown of scenarios and courses", .contained)
 struct ScenarioTextTests {
     @Test(
         "a mark behind code goes, and other braces and placeholders stay",

@@ -1,6 +1,7 @@
 import Foundation
 import Phrases
 import Session
+import TestSupport
 import Testing
 import Transcript
 
@@ -9,7 +10,7 @@ import Transcript
 @testable import Labs
 @testable import Tutor
 
-@Suite("Labs that start broken")
+@Suite("Labs that start broken", .contained)
 struct SetUpTests {
     private static let text = """
         title: Broken

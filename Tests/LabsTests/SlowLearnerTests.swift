@@ -6,12 +6,13 @@ import Foundation
 import Session
 import Simulation
 import Synchronization
+import TestSupport
 import Testing
 import Transcript
 
 @testable import Labs
 
-@Suite("Console texts of a learner who types slowly")
+@Suite("Console texts of a learner who types slowly", .contained)
 struct SlowLearnerTests {
     private static let texts = Texts(.english)
 

@@ -1,4 +1,5 @@
 import Phrases
+import TestSupport
 import Userland
 import Grading
 import Labs
@@ -9,7 +10,7 @@ import Testing
 import Transcript
 import Tutor
 
-@Suite("A screen with stamps")
+@Suite("A screen with stamps", .contained)
 struct StampTests {
     private let lab: Lab
     private let workbench = LabWorkbench(library: nil, texts: Texts(.english))

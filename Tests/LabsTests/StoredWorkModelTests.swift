@@ -1,3 +1,4 @@
+import TestSupport
 import Tutor
 import Encoding
 import Foundation
@@ -13,7 +14,7 @@ import Userland
 
 /// Plays random sequences of everything that touches stored work, and compares the workspace folder
 /// and the score with a plain model after each move. `STORED_WORK_SEEDS=100` plays more seeds.
-@Suite("Stored work under random use")
+@Suite("Stored work under random use", .contained)
 struct StoredWorkModelTests {
     private static let seeds =
         1...(ProcessInfo.processInfo.environment["STORED_WORK_SEEDS"].flatMap(UInt64.init) ?? 4)

@@ -3,11 +3,12 @@ import Phrases
 import Foundation
 import Session
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Labs
 
-@Suite("What a learner reads in a window of 80 columns")
+@Suite("What a learner reads in a window of 80 columns", .contained)
 struct WindowTests {
     private func expectFits(_ text: String) {
         #expect(text.split(separator: "\n").filter { TextWidth.columns($0) > 80 } == [])

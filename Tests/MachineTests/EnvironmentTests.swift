@@ -1,7 +1,8 @@
 import Machine
+import TestSupport
 import Testing
 
-@Suite("Environment")
+@Suite("Environment", .contained)
 struct EnvironmentTests {
     @Test(
         "variables keep their order and values when others are set and removed",

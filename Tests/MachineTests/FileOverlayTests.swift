@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 
-@Suite("The differences of a file system from its base")
+@Suite("The differences of a file system from its base", .contained)
 struct FileOverlayTests {
     private let simulation = Simulation(seed: 1)
 

@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 
-@Suite("FileSystem")
+@Suite("FileSystem", .contained)
 struct FileSystemTests {
     let simulation = Simulation(seed: 1)
 

@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 
-@Suite("A node's processors")
+@Suite("A node's processors", .contained)
 struct ProcessorTests {
     @Test(
         "shares use all that is wanted, exceed no demand, and follow the weights",

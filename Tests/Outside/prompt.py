@@ -15,7 +15,7 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/debug/kubarium"))
+KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/quick/release/kubarium"))
 # Only a test that fails waits so long.
 PATIENCE = 120
 

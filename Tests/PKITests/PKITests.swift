@@ -1,8 +1,9 @@
 import PKI
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("PKI")
+@Suite("PKI", .contained)
 struct PKITests {
     let simulation = Simulation(seed: 1)
 

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Patterns
 
-@Suite("Where a match can begin")
+@Suite("Where a match can begin", .contained)
 struct RegularExpressionStartTests {
     @Test(
         "no match is passed over",

@@ -1,10 +1,11 @@
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import PodNetwork
 
-@Suite("IPAM")
+@Suite("IPAM", .contained)
 struct IPAMTests {
     @Test("a node whose block is full takes the next that nobody has")
     func furtherBlocks() {

@@ -1,10 +1,11 @@
 import Encoding
 import Simulation
+import TestSupport
 import Testing
 
 @testable import PodNetwork
 
-@Suite("the way of a packet")
+@Suite("the way of a packet", .contained)
 struct PacketRulesTests {
     let simulation = Simulation(seed: 3)
     let network: SimulatedNetwork

@@ -1,11 +1,12 @@
 import API
 import Encoding
 import PodNetwork
+import TestSupport
 import Testing
 
 @testable import Proxy
 
-@Suite("PolicyPlan")
+@Suite("PolicyPlan", .contained)
 struct PolicyPlanTests {
     private func pod(_ name: String, _ address: Value, in namespace: String = "default") -> Pod {
         var pod = Pod(namespace: namespace, name: name)

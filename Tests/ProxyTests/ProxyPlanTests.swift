@@ -1,10 +1,11 @@
 import API
 import PodNetwork
+import TestSupport
 import Testing
 
 @testable import Proxy
 
-@Suite("ProxyPlan")
+@Suite("ProxyPlan", .contained)
 struct ProxyPlanTests {
     private func service(_ spec: Value) -> Service {
         var service = Service(namespace: "default", name: "web")

@@ -7,7 +7,7 @@ import Testing
 @testable import Proxy
 
 /// The Services of the recorded node, in the order in which its kube-proxy wrote them to iptables.
-@Suite("kube-proxy's rules beside a real node's")
+@Suite("kube-proxy's rules beside a real node's", .contained)
 struct RecordedRulesTests {
     private let node = IPv4Address(192, 168, 49, 2)
     private let pods = IPv4Block("10.244.0.0/16")

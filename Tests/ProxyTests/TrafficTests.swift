@@ -1,11 +1,12 @@
 import Encoding
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Proxy
 
-@Suite("traffic through each mode of kube-proxy")
+@Suite("traffic through each mode of kube-proxy", .contained)
 struct TrafficTests {
     private let simulation = Simulation(seed: 3)
     private let (node, outside, client): (NetworkNamespace, NetworkNamespace, NetworkNamespace)

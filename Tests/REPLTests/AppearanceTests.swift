@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import REPL
 
-@Suite("Appearance")
+@Suite("Appearance", .contained)
 struct AppearanceTests {
     private static let screen = ["TERM": "xterm"]
 
@@ -36,7 +37,7 @@ struct AppearanceTests {
     }
 }
 
-@Suite("HistoryFile")
+@Suite("HistoryFile", .contained)
 struct HistoryFileTests {
     private func withFolder(_ body: (String) throws -> Void) throws {
         let path = NSTemporaryDirectory() + "kubarium-history-\(UInt64.random(in: 0...UInt64.max))"

@@ -1,10 +1,11 @@
 import API
 import Kubectl
+import TestSupport
 import Testing
 
 @testable import REPL
 
-@Suite("Completer")
+@Suite("Completer", .contained)
 struct CompleterTests {
     /// `│` marks the cursor; what is expected are the candidates, separated by blanks.
     static let table: [(String, String)] = [

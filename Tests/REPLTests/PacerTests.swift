@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import REPL
 
-@Suite("Pacer")
+@Suite("Pacer", .contained)
 struct PacerTests {
     @Test("the clock rests after 30 minutes without input, and goes on from there")
     func rests() {

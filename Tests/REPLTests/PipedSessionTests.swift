@@ -1,4 +1,5 @@
 import Phrases
+import TestSupport
 import Tutor
 import Labs
 import REPL
@@ -7,7 +8,7 @@ import Simulation
 import Synchronization
 import Testing
 
-@Suite("A session from a pipe")
+@Suite("A session from a pipe", .contained)
 struct PipedSessionTests {
     private func run(
         _ lines: [String], limits: PipedSession.Limits = .init(), language: Language = .english

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// The built program at a pseudo-terminal: what no test inside the process can show.
-@Suite("The prompt at a terminal")
+@Suite("The prompt at a terminal", .contained)
 struct PromptTests {
     private static let prompt = "[root@server4-master ~]$ "
 

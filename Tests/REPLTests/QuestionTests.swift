@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import REPL
 
-@Suite("Question")
+@Suite("Question", .contained)
 struct QuestionTests {
     @Test("only a clear no is a no; other answers are asked for again")
     func answers() {

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// A teacher's way with a lab of their own, at a pseudo-terminal.
-@Suite("A recorded lab at a terminal")
+@Suite("A recorded lab at a terminal", .contained)
 struct RecordedLabTests {
     private static let prompt = "[root@server4-master ~]$ "
 

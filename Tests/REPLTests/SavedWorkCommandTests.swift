@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// The program itself, in a folder of its own: what is on disk after it has ended or was killed.
-@Suite("Saved work, from the command line")
+@Suite("Saved work, from the command line", .contained)
 final class SavedWorkCommandTests {
     private static let prompt = "[root@server4-master ~]$ "
     private static let firstStep = [

@@ -1,11 +1,12 @@
 import Phrases
 import Editors
 import Labs
+import TestSupport
 import Testing
 
 @testable import REPL
 
-@Suite("The small editor")
+@Suite("The small editor", .contained)
 struct SmallEditorTests {
     /// An editor after some keys: text is typed as it stands.
     private func editor(_ contents: String, _ keys: [Any]) -> (editor: SmallEditor, isOpen: Bool) {
@@ -121,7 +122,7 @@ struct SmallEditorTests {
     }
 }
 
-@Suite("The pager")
+@Suite("The pager", .contained)
 struct PagerTests {
     private func pager(_ count: Int, rows: Int = 11) -> Pager {
         var pager = Pager((1...count).map { "line \($0)\n" }.joined(), PromptTexts(.english))
@@ -158,7 +159,7 @@ struct PagerTests {
     }
 }
 
-@Suite("The learner's own editor")
+@Suite("The learner's own editor", .contained)
 struct LearnerEditorTests {
     private func choice(
         _ word: String, _ environment: [String: String] = [:], installed: [String] = []

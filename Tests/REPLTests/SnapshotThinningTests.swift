@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import REPL
 
-@Suite("Which snapshots stay")
+@Suite("Which snapshots stay", .contained)
 struct SnapshotThinningTests {
     @Test("the newest stays, and the way to any moment is short compared with that moment's age")
     func spacing() throws {

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import RaftSimulation
 
-@Suite("LinearizabilityChecker")
+@Suite("LinearizabilityChecker", .contained)
 struct LinearizabilityTests {
     /// Writes and reads as `w1 0 5`: what, called at, returned at (`-`: never).
     private func judge(_ story: String) -> Bool {

@@ -5,7 +5,7 @@ import Testing
 @testable import RaftSimulation
 
 /// Each file of `testdata` is a story: a verb, and what the members then say or are.
-@Suite("Raft, narrated")
+@Suite("Raft, narrated", .contained)
 struct NarratedTests {
     @Test(
         "the stories of the testdata happen as they are told",

@@ -1,9 +1,10 @@
 import Foundation
 import RaftSimulation
+import TestSupport
 import Testing
 
 /// Worlds of misfortunes, by seed; `SEEDS=1000` looks at more of them.
-@Suite("Raft, simulated")
+@Suite("Raft, simulated", .contained)
 struct SwarmTests {
     static let seeds: [UInt64] = {
         let count = ProcessInfo.processInfo.environment["SEEDS"].flatMap(UInt64.init) ?? 50

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Raft
 
-@Suite("RaftLog")
+@Suite("RaftLog", .contained)
 struct RaftLogTests {
     private func entries(_ terms: [Term], from index: LogIndex = 1) -> [Entry<Word>] {
         terms.enumerated().map {
@@ -50,7 +51,7 @@ struct RaftLogTests {
     }
 }
 
-@Suite("Quorum")
+@Suite("Quorum", .contained)
 struct QuorumTests {
     @Test("more than half have to agree", arguments: [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3)])
     func size(voters: Int, needed: Int) {

@@ -13,7 +13,7 @@ import unittest
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-KUBARIUM = os.environ.get("KUBARIUM", str(HERE.parents[1] / ".build/debug/kubarium"))
+KUBARIUM = os.environ.get("KUBARIUM", str(HERE.parents[1] / ".build/quick/release/kubarium"))
 IS_ALL = os.environ.get("ALL") == "1"
 
 

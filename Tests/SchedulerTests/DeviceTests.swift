@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Scheduler
 
-@Suite("devices")
+@Suite("devices", .contained)
 struct DeviceTests {
     /// Two nodes with cards of two models; `b0` is in use.
     private static let slices: [ResourceSlice] = [

@@ -1,9 +1,10 @@
 import API
+import TestSupport
 import Testing
 
 @testable import Scheduler
 
-@Suite("pods and their neighbours")
+@Suite("pods and their neighbours", .contained)
 struct NeighbourTests {
     /// Two zones with two nodes each.
     private static func cluster(_ pods: [String: [PodInfo]] = [:]) -> Snapshot {
@@ -152,7 +153,7 @@ struct NeighbourTests {
     }
 }
 
-@Suite("preemption")
+@Suite("preemption", .contained)
 struct PreemptionTests {
     private static func pod(_ name: String, priority: Int, cpu: String, app: String = "") -> PodInfo
     {

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Scheduler
 
-@Suite("The search for feasible nodes")
+@Suite("The search for feasible nodes", .contained)
 struct NodeSearchTests {
     @Test("a small cluster is searched whole, a large one in turns, and a named node alone")
     func turns() {

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Scheduler
 
-@Suite("The timers of the scheduling queue")
+@Suite("The timers of the scheduling queue", .contained)
 struct QueueTimerTests {
     private func time(_ seconds: Int64) -> SimulatedInstant {
         SimulatedInstant(secondsSinceEpoch: seconds)

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Scheduler
 
-@Suite("SchedulingCycle")
+@Suite("SchedulingCycle", .contained)
 struct SchedulingCycleTests {
     func node(
         _ name: String, cpu: String = "4", taint: String? = nil, labels: [String: String] = [:]
@@ -140,7 +141,7 @@ struct SchedulingCycleTests {
     }
 }
 
-@Suite("SchedulerCache")
+@Suite("SchedulerCache", .contained)
 struct SchedulerCacheTests {
     func bound(_ name: String) -> Pod {
         var pod = Pod(namespace: "default", name: name)
@@ -166,7 +167,7 @@ struct SchedulerCacheTests {
     }
 }
 
-@Suite("SchedulingQueue")
+@Suite("SchedulingQueue", .contained)
 struct SchedulingQueueTests {
     let now = Simulation(seed: 1).now
 

@@ -5,7 +5,7 @@ import Testing
 @testable import Session
 
 /// Types the recorded commands of real programs, and compares what the add-ons answer.
-@Suite("Add-ons beside the real ones")
+@Suite("Add-ons beside the real ones", .contained)
 struct AddOnRecordingTests {
     /// The recorded Services and pod, as far as the recorded questions name them.
     private static let objects = """

@@ -1,10 +1,11 @@
 import Cluster
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
 
-@Suite("Busy pods")
+@Suite("Busy pods", .contained)
 struct BusyPodTests {
     private func console(addOns: [String] = []) throws -> SessionConsole {
         var topology = Topology(nodeCount: 2)

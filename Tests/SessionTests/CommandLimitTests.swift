@@ -1,8 +1,9 @@
 import Session
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("Commands without end")
+@Suite("Commands without end", .contained)
 struct CommandLimitTests {
     @Test("a command that goes on without end is interrupted, and the next one is typed as usual")
     func endless() throws {

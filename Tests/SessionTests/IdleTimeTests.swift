@@ -1,10 +1,11 @@
 import Cluster
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
 
-@Suite("Idle time")
+@Suite("Idle time", .contained)
 struct IdleTimeTests {
     /// Commands after which a cluster becomes idle, or has something to do now and then.
     private static let ingredients = [

@@ -1,3 +1,4 @@
+import TestSupport
 import Transcript
 import Cluster
 import Foundation
@@ -7,7 +8,7 @@ import Testing
 
 @testable import Session
 
-@Suite("The machines' disks in a data folder")
+@Suite("The machines' disks in a data folder", .contained)
 final class KeptDisksTests {
     private static let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     private let root = FileManager.default.temporaryDirectory.appending(path: "disks-\(UUID())")

@@ -1,3 +1,4 @@
+import TestSupport
 import Userland
 import Foundation
 import Session
@@ -30,7 +31,7 @@ private struct Prompt {
     func exitCode(_ line: String) -> Int? { console.run(ConsoleCommand(input: [line])).exitCode }
 }
 
-@Suite("kubectl edit")
+@Suite("kubectl edit", .contained)
 struct EditTests {
     private static func prompt() throws -> Prompt {
         let prompt = try Prompt()
@@ -143,7 +144,7 @@ struct EditTests {
     }
 }
 
-@Suite("kubectl cp")
+@Suite("kubectl cp", .contained)
 struct CopyTests {
     private static func prompt() throws -> Prompt {
         let prompt = try Prompt()
@@ -234,7 +235,7 @@ struct CopyTests {
     }
 }
 
-@Suite("kubectl port-forward")
+@Suite("kubectl port-forward", .contained)
 struct PortForwardTests {
     private static func prompt() throws -> Prompt {
         let prompt = try Prompt()
@@ -330,7 +331,7 @@ struct PortForwardTests {
     }
 }
 
-@Suite("kubectl describe")
+@Suite("kubectl describe", .contained)
 struct DescriptionTests {
     /// A command and what the real kubectl printed for the objects of testdata/describe.yaml.
     private struct Recording {
@@ -374,7 +375,7 @@ struct DescriptionTests {
     }
 }
 
-@Suite("kubectl set env")
+@Suite("kubectl set env", .contained)
 struct SetEnvironmentTests {
     @Test("variables come from the keys of a ConfigMap or a Secret")
     func references() throws {
@@ -403,7 +404,7 @@ struct SetEnvironmentTests {
     }
 }
 
-@Suite("kubectl config")
+@Suite("kubectl config", .contained)
 struct ConfigEntryTests {
     @Test("a user and a context are made, used, renamed and deleted")
     func entries() throws {
@@ -451,7 +452,7 @@ struct ConfigEntryTests {
     }
 }
 
-@Suite("The way through a service's proxy")
+@Suite("The way through a service's proxy", .contained)
 struct ServiceProxyTests {
     @Test("a port is found by its name and its number, and by nothing else")
     func ports() throws {
@@ -471,7 +472,7 @@ struct ServiceProxyTests {
     }
 }
 
-@Suite("kubectl exec -it")
+@Suite("kubectl exec -it", .contained)
 struct ExecTests {
     @Test("the output goes where the shell sends it")
     func redirected() throws {
@@ -488,7 +489,7 @@ struct ExecTests {
     }
 }
 
-@Suite("Looking at a state")
+@Suite("Looking at a state", .contained)
 struct LookTests {
     @Test("a state that is asked for takes no number of a process")
     func numbers() throws {

@@ -1,3 +1,4 @@
+import TestSupport
 import Transcript
 import Foundation
 import Simulation
@@ -6,7 +7,7 @@ import Testing
 @testable import Session
 
 /// Sessions on the cluster's machines, from `testdata/machines`.
-@Suite("Nodes as machines")
+@Suite("Nodes as machines", .contained)
 struct MachineTests {
     private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("testdata").path

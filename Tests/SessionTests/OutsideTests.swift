@@ -2,6 +2,7 @@ import Encoding
 import API
 import Cluster
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
@@ -49,7 +50,7 @@ private final class TestDoor: Door {
     func endCalls(upTo last: Int, with status: Status) { state.withLock { $0.endedUpTo = last } }
 }
 
-@Suite("Clients outside")
+@Suite("Clients outside", .contained)
 struct OutsideTests {
     private static let (maps, pod) = (
         "/api/v1/namespaces/default/configmaps", "/api/v1/namespaces/default/pods/web"

@@ -10,7 +10,7 @@ import Testing
 @testable import Session
 
 /// Gives the faults of `Tests/Recordings/control-plane-faults.txt` to Kubarium's programs.
-@Suite("Faults end as they do in the real programs")
+@Suite("Faults end as they do in the real programs", .contained)
 struct RecordedFaultTests {
     private struct Fault {
         var words: [String]

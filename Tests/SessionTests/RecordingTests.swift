@@ -1,11 +1,12 @@
 import Machine
+import TestSupport
 import Userland
 import Cluster
 import Session
 import Simulation
 import Testing
 
-@Suite("A recorded session")
+@Suite("A recorded session", .contained)
 struct RecordingTests {
     /// Everything that screens showed, in order, with the terminal's name.
     private final class Screens: Sendable {
@@ -118,7 +119,7 @@ struct RecordingTests {
     }
 }
 
-@Suite("The text of a recording")
+@Suite("The text of a recording", .contained)
 struct RecordingTextTests {
     private static var recording: SessionRecording {
         var recording = SessionRecording(

@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 /// One seed, one script: the same bytes in every process, however busy the machine is.
-@Suite("Same seed, same bytes")
+@Suite("Same seed, same bytes", .contained)
 struct SameBytesTests {
     static let script = """
         kubectl create deployment web --image=nginx --replicas=3

@@ -5,11 +5,12 @@ import Encoding
 import Phrases
 import Scenes
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
 
-@Suite("Scenes")
+@Suite("Scenes", .contained)
 struct SceneTests {
     private func console(etcdMembers: Int = 1, seed: UInt64 = 4) throws -> SessionConsole {
         let topology = Topology(nodeCount: 3, etcdMembers: etcdMembers)

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Session
 
-@Suite("What a screen shows")
+@Suite("What a screen shows", .contained)
 struct ScreenTextTests {
     @Test("what follows a carriage return is written over what stood before it")
     func carriageReturn() {

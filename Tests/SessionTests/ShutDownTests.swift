@@ -1,11 +1,12 @@
 import Cluster
 import Machine
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
 
-@Suite("A cluster that is shut down")
+@Suite("A cluster that is shut down", .contained)
 struct ShutDownTests {
     private struct Watched {
         let name: String

@@ -1,7 +1,8 @@
 import Session
+import TestSupport
 import Testing
 
-@Suite("StateCondition")
+@Suite("StateCondition", .contained)
 struct StateConditionTests {
     @Test(
         "what a lab writes is read back as it was written",

@@ -1,9 +1,10 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
 
-@Suite("Timeline")
+@Suite("Timeline", .contained)
 struct TimelineTests {
     private static let start = SimulatedInstant(nanosecondsSinceEpoch: 1_678_918_200_000_000_000)
 

@@ -1,8 +1,9 @@
 import Session
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("trace")
+@Suite("trace", .contained)
 struct TraceTests {
     @Test("the requests of a lab's checks are not shown")
     func checks() throws {

@@ -2,6 +2,7 @@ import Encoding
 import Foundation
 import Phrases
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
@@ -50,7 +51,7 @@ struct PlantedFault: CustomTestStringConvertible, Sendable {
     }
 }
 
-@Suite("The verdict of why")
+@Suite("The verdict of why", .contained)
 struct VerdictTests {
     @Test("the file has at least 40 different faults")
     func count() {

@@ -3,11 +3,12 @@ import API
 import Client
 import Cluster
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Session
 
-@Suite("why and step")
+@Suite("why and step", .contained)
 struct WhyTests {
     private func console(seed: UInt64 = 1, pace: Pace = .instant) throws -> SessionConsole {
         SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: seed), pace: pace)))

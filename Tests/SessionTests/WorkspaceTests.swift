@@ -1,12 +1,13 @@
 import Foundation
 import Machine
 import Simulation
+import TestSupport
 import Testing
 import UserFiles
 
 @testable import Session
 
-@Suite("Workspace")
+@Suite("Workspace", .contained)
 struct WorkspaceTests {
     /// A folder with a workspace in it, and something outside that must stay as it is.
     private func withFolders(

@@ -1,10 +1,11 @@
 import API
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Settings
 
-@Suite("Flags and fields")
+@Suite("Flags and fields", .contained)
 struct SettingsTests {
     private let notes = SettingNotes(Simulation(seed: 1))
 

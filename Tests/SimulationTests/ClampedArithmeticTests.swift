@@ -1,7 +1,8 @@
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("numbers and times from outside")
+@Suite("numbers and times from outside", .contained)
 struct ClampedArithmeticTests {
     @Test("a result that does not fit is the nearest that does")
     func clamped() {

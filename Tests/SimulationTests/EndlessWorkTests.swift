@@ -1,7 +1,8 @@
 import Simulation
+import TestSupport
 import Testing
 
-@Suite("work that does not end")
+@Suite("work that does not end", .contained)
 struct EndlessWorkTests {
     private let simulation = Simulation(seed: 1, jobsPerInstant: 50_000)
 

@@ -1,8 +1,10 @@
+import Synchronization
+import TestSupport
 import Testing
 
 @testable import Simulation
 
-@Suite("Shutting a simulation down")
+@Suite("Shutting a simulation down", .contained)
 struct ShutDownTests {
     /// Refers to itself, as components do through their handlers.
     private final class Part: Sendable {
@@ -36,6 +38,27 @@ struct ShutDownTests {
         #expect(ended.value == Array(0..<20))
         #expect(simulation.taskCount == 0)
         #expect(simulation.now == end)
+    }
+
+    @Test("a scope shuts down the simulations of its work, also when the work throws")
+    func scope() {
+        let outside = Simulation(seed: 1)
+        var inside: [Simulation] = []
+        #expect(throws: CancellationError.self) {
+            try SimulationScope.run {
+                inside = [Simulation(seed: 2), SimulationScope.run { Simulation(seed: 3) }]
+                #expect(inside.map(\.isShutDown) == [false, true])
+                throw CancellationError()
+            }
+        }
+        #expect((inside + [outside]).map(\.isShutDown) == [true, true, false])
+    }
+
+    @Test("a test's simulations belong to its scope, also on a thread of its own")
+    func scopeOfTest() async throws {
+        try await onOwnThread { _ = Simulation(seed: 7) }
+        let scope = try #require(SimulationScope.current)
+        #expect(scope.simulations.withLock { $0.map(\.seed) } == [7])
     }
 
     @Test("the simulation is freed, with what its tasks, handlers and cycles hold")

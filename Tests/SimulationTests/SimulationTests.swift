@@ -4,7 +4,7 @@ import Simulation
 import TestSupport
 import Testing
 
-@Suite("Simulation")
+@Suite("Simulation", .contained)
 struct SimulationTests {
     @Test("time moves only when nothing can run, and sleepers wake in order")
     func sleepersWakeInOrder() throws {

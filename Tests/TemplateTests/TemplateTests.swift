@@ -2,9 +2,10 @@ import API
 import Foundation
 import Simulation
 import Template
+import TestSupport
 import Testing
 
-@Suite("Go templates")
+@Suite("Go templates", .contained)
 struct TemplateTests {
     private func run(_ source: String, _ input: Value) throws -> Value {
         var set = TemplateSet(functions: Sprig(Simulation(seed: 1)).all, isStrict: true)

@@ -1,4 +1,5 @@
 import Foundation
+import Simulation
 
 /// Runs `body` on a thread of its own.
 ///
@@ -6,9 +7,11 @@ import Foundation
 /// only as many as there are cores. A test that blocks one *and* waits for work that needs another
 /// (`Simulation.outside`, gRPC) can wait for ever beside a second test that does the same.
 package func onOwnThread(_ body: @escaping @Sendable () throws -> Void) async throws {
+    let scope = SimulationScope.current
     try await withCheckedThrowingContinuation { continuation in
         Thread.detachNewThread {
-            continuation.resume(with: Result { try body() })
+            continuation.resume(
+                with: Result { try SimulationScope.$current.withValue(scope, operation: body) })
         }
     }
 }

@@ -1,8 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// `FileKeeper` can promise to keep a user's file only if no other code changes one.
-@Suite("Who may remove or replace a real file")
+@Suite("Who may remove or replace a real file", .contained)
 struct DestructionTests {
     private static let calls =
         #"(?<![\w.]|func |case )(unlink|unlinkat|rename|renameat|rmdir|truncate|ftruncate)\("#

@@ -1,8 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Checks that the documents which guide a reader agree with the sources.
-@Suite("Map")
+@Suite("Map", .contained)
 struct MapTests {
     private func text(_ path: String) throws -> String {
         try String(contentsOf: TidyTests.root.appendingPathComponent(path), encoding: .utf8)

@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The few rules of style that a machine can check: what would break determinism, and what docs
 /// promise of the sources.
-@Suite("Tidy")
+@Suite("Tidy", .contained)
 struct TidyTests {
     static let root = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
@@ -83,6 +84,20 @@ struct TidyTests {
             || modules.contains(where: { source.path.hasPrefix("Sources/Workbench/\($0)/") })
         {
             #expect(!source.lines.contains { Self.code($0).contains("Mutex") }, "\(source.path)")
+        }
+    }
+
+    @Test("every suite has the trait that shuts its simulations down")
+    func containedSuites() throws {
+        let tests = Self.root.appendingPathComponent("Tests").path
+        for path in try FileManager.default.subpathsOfDirectory(atPath: tests)
+        where path.hasSuffix(".swift") {
+            let text = try String(contentsOfFile: "\(tests)/\(path)", encoding: .utf8)
+            // The attributes in front of a type are those of its suite.
+            let suites = text.components(separatedBy: "\n@Suite").dropFirst()
+            #expect(suites.allSatisfy { $0.prefix { $0 != "{" }.contains(".contained") }, "\(path)")
+            let isExtension = text.contains("\nextension ")
+            #expect(!text.contains("    @Test") || !suites.isEmpty || isExtension, "\(path)")
         }
     }
 

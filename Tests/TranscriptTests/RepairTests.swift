@@ -1,7 +1,8 @@
+import TestSupport
 import Testing
 import Transcript
 
-@Suite("Repairing an expected output")
+@Suite("Repairing an expected output", .contained)
 struct OutputRepairTests {
     private func repaired(
         _ expected: [String], _ output: [String], _ words: [Transcript.Word] = [],
@@ -55,7 +56,7 @@ struct OutputRepairTests {
     }
 }
 
-@Suite("Rewriting a transcript")
+@Suite("Rewriting a transcript", .contained)
 struct TranscriptRewriterTests {
     private let text = """
         # About.

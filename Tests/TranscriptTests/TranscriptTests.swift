@@ -1,7 +1,8 @@
+import TestSupport
 import Testing
 import Transcript
 
-@Suite("Transcript")
+@Suite("Transcript", .contained)
 struct TranscriptTests {
     let text = """
         === create

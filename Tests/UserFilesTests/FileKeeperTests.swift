@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import UserFiles
 
-@Suite("FileKeeper and the trash")
+@Suite("FileKeeper and the trash", .contained)
 final class FileKeeperTests {
     private let base = NSTemporaryDirectory() + "kubarium-keeper-\(UUID().uuidString)"
     private let work: SafeFolder

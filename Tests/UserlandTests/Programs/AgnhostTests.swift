@@ -1,10 +1,11 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 @testable import Userland
 
-@Suite("agnhost")
+@Suite("agnhost", .contained)
 struct AgnhostTests {
     private func run(_ box: ShellMachine, _ words: [String]) async throws -> String {
         let sink = CollectingSink(box.simulation)

@@ -1,12 +1,13 @@
 import Encoding
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 @testable import Userland
 
-@Suite("tar, gzip and programs that come in archives")
+@Suite("tar, gzip and programs that come in archives", .contained)
 struct ArchiveTests {
     @Test("what tar packs it lists and unpacks, with modes, links and times")
     func roundTrip() throws {

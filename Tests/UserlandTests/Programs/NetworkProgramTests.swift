@@ -1,11 +1,12 @@
 import PodNetwork
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 @testable import Userland
 
-@Suite("Network programs")
+@Suite("Network programs", .contained)
 struct NetworkProgramTests {
     private func withServer(
         _ server: String, _ body: @escaping @Sendable (ShellMachine) async throws -> Void

@@ -1,10 +1,11 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 @testable import Userland
 
-@Suite("The programs of tutorials")
+@Suite("The programs of tutorials", .contained)
 struct TutorialTests {
     @Test(
         "redis keeps texts, numbers and lists, each for its time",

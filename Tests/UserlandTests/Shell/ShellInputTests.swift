@@ -1,10 +1,11 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 @testable import Userland
 
-@Suite("shells that read commands from standard input")
+@Suite("shells that read commands from standard input", .contained)
 struct ShellInputTests {
     @Test("each command runs as soon as it is whole, while the input goes on")
     func live() throws {

@@ -1,10 +1,11 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 @testable import Userland
 
-@Suite("what a learner's line may use up")
+@Suite("what a learner's line may use up", .contained)
 struct ShellLimitTests {
     @Test(
         "an input without an end exhausts a program's memory, not the process's",

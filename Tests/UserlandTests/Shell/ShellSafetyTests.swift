@@ -1,11 +1,12 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
 @testable import Userland
 
 /// Lines that would remove or create the wrong things. The expected outputs are bash 5.2's.
-@Suite("Patterns and continued lines")
+@Suite("Patterns and continued lines", .contained)
 struct ShellSafetyTests {
     @Test(
         "a pattern that ends in a slash matches only directories and keeps the slash",

@@ -1,4 +1,5 @@
 import Simulation
+import TestSupport
 import Testing
 
 @testable import Machine
@@ -36,7 +37,7 @@ final class ScriptedTerminal: Terminal {
     }
 }
 
-@Suite("Interactive shell")
+@Suite("Interactive shell", .contained)
 struct ShellSessionTests {
     private func session(
         _ keys: [ScriptedTerminal.Key], shell: String = "sh",

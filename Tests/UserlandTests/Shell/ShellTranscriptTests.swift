@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Machine
@@ -8,7 +9,7 @@ import Testing
 ///
 /// The expected texts come from BusyBox 1.35 on a real machine. A `%` ends an output without a
 /// newline, `[2]` is an exit code. Each block runs on a machine of its own.
-@Suite("Shell transcripts")
+@Suite("Shell transcripts", .contained)
 struct ShellTranscriptTests {
     static let folder = URL(filePath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().appending(path: "testdata/shell")

@@ -1,0 +1,246 @@
+"""Runs the Swift and Python tests of a build, and shows how far it is. Scripts/test.sh builds and then calls this.
+
+Each suite runs in a process of its own, one test after another, and one such process runs on each core. So the
+memory of a suite is freed when it ends, no suite can block the threads of another, and the test that has started
+last is the one that hangs or has crashed.
+"""
+
+import argparse
+import os
+import re
+import select
+import signal
+import subprocess
+import sys
+import time
+from collections import deque
+from contextlib import suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parent.parent
+# What Swift Testing and unittest print when a test or one of its cases starts.
+START = re.compile(r"^\S+ +Test (?!run )(.*) started\.$|^(test\w* \(\S+\))", re.MULTILINE)
+SKIP = re.compile(r"^\S+ +Test (.* skipped.*)$|^(test\w* .* \.\.\. skipped .*)$", re.MULTILINE)
+# What Swift Testing prints about a test that is in order.
+NOISE = re.compile(r"^\S+ +(Test|Suite) .*(started\.|passed after [\d.]+ seconds\.)\n", re.MULTILINE)
+# A suite may take several hundred megabytes, and some fork a process for each core.
+MOST_AT_ONCE = 8
+
+
+@dataclass
+class Suite:
+    """Tests that run in one process."""
+
+    name: str
+    command: list[str]
+    environment: dict[str, str] = field(default_factory=dict)
+
+
+class Run:
+    """The process of one suite. It leads a session, so that its children can be ended with it."""
+
+    def __init__(self, suite: Suite) -> None:
+        self.suite = suite
+        self.output = ""
+        self.test = "the start of the suite"
+        self.tests = 0
+        self.began = self.test_began = time.monotonic()
+        self.failure = ""
+        self.processor_seconds = 0.0
+        self.megabytes = 0
+        self.pipe, writing = os.pipe()
+        os.set_blocking(self.pipe, False)
+        self.process = subprocess.Popen(
+            suite.command,
+            cwd=ROOT,
+            env=os.environ | suite.environment,
+            stdin=subprocess.DEVNULL,
+            stdout=writing,
+            stderr=writing,
+            start_new_session=True,
+        )
+        os.close(writing)
+        self._searched = 0
+        self.is_open = True
+
+    def read(self) -> None:
+        with suppress(BlockingIOError):
+            while piece := os.read(self.pipe, 1 << 16):
+                self.output += piece.decode(errors="replace")
+            self.is_open = False
+        for start in START.finditer(self.output, self._searched):
+            self.test, self.test_began = start[1] or start[2], time.monotonic()
+            self.tests += 1
+            self._searched = start.end()
+
+    def kill(self) -> None:
+        with suppress(ProcessLookupError):
+            os.killpg(self.process.pid, signal.SIGKILL)
+
+    def has_ended(self, limit: float) -> bool:
+        """Also ends the process if its present test has run for more than `limit` seconds."""
+        self.read()
+        if not self.failure and time.monotonic() - self.test_began > limit:
+            self.failure = f"{self.test} did not end within {limit:g} seconds; the rest of the suite did not run"
+            self.kill()
+        pid, status, usage = os.wait4(self.process.pid, os.WNOHANG)
+        if pid == 0:
+            return False
+        self.process.returncode = code = os.waitstatus_to_exitcode(status)
+        self.processor_seconds, self.megabytes = usage.ru_utime + usage.ru_stime, usage.ru_maxrss >> 10
+        self.kill()
+        self.read()
+        os.close(self.pipe)
+        if code < 0:
+            self.failure = self.failure or f"{self.test} ended with {signal.Signals(-code).name}"
+        elif code > 0:
+            self.failure = f"exit code {code}"
+        elif self.tests == 0 and not SKIP.search(self.output):
+            self.failure = "no test ran"
+        return True
+
+
+def swift_tests(build: Path) -> list[str]:
+    """Names such as `JQTests.FilterTests/paths()`."""
+    listed = subprocess.run([*swift_program(build), "--list-tests"], stdout=subprocess.PIPE, text=True, check=True)
+    return listed.stdout.splitlines()
+
+
+def swift_program(build: Path) -> list[str]:
+    return [str(build / "kubariumPackageTests.xctest"), "--testing-library", "swift-testing"]
+
+
+def python_tests() -> list[str]:
+    """Names such as `Manual/test_manual.py`."""
+    return sorted(str(file.relative_to(ROOT / "Tests")) for file in ROOT.glob("Tests/*/test_*.py"))
+
+
+def long_patterns() -> list[str]:
+    lines = (ROOT / "Tests/long.txt").read_text().splitlines()
+    return [line for line in lines if line and not line.startswith("#")]
+
+
+def choose(names: list[str], patterns: list[str], tier: str) -> list[str]:
+    """The tests of a tier. The long ones come first, in the order of their patterns."""
+    long = dict.fromkeys(name for pattern in patterns for name in names if name.startswith(pattern))
+    quick = [name for name in names if name not in long]
+    return {"quick": quick, "long": [*long], "all": [*long, *quick]}[tier]
+
+
+def suites(names: list[str], build: Path) -> list[Suite]:
+    groups: dict[str, list[str]] = {}
+    for name in names:
+        groups.setdefault(name if name.endswith(".py") else name.split("/")[0], []).append(name)
+    found = []
+    for name, tests in groups.items():
+        if name.endswith(".py"):
+            folder, file = name.split("/")
+            program = build / ("kubarium-server" if folder == "Browser" else "kubarium")
+            command = [sys.executable, "-B", "-W", "ignore", "-m", "unittest", "discover", "-v"]
+            found.append(Suite(name, [*command, "-s", f"Tests/{folder}", "-p", file], {"KUBARIUM": str(program)}))
+        else:
+            chosen = "^(" + "|".join(map(re.escape, tests)) + ")"
+            found.append(Suite(name, [*swift_program(build), "--no-parallel", "--filter", chosen]))
+    return found
+
+
+class Progress:
+    """One line that is redrawn on a terminal; elsewhere a new line every minute."""
+
+    def __init__(self, total: int) -> None:
+        self.total = total
+        self.began = time.monotonic()
+        self.is_terminal = sys.stdout.isatty()
+        self.interval = 1 if self.is_terminal else 60
+        self.next = self.interval
+
+    @property
+    def clock(self) -> str:
+        return "{}:{:02}".format(*divmod(int(time.monotonic() - self.began), 60))
+
+    def show(self, done: list[Run], running: list[Run]) -> None:
+        if time.monotonic() - self.began < self.next:
+            return
+        self.next += self.interval
+        failed = sum(bool(run.failure) for run in done)
+        line = f"testing ({self.clock}): {len(done)} of {self.total} suites, {failed} failed; now "
+        line += ", ".join(run.suite.name for run in running)
+        if self.is_terminal:
+            print("\r\033[K" + line[: max(os.get_terminal_size().columns, 40) - 1], end="", flush=True)
+        else:
+            self.say(line)
+
+    def say(self, text: str) -> None:
+        print(("\r\033[K" if self.is_terminal else "") + text, flush=True)
+
+
+def run_all(chosen: list[Suite], limit: float, progress: Progress) -> list[Run]:
+    waiting = deque(chosen)
+    running: list[Run] = []
+    done: list[Run] = []
+    width = min(len(os.sched_getaffinity(0)), MOST_AT_ONCE)
+    try:
+        while waiting or running:
+            while waiting and len(running) < width:
+                running.append(Run(waiting.popleft()))
+            pipes = [run.pipe for run in running if run.is_open]
+            select.select(pipes, [], [], 0.5 if len(pipes) == len(running) else 0.01)
+            for run in [run for run in running if run.has_ended(limit)]:
+                running.remove(run)
+                done.append(run)
+                if run.failure:
+                    progress.say(f"{NOISE.sub('', run.output)}\nFAILED {run.suite.name}: {run.failure}\n")
+            progress.show(done, running)
+    finally:
+        for run in running:
+            run.kill()
+    return done
+
+
+def report(done: list[Run], progress: Progress, times: bool) -> int:
+    """Returns the exit code."""
+    if times:
+        for run in sorted(done, key=lambda run: run.processor_seconds):
+            progress.say(f"{run.processor_seconds:7.1f} s {run.megabytes:5} MB  {run.suite.name}")
+    for run in done:
+        for skipped in SKIP.finditer(run.output):
+            progress.say(f"{run.suite.name}: {skipped[1] or skipped[2]}")
+    failed = [run for run in done if run.failure]
+    for run in failed:
+        progress.say(f"FAILED {run.suite.name}: {run.failure}")
+    tests = sum(run.tests for run in done)
+    progress.say(f"{len(done) - len(failed)} of {len(done)} suites passed ({tests} tests and cases, {progress.clock})")
+    if failed:
+        progress.say(f"To run one again: Scripts/test.sh --filter {failed[0].suite.name}")
+    return 1 if failed else 0
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="Scripts/test.sh", description=__doc__)
+    parser.add_argument("--build", type=Path, required=True, help=argparse.SUPPRESS)
+    parser.add_argument("--tier", choices=["quick", "long", "all"], default="all", help="see Tests/long.txt")
+    parser.add_argument("--filter", type=re.compile, default="", help="only tests whose name matches this pattern")
+    parser.add_argument("--seconds", type=float, default=600, help="the time limit of each test or case (600)")
+    parser.add_argument("--times", action="store_true", help="list each suite's processor time and memory")
+    options = parser.parse_args()
+    for number in signal.SIGTERM, signal.SIGHUP, signal.SIGINT:
+        signal.signal(number, lambda number, _: sys.exit(128 + number))
+
+    build = options.build.resolve()
+    names, patterns = swift_tests(build), long_patterns()
+    # With `make test ONLY=...` the build has only the chosen Swift tests.
+    if "KUBARIUM_TESTS" not in os.environ:
+        names = python_tests() + names
+        for pattern in patterns:
+            if not any(name.startswith(pattern) for name in names):
+                sys.exit(f"Tests/long.txt: no test begins with {pattern}; correct or remove that line.")
+    chosen = suites([name for name in choose(names, patterns, options.tier) if options.filter.search(name)], build)
+    if not chosen:
+        sys.exit("No test is chosen. A filter is a regular expression for names such as JQTests.JQTests/NAME().")
+    progress = Progress(len(chosen))
+    return report(run_all(chosen, options.seconds, progress), progress, options.times)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,55 @@
+import Foundation
+import Simulation
+package import Testing
+
+/// The trait of every suite: it keeps a test from using up the memory or the threads of the others.
+///
+/// - Each simulation that the test has created is shut down when the test ends.
+/// - Fewer tests run at once than Swift has threads. A test that drives a simulation or waits for a
+///   process blocks its thread. If all threads are blocked, the work that they wait for never runs.
+package struct Contained: SuiteTrait, TestTrait, TestScoping {
+    package let isRecursive: Bool
+
+    private static let turns = Turns(free: max(1, ProcessInfo.processInfo.activeProcessorCount - 1))
+
+    package func provideScope(
+        for test: Test, testCase: Test.Case?,
+        performing function: @concurrent @Sendable () async throws -> Void
+    ) async throws {
+        // A suite inside another suite has the trait twice.
+        guard SimulationScope.current == nil else { return try await function() }
+        await Self.turns.take()
+        let scope = SimulationScope()
+        var failure: (any Error)?
+        do { try await SimulationScope.$current.withValue(scope) { try await function() } } catch {
+            failure = error
+        }
+        try await onOwnThread { scope.shutDown() }
+        await Self.turns.release()
+        if let failure { throw failure }
+    }
+}
+
+extension Trait where Self == Contained {
+    /// Contains each test of the suite on its own.
+    package static var contained: Self { Contained(isRecursive: true) }
+
+    /// Contains the suite as a whole, for tests that share one cluster. It needs `.serialized`.
+    package static var containedAsWhole: Self { Contained(isRecursive: false) }
+}
+
+/// Admits a limited number of tests, in the order in which they ask.
+private actor Turns {
+    private var free: Int
+    private var waiting: [CheckedContinuation<Void, Never>] = []
+
+    init(free: Int) { self.free = free }
+
+    func take() async {
+        if free > 0 { free -= 1 } else { await withCheckedContinuation { waiting.append($0) } }
+    }
+
+    func release() {
+        if waiting.isEmpty { free += 1 } else { waiting.removeFirst().resume() }
+    }
+}
