@@ -1,4 +1,4 @@
-# Runs .ci/run. The release workflow calls this one for each architecture.
+# Runs the parts of .ci/run side by side. The release workflow calls this one for each architecture.
 name: ci
 
 on:
@@ -16,6 +16,11 @@ permissions:
 
 jobs:
   run:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [lint, test, test-long]
     runs-on: ${{ inputs.runner || 'ubuntu-24.04' }}
     timeout-minutes: 90
     container:
@@ -23,14 +28,26 @@ jobs:
       # Chromium needs more shared memory than Docker's 64 MB.
       options: --shm-size 1g
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - name: Install tools
+        id: tools
         run: |
           apt-get update
-          apt-get install -y make
+          apt-get install -y make zstd
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
+          echo "swift=$(swift --version 2>&1 | cksum | cut -d' ' -f1)" >>"$GITHUB_OUTPUT"
+      - uses: mamba-org/setup-micromamba@v3
+        if: matrix.part == 'lint'
         with:
           init-shell: none
           generate-run-shell: false
-      - run: .ci/run
+      # The dependencies keep their build. Our own modules are compiled again, since their files are newer.
+      - uses: actions/cache@v5
+        if: matrix.part != 'lint'
+        with:
+          path: |
+            .build/quick
+            .build/standard-release.h*
+          key: build-${{ runner.arch }}-${{ steps.tools.outputs.swift }}-${{ hashFiles('Package.swift', 'Scripts/build.sh') }}
+          restore-keys: build-${{ runner.arch }}-${{ steps.tools.outputs.swift }}-
+      - run: .ci/run ${{ matrix.part }}

@@ -29,7 +29,7 @@ jobs:
       # The test mounts /proc in a chroot.
       options: --privileged
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0
       - name: Install tools
@@ -42,7 +42,7 @@ jobs:
         if: github.ref_type == 'tag'
         run: test "$(.build/release/kubarium-server --version)" = "$GITHUB_REF_NAME"
       - run: make package-test
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: dist-${{ runner.arch }}
           path: dist/
@@ -55,7 +55,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           path: dist
           merge-multiple: true
