@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# install.sh PREFIX [PROGRAM]: copies the built program, the labs, the page with its terminal, a man page and
-# completions below PREFIX.
+# install.sh PREFIX [PROGRAM]: copies the built program, the labs, the page with its terminal, the manual, a man
+# page and completions below PREFIX.
 set -euo pipefail
 umask 022
 prefix=${1/#\~/$HOME}
@@ -17,9 +17,9 @@ program=$prefix/bin/kubarium
 install --strip "${2:-.build/release/kubarium-server}" "$program"
 ln -sf kubarium "$prefix/bin/kubarium-server"
 
-mkdir -p "$share/kubarium" "$share/doc/kubarium"
+mkdir -p "$share/kubarium"
 cp -R --no-preserve=mode labs page transcripts "$share/kubarium"
-cp -R --no-preserve=mode README.md LICENSE docs "$share/doc/kubarium"
+Scripts/package/docs.sh "$share/doc/kubarium"
 Scripts/package/xterm.sh "$share"
 Scripts/package/libraries.sh "$share"
 

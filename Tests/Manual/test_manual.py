@@ -1,8 +1,11 @@
 """The manual is true: its examples run, its links lead somewhere, and the files that it names exist."""
 
 import os
+import subprocess
+import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from commands import unknown_commands
 from examples import examples, wrong_examples
@@ -32,6 +35,15 @@ class ManualTests(unittest.TestCase):
 
     def test_links_lead_to_files_and_headings(self):
         self.assert_no_problems(map(dead_links, PAGES))
+
+    def test_links_of_the_installed_manual_lead_to_files_and_headings(self) -> None:
+        prefix = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="kubarium-manual-")))
+        folder = prefix / "share/doc/kubarium"
+        subprocess.run([ROOT / "Scripts/package/docs.sh", folder], check=True)
+        installed = all_pages(folder)
+        manual = {page.name for page in PAGES if page.name.startswith(("README", "docs/"))}
+        self.assertLessEqual(manual, {page.name for page in installed})
+        self.assert_no_problems(map(dead_links, installed))
 
     def test_named_files_exist(self):
         self.assert_no_problems(map(Repository(ROOT).missing_files, PAGES))
