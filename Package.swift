@@ -110,7 +110,7 @@ let machinery: [Target] =
     + component(
         "PKI", in: "Machinery",
         imports: ["Digests", "Encoding", "Simulation", crypto, cryptoExtras, x509, asn1])
-    + component("Client", in: "Machinery", imports: ["API", "Encoding", "Simulation"])
+    + component("Client", in: "Machinery", imports: ["API", "Digests", "Encoding", "Simulation"])
 
 let controlPlane: [Target] =
     component(

@@ -3,8 +3,8 @@
 # The compiler's own output is shown only if the build fails.
 #
 #   release  optimizes everything; for packages and measurements
-#   quick    optimizes only the modules that Package.swift names; for `make run`, in .build/quick
-#   debug    for the tests: assertions on, no debug information (`swift build` has it)
+#   quick    optimizes only the modules that Package.swift names; for `make run` and `make test`, in .build/quick
+#   debug    compiles file by file, for `make test BUILD=debug`; no debug information (`swift build` has it)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 swift=${SWIFT:-swift}
@@ -12,7 +12,7 @@ mode=$1
 shift
 
 scratch=.build configuration=release level=-O2
-options=(--static-swift-stdlib -debug-info-format none)
+options=(-debug-info-format none)
 # The compiler's checks of its own intermediate code take a seventh of its time.
 unverified=()
 for flag in -disable-llvm-verify -sil-verify-none; do
@@ -20,7 +20,7 @@ for flag in -disable-llvm-verify -sil-verify-none; do
 done
 case $mode in
 release)
-    options+=("${unverified[@]}")
+    options+=(--static-swift-stdlib "${unverified[@]}")
     # Looking up a generic type by its mangled name searches all conformances: 6 % of a start.
     options+=(-Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors)
     # Nothing loads the program as a library, so its symbols need not be exported.
@@ -31,11 +31,12 @@ quick)
     options+=(-Xswiftc -Onone "${unverified[@]}")
     # The tests use the same modules, so they keep their assertions and show their internals.
     options+=(-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -enable-testing)
+    options+=(--disable-xctest --disable-index-store)
     options+=(-Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen)
     ;;
 debug)
     configuration=debug level=-O0
-    options=(-debug-info-format none -Xswiftc -index-ignore-system-modules "${unverified[@]}")
+    options+=(-Xswiftc -index-ignore-system-modules "${unverified[@]}")
     ;;
 *) echo "usage: build.sh release|quick|debug [options of swift build]" >&2 && exit 2 ;;
 esac

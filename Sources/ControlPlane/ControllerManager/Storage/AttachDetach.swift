@@ -1,6 +1,5 @@
 import API
 import Client
-import Digests
 import Encoding
 import Simulation
 
@@ -81,8 +80,7 @@ struct AttachDetach: Reconciler {
                 )
                 continue
             }
-            let digest = Digest.sha256.hex(Array((source.handle + source.driver + node).utf8))
-            var attachment = VolumeAttachment(name: "csi-" + digest)
+            var attachment = VolumeAttachment(name: source.attachmentName(on: node))
             attachment.value["spec"] = [
                 "attacher": .string(source.driver), "nodeName": .string(node),
                 "source": ["persistentVolumeName": .string(name.name)],

@@ -1,3 +1,4 @@
+import Digests
 import Encoding
 import Machine
 import Simulation
