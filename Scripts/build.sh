@@ -25,13 +25,15 @@ release)
     options+=(-Xswiftc -Xfrontend -Xswiftc -disable-concrete-type-metadata-mangled-name-accessors)
     # Nothing loads the program as a library, so its symbols need not be exported.
     options+=(-Xlinker --no-export-dynamic -Xlinker --exclude-libs=ALL)
+    # For the same reason the linker may drop each function that the program does not use.
+    options+=(-Xswiftc -Xfrontend -Xswiftc -internalize-at-link)
+    options+=(-Xswiftc -Xfrontend -Xswiftc -function-sections -Xcc -ffunction-sections)
     ;;
 quick)
     scratch=.build/quick
     options+=(-Xswiftc -Onone "${unverified[@]}")
     # The tests use the same modules, so they keep their assertions and show their internals.
     options+=(-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -enable-testing)
-    options+=(--disable-xctest --disable-index-store)
     options+=(-Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen)
     ;;
 debug)

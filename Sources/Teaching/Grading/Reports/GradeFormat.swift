@@ -85,15 +85,18 @@ package enum GradeFormat: String, Sendable, CaseIterable {
     private static func csvText(_ report: GradeReport) -> String {
         let rows = report.rows.map { row -> [String] in
             let verdict = row.verdict
-            return [
+            let steps: [String] = verdict.steps.map {
+                "\($0.name)=\($0.isDone ? $0.points : 0)/\($0.points)"
+            }
+            let copies: [String] = row.copies.map { "\($0.learner)=\($0.share)%" }
+            let line: String = verdict.line?.description ?? ""
+            let cells: [String] = [
                 row.submission.learner, row.submission.lab ?? "", row.submission.path,
                 verdict.outcome.rawValue, String(verdict.points), String(verdict.mostPoints),
-                verdict.steps.map { "\($0.name)=\($0.isDone ? $0.points : 0)/\($0.points)" }
-                    .joined(separator: ";"),
-                row.lost.joined(separator: ";"), verdict.line.map { String($0) } ?? "",
-                verdict.reason ?? "",
-                row.copies.map { "\($0.learner)=\($0.share)%" }.joined(separator: ";"),
-            ] + verdict.understandingFields.map { $1.int.map(String.init) ?? "" }
+                steps.joined(separator: ";"), row.lost.joined(separator: ";"), line,
+                verdict.reason ?? "", copies.joined(separator: ";"),
+            ]
+            return cells + verdict.understandingFields.map { $1.int?.description ?? "" }
         }
         return csv([csvHeader] + rows)
     }

@@ -1,0 +1,20 @@
+"""A folder with `labs` and `transcripts` but without `page` brings its own drills and profiles."""
+
+import shutil
+
+from teacher import ROOT, InFolder
+
+
+class OwnLabsTests(InFolder):
+    def test_drills_beside_the_labs_are_used_in_place_of_the_installed_ones(self):
+        self.write({"labs/.keep": "", "transcripts/.keep": ""})
+        fault = next(ROOT.glob("labs/drills/faults/services/*.txt"))
+        self.assertIn(fault.stem, self.kubarium("drill", "--list"))
+        shutil.copytree(ROOT / "labs/drills", self.folder / "labs/drills")
+        (self.folder / fault.relative_to(ROOT)).rename(self.folder / "labs/drills/faults/services/our-own.txt")
+        self.assertIn("our-own", self.kubarium("drill", "--list"))
+
+    def test_a_profile_beside_the_labs_is_offered_with_the_installed_ones(self):
+        self.write({"labs/profiles/pair.yaml": "kind: Profile\nmachines: [boss, hand]\n", "transcripts/.keep": ""})
+        self.assertIn("node/hand", self.kubarium("--profile", "pair", typed=["kubectl get nodes -o name"]))
+        self.assertRegex(self.kubarium("--profile", "other", code=2), "the profiles are: document, .*pair")
