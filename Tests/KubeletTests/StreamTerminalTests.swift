@@ -49,7 +49,7 @@ struct StreamTerminalTests {
         }
     }
 
-    @Test("a program that shows more than anybody reads has to wait")
+    @Test("a program that shows more than anybody reads has to wait, and can be cancelled")
     func waits() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -67,6 +67,7 @@ struct StreamTerminalTests {
             session.abandon()
             terminal.hangUp()
             program.cancel()
+            await program.value
         }
     }
 }

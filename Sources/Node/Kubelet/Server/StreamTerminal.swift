@@ -68,6 +68,8 @@ final class StreamTerminal: ShellSeat, Sendable {
         while state.value.screen.count > Defaults.terminalBytesMax, !state.value.isHungUp {
             try await writers.wait()
         }
+        // A terminal that has hung up always has room, so nothing else would stop a cancelled writer.
+        if state.value.isHungUp, Task.isCancelled { throw CancellationError() }
     }
 
     /// Returns once all output has been sent, or the terminal has hung up.
