@@ -48,6 +48,23 @@ struct EncodingTests {
         #expect(digest.hex(Array(message.utf8)) == expected)
     }
 
+    @Test(
+        "parts(between:) agrees with the standard library's split for every short text",
+        arguments: ["a", "ab", "aa", "aba", "é", "bé"])
+    func parts(separator: String) {
+        var texts = [""]
+        for _ in 0..<6 { texts = [""] + texts.flatMap { [$0 + "a", $0 + "b", $0 + "é"] } }
+        for omits in [false, true] {
+            let differing = texts.filter { text in
+                let expected: [ArraySlice<UInt8>] = Array(text.utf8).split(
+                    separator: Array(separator.utf8), omittingEmptySubsequences: omits)
+                return text.parts(between: separator, omittingEmpty: omits)
+                    != expected.map { String(decoding: $0, as: UTF8.self) }
+            }
+            #expect(differing == [])
+        }
+    }
+
     @Test("FNV-1a agrees with the draft's values for foobar")
     func fnv() {
         var short = FNV1a32()

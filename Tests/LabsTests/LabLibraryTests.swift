@@ -47,6 +47,7 @@ struct LabLibraryTests {
             let (first, copy) = (try library.lab("1"), try library.lab("01-good copy"))
             #expect(first.name == "01-good" && copy.name == "01-good copy")
             #expect(throws: LabError.self) { try library.lab("2") }
+            #expect(labs.map { library.lab(after: $0)?.name } == ["05-good", nil])
         }
     }
 

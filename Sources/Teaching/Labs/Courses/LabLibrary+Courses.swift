@@ -59,6 +59,15 @@ extension LabLibrary {
         return courses.all.first { $0.name == name }.map { readableLabs(of: $0).labs } ?? []
     }
 
+    /// The first of the siblings with a higher number. Of the installation's labs it reads no others.
+    package func lab(after lab: Lab) -> Lab? {
+        guard lab.course == nil else { return siblings(of: lab).first { $0.number > lab.number } }
+        for name in names where Self.number(name) ?? 0 > lab.number {
+            if let next = try? self.lab(named: name) { return next }
+        }
+        return nil
+    }
+
     /// The lab that `word` names as `storage.01-claims`, `storage/01-claims` or `storage/1`; nil for a word of another form.
     func courseLab(_ word: String) throws(LabError) -> Lab? {
         guard let cut = word.firstIndex(where: { $0 == "." || $0 == "/" }), cut > word.startIndex

@@ -100,7 +100,7 @@ package struct LabLibrary: Sendable {
         return Self.quoted(LabFolder.real(namedFolder) == place.folder ? namedFolder : place.folder)
     }
 
-    private static func number(_ name: String) -> Int? { Int(name.prefix { $0.isNumber }) }
+    static func number(_ name: String) -> Int? { Int(name.prefix { $0.isNumber }) }
 
     /// All labs in order. **Throws** for the first one with a fault.
     package func labs() throws(LabError) -> [Lab] {
@@ -198,7 +198,7 @@ package struct LabLibrary: Sendable {
         }
     }
 
-    private func lab(named name: String) throws(LabError) -> Lab {
+    func lab(named name: String) throws(LabError) -> Lab {
         try lab(named: name, in: LabFolder(trusted: root))
     }
 

@@ -167,8 +167,7 @@ extension LabSession {
                 handInLines(lab) + [
                     lab.optionalPart.map { texts.offerOptional($0.steps.count) },
                     hasDrill ? texts.offerDrill(lab) : nil,
-                    workbench.library?.siblings(of: lab).first { $0.number > lab.number }.map(
-                        texts.nextLab),
+                    workbench.library?.lab(after: lab).map(texts.nextLab),
                     aside.map { _ in texts.exitBringsBack },
                 ]
         }
@@ -182,10 +181,11 @@ extension LabSession {
             return name.task.map { exam(.next(after: $0.number)) }
                 ?? drill(.new(DrillWish(level: name.level)))
         }
-        let labs = workbench.library?.siblings(of: progress.lab) ?? []
         let next =
-            progress.lab.map { lab in labs.first { $0.number > lab.number } }
-            ?? labs.first { lab in lab.steps.contains { book.mark($0, of: lab) == nil } }
+            progress.lab.map { workbench.library?.lab(after: $0) }
+            ?? workbench.library?.siblings(of: nil).first { lab in
+                lab.steps.contains { book.mark($0, of: lab) == nil }
+            }
         guard let next else { return say("## \(texts.noNextLab)\n") }
         open(next.name)
     }
