@@ -21,6 +21,7 @@ extension Simulation {
     package func shutDown() {
         guard !isShutDown else { return }
         precondition(!executor.isDriving, "a simulation cannot be shut down while it is driven")
+        SimulationScope.current?.remove(self)
         onForeignWork(nil)
         executor.drive {
             let (end, limit) = (now, (taskCount + 1) * Defaults.shutdownJobsPerTask)
