@@ -16,10 +16,14 @@ let hotInTests = ["Simulation", "Encoding", "API", "Machine", "Raft", "RaftSimul
 let optimizedInDebug = SwiftSetting.unsafeFlags(
     ["-O", "-assert-config", "Debug"], .when(configuration: .debug))
 
-/// Every request passes through these. `make run` builds with `-Onone`, which this flag overrides.
-let hotAtThePrompt = ["Simulation", "Encoding", "API", "Client", "Etcd"]
+/// `make run` and `make test` spend most of their time in these. They build with `-Onone`, which this flag overrides.
+let hotAtThePrompt = ["Simulation", "Encoding", "API", "Client", "Etcd", "Machine", "PodNetwork"]
 let optimizedInQuick = SwiftSetting.unsafeFlags(
     ["-Xfrontend", "-O"], .when(configuration: .release))
+
+/// No request of the cluster passes through these tiers. Optimized for size, they compile an eighth faster.
+let coldTiers = ["Teaching", "Tools"]
+let optimizedForSize = SwiftSetting.unsafeFlags(["-Osize"], .when(configuration: .release))
 
 /// These have a folder `Embedded`, which `Scripts/embed.sh` turns into `Embedded.swift`.
 let withEmbeddedFiles = [
@@ -39,7 +43,8 @@ func component(
             exclude: ["README.md"] + (withEmbeddedFiles.contains(name) ? ["Embedded"] : []),
             resources: resources,
             swiftSettings: settings + (hotInTests.contains(name) ? [optimizedInDebug] : [])
-                + (hotAtThePrompt.contains(name) ? [optimizedInQuick] : []))
+                + (hotAtThePrompt.contains(name) ? [optimizedInQuick] : [])
+                + (coldTiers.contains(tier) ? [optimizedForSize] : []))
     ]
     if let tests {
         let siblings = (tests + ["TestSupport"]).map { Target.Dependency(stringLiteral: $0) }
