@@ -47,9 +47,13 @@ test:
 	@Scripts/setup.sh python3
 	@Scripts/test.sh --tier quick $(ARGS)
 
-test-long test-all:
+test-long:
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
-	@Scripts/test.sh --tier $(@:test-%=%) $(ARGS)
+	@Scripts/test.sh --tier long $(ARGS)
+
+test-all:
+	@Scripts/setup.sh $(BROWSER_PACKAGES)
+	@Scripts/test.sh --tier all $(ARGS)
 
 browser-test:
 	@Scripts/setup.sh $(BROWSER_PACKAGES)

@@ -1,6 +1,6 @@
 """Runs the Swift and Python tests of a build, and shows how far it is. Scripts/test.sh builds and then calls this.
 
-Each suite runs in a process of its own, one test after another, and one such process runs on each core. So the
+Each suite runs in a process of its own, one test after another, and several such processes run at once. So the
 memory of a suite is freed when it ends, no suite can block the threads of another, and the test that has started
 last is the one that hangs or has crashed.
 """
@@ -21,9 +21,10 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 # What Swift Testing and unittest print when a test or one of its cases starts.
 START = re.compile(r"^\S+ +Test (?!run )(.*) started\.$|^(test\w* \(\S+\))", re.MULTILINE)
-SKIP = re.compile(r"^\S+ +Test (.* skipped.*)$|^(test\w* .* \.\.\. skipped .*)$", re.MULTILINE)
+SKIP = re.compile(r"^\S+ +(Test|Suite) (\S+|\"[^\"]*\") skipped(\.|: .*)$|^test\w* .* \.\.\. skipped .*$", re.MULTILINE)
 # What Swift Testing prints about a test that is in order.
 NOISE = re.compile(r"^\S+ +(Test|Suite) .*(started\.|passed after [\d.]+ seconds\.)\n", re.MULTILINE)
+COLOR = re.compile(r"\033\[[\d;]*m")
 # A suite may take several hundred megabytes, and some fork a process for each core.
 MOST_AT_ONCE = 8
 
@@ -67,7 +68,7 @@ class Run:
     def read(self) -> None:
         with suppress(BlockingIOError):
             while piece := os.read(self.pipe, 1 << 16):
-                self.output += piece.decode(errors="replace")
+                self.output += COLOR.sub("", piece.decode(errors="replace"))
             self.is_open = False
         for start in START.finditer(self.output, self._searched):
             self.test, self.test_began = start[1] or start[2], time.monotonic()
@@ -179,7 +180,8 @@ def run_all(chosen: list[Suite], limit: float, progress: Progress) -> list[Run]:
     waiting = deque(chosen)
     running: list[Run] = []
     done: list[Run] = []
-    width = min(len(os.sched_getaffinity(0)), MOST_AT_ONCE)
+    # One more than there are cores, because some suites mostly wait for the wall clock.
+    width = min(len(os.sched_getaffinity(0)) + 1, MOST_AT_ONCE)
     try:
         while waiting or running:
             while waiting and len(running) < width:
@@ -205,7 +207,7 @@ def report(done: list[Run], progress: Progress, times: bool) -> int:
             progress.say(f"{run.processor_seconds:7.1f} s {run.megabytes:5} MB  {run.suite.name}")
     for run in done:
         for skipped in SKIP.finditer(run.output):
-            progress.say(f"{run.suite.name}: {skipped[1] or skipped[2]}")
+            progress.say(f"{run.suite.name}: {skipped[0]}")
     failed = [run for run in done if run.failure]
     for run in failed:
         progress.say(f"FAILED {run.suite.name}: {run.failure}")

@@ -65,7 +65,8 @@ class RunnerTests(unittest.TestCase):
     def test_a_skipped_test_is_named(self):
         code, shown = run("""echo '➜ Test "with etcd" skipped: "etcd is missing"'""")
         self.assertEqual(code, 0)
-        self.assertIn('suite0: "with etcd" skipped: "etcd is missing"', shown)
+        self.assertIn('suite0: ➜ Test "with etcd" skipped: "etcd is missing"', shown)
+        self.assertNotIn("skipped", run("""echo '◇ Test "a turn is skipped: it is idle" started.'""")[1])
 
     def test_the_two_tiers_together_hold_each_test_once(self):
         names, patterns = ["A.B/c()", "A.B/d(_:)", "A.E/f()", "G/test_h.py"], ["G/", "A.B/d(", "G/test"]

@@ -24,9 +24,9 @@ struct DestructionTests {
         let calls = try NSRegularExpression(pattern: Self.calls)
         let found = try TidyTests.sources().filter { source in
             // The system's calls are out of reach of a file that imports no module of the system.
-            guard source.lines.contains(where: { $0.contains(/import (Foundation|Glibc)/) }) else {
-                return false
-            }
+            let text = source.lines.joined(separator: "\n")
+            guard text.range(of: "import (Foundation|Glibc)", options: .regularExpression) != nil
+            else { return false }
             let code = source.lines.map(TidyTests.code).joined(separator: "\n")
             return calls.firstMatch(in: code, range: NSRange(0..<code.utf16.count)) != nil
         }
