@@ -11,19 +11,25 @@ let settings: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
 ]
 
-/// The tests spend most of their time in these, so debug builds optimize them and keep assertions.
-let hotInTests = ["Simulation", "Encoding", "API", "Machine", "Raft", "RaftSimulation"]
-let optimizedInDebug = SwiftSetting.unsafeFlags(
-    ["-O", "-assert-config", "Debug"], .when(configuration: .debug))
+/// Whether this is the build of `make run` and `make test`, which `Scripts/build.sh` calls quick.
+let isQuick = Context.environment["KUBARIUM_BUILD"] == "quick"
 
-/// `make run` and `make test` spend most of their time in these. They build with `-Onone`, which this flag overrides.
-let hotAtThePrompt = ["Simulation", "Encoding", "API", "Client", "Etcd", "Machine", "PodNetwork"]
-let optimizedInQuick = SwiftSetting.unsafeFlags(
-    ["-Xfrontend", "-O"], .when(configuration: .release))
-
-/// No request of the cluster passes through these tiers. Optimized for size, they compile an eighth faster.
-let coldTiers = ["Teaching", "Tools"]
-let optimizedForSize = SwiftSetting.unsafeFlags(["-Osize"], .when(configuration: .release))
+/// Where a module is optimized otherwise than the rest of its build.
+func optimization(of name: String, in tier: String) -> [SwiftSetting] {
+    // Labs spend most of their time in these.
+    let hot = ["Simulation", "Encoding", "API", "Machine"]
+    if isQuick {
+        // The flag overrides that build's `-Onone`. It compiles faster than `-O`, and runs as fast.
+        let isHot = (hot + ["Client", "Etcd", "PodNetwork"]).contains(name)
+        return isHot ? [.unsafeFlags(["-Xfrontend", "-Osize"])] : []
+    }
+    if (hot + ["Raft", "RaftSimulation"]).contains(name) {
+        return [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
+    }
+    // The cluster's own work does not pass through these tiers.
+    let isCold = ["Teaching", "Tools"].contains(tier)
+    return isCold ? [.unsafeFlags(["-Osize"], .when(configuration: .release))] : []
+}
 
 /// These have a folder `Embedded`, which `Scripts/embed.sh` turns into `Embedded.swift`.
 let withEmbeddedFiles = [
@@ -42,9 +48,7 @@ func component(
             name: name, dependencies: imports, path: "Sources/\(tier)/\(name)",
             exclude: ["README.md"] + (withEmbeddedFiles.contains(name) ? ["Embedded"] : []),
             resources: resources,
-            swiftSettings: settings + (hotInTests.contains(name) ? [optimizedInDebug] : [])
-                + (hotAtThePrompt.contains(name) ? [optimizedInQuick] : [])
-                + (coldTiers.contains(tier) ? [optimizedForSize] : []))
+            swiftSettings: settings + optimization(of: name, in: tier))
     ]
     if let tests {
         let siblings = (tests + ["TestSupport"]).map { Target.Dependency(stringLiteral: $0) }

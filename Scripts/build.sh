@@ -9,6 +9,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 swift=${SWIFT:-swift}
 mode=$1
+# Package.swift chooses by it what to optimize.
+export KUBARIUM_BUILD=$mode
 shift
 
 scratch=.build configuration=release level=-O2
@@ -30,8 +32,9 @@ release)
     options+=(-Xswiftc -Xfrontend -Xswiftc -function-sections -Xcc -ffunction-sections)
     ;;
 quick)
-    scratch=.build/quick
-    options+=(-Xswiftc -Onone "${unverified[@]}")
+    # What is hot in BoringSSL is written in assembly, so its C++ need not be optimized.
+    scratch=.build/quick level=-O0
+    options+=(-Xswiftc -Onone -Xcc "$level" "${unverified[@]}")
     # The tests use the same modules, so they keep their assertions and show their internals.
     options+=(-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -enable-testing)
     options+=(-Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen)
@@ -53,7 +56,7 @@ export GLIBC_TUNABLES=${GLIBC_TUNABLES-$tunables}
 # library's headers. Those are compiled once here, and again when the compiler or they have changed.
 resources=$("$swift" -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p')
 cxx=("${CC:-$resources/../../bin/clang}" -std=c++17 "$level" -fblocks -fPIC)
-header=$PWD/.build/standard-$configuration.h
+header=$PWD/.build/standard$level.h
 mkdir -p .build
 is_usable() { "${cxx[@]}" -include-pch "$header.pch" -fsyntax-only -x c++ /dev/null 2>/dev/null; }
 if ! is_usable; then

@@ -47,7 +47,7 @@ jobs:
         with:
           path: |
             .build/quick
-            .build/standard-release.h*
+            .build/standard-O0.h*
           key: build-${{ runner.arch }}-${{ steps.tools.outputs.swift }}-${{ hashFiles('Package.swift', 'Scripts/build.sh') }}
           restore-keys: build-${{ runner.arch }}-${{ steps.tools.outputs.swift }}-
       - run: .ci/run ${{ matrix.part }}
