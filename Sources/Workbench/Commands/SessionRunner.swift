@@ -19,7 +19,7 @@ struct SessionRunner {
         case ask
         case unfinished
         case attempt(Int)
-        /// Where its newest attempt stands, finished or not; without one, at its first step.
+        /// Where its unfinished attempt stands, or else its newest one; without any, at its first step.
         case latest
     }
 
@@ -173,7 +173,8 @@ struct SessionRunner {
                 return nil
             }
         case .latest:
-            guard let number = kept.state.store?.attempts(at: lab).numbers.last else { return nil }
+            let attempts = kept.state.store?.attempts(at: lab)
+            guard let number = attempts?.unfinished ?? attempts?.numbers.last else { return nil }
             return try attempt(at: lab, .attempt(number))
         case .unfinished:
             guard let number = try kept.state.requiredStore().attempts(at: lab).unfinished else {

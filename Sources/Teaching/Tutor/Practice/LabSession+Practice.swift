@@ -30,7 +30,7 @@ extension LabSession {
                 library, book: book, outcomes: (try? store?.practice().drills) ?? kept.drills)
             switch request {
             case .new(let wish): switchTo(try desk.lab(for: wish))
-            case .last: switchTo(try desk.lastLab())
+            case .last: switchTo(try desk.lastLab(), asks: false)
             case .list(let topic): say(try desk.list(of: topic, width: columns()))
             }
         }
