@@ -6,13 +6,21 @@ from teacher import ROOT, InFolder
 
 
 class OwnLabsTests(InFolder):
-    def test_drills_beside_the_labs_are_used_in_place_of_the_installed_ones(self):
+    def test_drills_with_an_application_of_their_own_replace_the_installed_ones(self):
         self.write({"labs/.keep": "", "transcripts/.keep": ""})
         fault = next(ROOT.glob("labs/drills/faults/services/*.txt"))
         self.assertIn(fault.stem, self.kubarium("drill", "--list"))
         shutil.copytree(ROOT / "labs/drills", self.folder / "labs/drills")
         (self.folder / fault.relative_to(ROOT)).rename(self.folder / "labs/drills/faults/services/our-own.txt")
         self.assertIn("our-own", self.kubarium("drill", "--list"))
+        self.assertIn("there is no fault", self.kubarium("drill", "--fault", fault.stem, code=2))
+
+    def test_faults_beside_the_labs_are_added_to_the_installed_ones(self):
+        fault = next(ROOT.glob("labs/drills/faults/services/*.txt"))
+        self.write({"labs/drills/faults/services/our-own.txt": fault.read_bytes(), "transcripts/.keep": ""})
+        listed = self.kubarium("drill", "--list")
+        self.assertIn(fault.stem, listed)
+        self.assertIn("our-own", listed)
 
     def test_a_profile_beside_the_labs_is_offered_with_the_installed_ones(self):
         self.write({"labs/profiles/pair.yaml": "kind: Profile\nmachines: [boss, hand]\n", "transcripts/.keep": ""})

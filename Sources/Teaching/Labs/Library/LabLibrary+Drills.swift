@@ -5,15 +5,22 @@ import Phrases
 import Transcript
 
 /// The faults on disk: `labs/drills`, and a teacher's own in the folder `ownFaults`.
+///
+/// A `labs/drills` beside a teacher's own labs replaces Kubarium's if it has an `application.txt`.
+/// Otherwise it adds to Kubarium's.
 extension LabLibrary {
     /// **Throws** a sentence if the application cannot be read, or `ownFaults` is no folder.
     package func faultCatalog() throws(LabError) -> FaultCatalog {
-        let folder = shared("drills")
+        let application = shared("drills/application.txt")
+        let folders = [String(application.dropLast("/application.txt".count)), shared("drills")]
         if let ownFaults, (try? FileManager.default.contentsOfDirectory(atPath: ownFaults)) == nil {
             throw LabError("KUBARIUM_FAULTS names no folder that can be read: \(ownFaults)")
         }
         var problems: [DrillError] = []
+        var seen: Set<String> = []
         func files(below folder: String) -> [DrillFile] {
+            guard seen.insert(URL(fileURLWithPath: folder).resolvingSymlinksInPath().path).inserted
+            else { return [] }
             let paths = (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
             return paths.filter { $0.lowercased().hasSuffix(".txt") && !("/" + $0).contains("/.") }
                 .sorted()
@@ -24,11 +31,12 @@ extension LabLibrary {
                     }
                 }
         }
-        let parts = files(below: folder + "/parts")
-        let faults = ([folder + "/faults"] + [ownFaults].compactMap(\.self)).flatMap(files)
+        let parts = folders.flatMap { files(below: $0 + "/parts") }
+        let faults = (folders.map { $0 + "/faults" } + [ownFaults].compactMap(\.self)).flatMap(
+            files)
         return try explaining { () throws(DrillError) in
             FaultCatalog(
-                application: try drillFile(folder + "/application.txt"), parts: parts,
+                application: try drillFile(application), parts: parts,
                 faults: faults,
                 problems: problems)
         }
