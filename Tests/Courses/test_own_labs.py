@@ -13,7 +13,7 @@ class OwnLabsTests(InFolder):
         shutil.copytree(ROOT / "labs/drills", self.folder / "labs/drills")
         (self.folder / fault.relative_to(ROOT)).rename(self.folder / "labs/drills/faults/services/our-own.txt")
         self.assertIn("our-own", self.kubarium("drill", "--list"))
-        self.assertIn("there is no fault", self.kubarium("drill", "--fault", fault.stem, code=2))
+        self.assertIn("no fault fits", self.kubarium("drill", "--fault", fault.stem, code=2))
 
     def test_faults_beside_the_labs_are_added_to_the_installed_ones(self):
         fault = next(ROOT.glob("labs/drills/faults/services/*.txt"))
