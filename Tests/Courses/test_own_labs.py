@@ -22,6 +22,14 @@ class OwnLabsTests(InFolder):
         self.assertIn(fault.stem, listed)
         self.assertIn("our-own", listed)
 
+    def test_a_fault_beside_the_labs_may_name_an_installed_lab_and_wrap_the_command_of_its_hint(self):
+        fault = (ROOT / "labs/drills/faults/services/selector.txt").read_text()
+        wrapped = fault.replace("look: kubectl ", "look: kubectl \\\n  ")
+        self.assertNotEqual(wrapped, fault)
+        self.write({"labs/drills/faults/services/our-own.txt": wrapped, "transcripts/.keep": ""})
+        self.kubarium("lint", "--faults", "our-own")
+        self.assertIn("Try: `kubectl -n ", self.kubarium("drill", "--fault", "our-own", typed=["hint", "hint"]))
+
     def test_a_profile_beside_the_labs_is_offered_with_the_installed_ones(self):
         self.write({"labs/profiles/pair.yaml": "kind: Profile\nmachines: [boss, hand]\n", "transcripts/.keep": ""})
         self.assertIn("node/hand", self.kubarium("--profile", "pair", typed=["kubectl get nodes -o name"]))

@@ -102,7 +102,10 @@ extension Drill {
             }
     }
 
-    private static func oneLine(_ text: String) -> String { text.replacing("\n", with: " ") }
+    private static func oneLine(_ text: String) -> String {
+        // As in a shell, a backslash at the end of a line joins it with the next.
+        text.replacing("\\\n", with: "").replacing("\n", with: " ")
+    }
 
     private static func continued(_ key: String, _ script: String) -> String {
         "\(key): " + script.replacing("\n", with: "\n  ")

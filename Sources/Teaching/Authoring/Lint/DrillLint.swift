@@ -98,7 +98,9 @@ package struct DrillLint {
     }
 
     private func textFindings(of fault: Fault) -> [String] {
-        let numbers = library.names.compactMap { Int($0.prefix { $0.isNumber }) }
+        // Beside a teacher's own labs, the installed faults still name the installed labs.
+        let names = library.names + LabLibrary(root: library.home, language: .english).names
+        let numbers = names.compactMap { Int($0.prefix { $0.isNumber }) }
         let isAlone = fault.isMeantForPairs && catalog.partners(of: fault).isEmpty
         return fault.labs.filter { !numbers.contains($0) }.map { "lab: there is no lab \($0)" }
             + (isAlone ? ["no other fault fits its stops: or shows-in:"] : [])
