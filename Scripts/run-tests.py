@@ -83,7 +83,7 @@ class Run:
         """Also ends the process if its present test has run for more than `limit` seconds."""
         self.read()
         if not self.failure and time.monotonic() - self.test_began > limit:
-            self.failure = f"{self.test} did not end within {limit:g} seconds; the rest of the suite did not run"
+            self.failure = f"{self.test} did not end within {limit:g} s; the rest of the suite did not run"
             self.kill()
         pid, status, usage = os.wait4(self.process.pid, os.WNOHANG)
         if pid == 0:
@@ -214,7 +214,7 @@ def report(done: list[Run], progress: Progress, times: bool) -> int:
     tests = sum(run.tests for run in done)
     progress.say(f"{len(done) - len(failed)} of {len(done)} suites passed ({tests} tests and cases, {progress.clock})")
     if failed:
-        progress.say(f"To run one again: Scripts/test.sh --filter {failed[0].suite.name}")
+        progress.say(f"To run a suite again: Scripts/test.sh --filter {failed[0].suite.name}")
     return 1 if failed else 0
 
 
@@ -239,7 +239,7 @@ def main() -> int:
                 sys.exit(f"Tests/long.txt: no test begins with {pattern}; correct or remove that line.")
     chosen = suites([name for name in choose(names, patterns, options.tier) if options.filter.search(name)], build)
     if not chosen:
-        sys.exit("No test is chosen. A filter is a regular expression for names such as JQTests.JQTests/NAME().")
+        sys.exit(f"No test matches '{options.filter.pattern}'. Names look like LabsTests.LintTests/texts().")
     progress = Progress(len(chosen))
     return report(run_all(chosen, options.seconds, progress), progress, options.times)
 

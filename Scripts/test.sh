@@ -5,6 +5,9 @@
 #   BUILD=debug         uses a second build, which takes long at first, but then recompiles single files
 set -euo pipefail
 cd "$(dirname "$0")/.."
+# Debian's own Python sees the modules of Debian's packages.
+runner=(/usr/bin/python3 -B Scripts/run-tests.py)
+[[ ! " $* " =~ \ (-h|--help)\  ]] || exec "${runner[@]}" --help
 # What tests replace must not fill the trash of whoever runs them.
 export KUBARIUM_STATE=$PWD/.build/test-state
 rm -rf "$KUBARIUM_STATE"
@@ -31,5 +34,4 @@ debug) folder=.build/debug ;;
 *) echo "kubarium: BUILD is quick or debug, not $build." >&2 && exit 2 ;;
 esac
 Scripts/build.sh "$build" "${goal[@]}"
-# Debian's own Python sees the modules of Debian's packages.
-exec /usr/bin/python3 -B Scripts/run-tests.py --build "$folder" "$@"
+exec "${runner[@]}" --build "$folder" "$@"

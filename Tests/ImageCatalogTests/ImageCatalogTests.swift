@@ -11,6 +11,8 @@ import Testing
 
 @Suite("The catalog of images", .contained)
 struct ImageCatalogTests {
+    private static let root = URL(filePath: #filePath).appending(path: "../../..").standardized.path
+
     private func bases() throws -> (Simulation, BaseImages) {
         let simulation = Simulation(seed: 1)
         return (simulation, try BaseImages(simulation, applets: BusyboxApplets.names))
@@ -38,6 +40,22 @@ struct ImageCatalogTests {
                     while try parser.nextCommand() != nil {}
                 }
             }
+        }
+    }
+
+    @Test("every row has only the fields that the table in ImageRow.swift lists")
+    func fields() throws {
+        let source = try String(
+            contentsOfFile: "\(Self.root)/Sources/Node/ImageCatalog/ImageRow.swift",
+            encoding: .utf8)
+        let known: [String] = source.components(separatedBy: "\n/// | ").dropFirst().flatMap {
+            $0.prefix { $0 != "|" }.split { !$0.isLetter }.map(String.init)
+        }
+        for name in ImageCatalog.texts.keys.sorted() {
+            let row = try ImageCatalog.row(name).fields
+            let ofTags: [Value] = row["when"].object?.map { $1 } ?? []
+            let fields: [String] = ([row] + ofTags).flatMap { $0.object?.map { $0.0 } ?? [] }
+            #expect(fields.filter { !known.contains($0) } == [], "unknown fields of \(name)")
         }
     }
 

@@ -37,7 +37,7 @@ class RunnerTests(unittest.TestCase):
     def test_a_test_that_hangs_fails_by_name_and_the_other_suites_run(self):
         code, shown = run(STARTS + "sleep 600", STARTS, STARTS, limit=3)
         self.assertEqual(code, 1)
-        self.assertIn('FAILED suite0: "second" did not end within 3 seconds', shown)
+        self.assertIn('FAILED suite0: "second" did not end within 3 s;', shown)
         self.assertIn("2 of 3 suites passed", shown)
 
     def test_a_python_test_that_hangs_fails_by_name(self):
