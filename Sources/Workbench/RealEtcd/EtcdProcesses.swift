@@ -71,7 +71,22 @@ package final class EtcdProcesses {
     package func restart(_ index: Int) throws { members[index] = try Self.start(commands[index]) }
 
     /// Stops a member where it is, as a busy machine or a slow disk does, until `resume`.
-    package func pause(_ index: Int) { kill(members[index].processIdentifier, SIGSTOP) }
+    ///
+    /// Returns when all its threads have stopped. On a busy machine a thread runs on for a moment after the
+    /// signal. If it took a request then, etcd's own limit of seven seconds would end that request.
+    package func pause(_ index: Int) {
+        let process = members[index].processIdentifier
+        kill(process, SIGSTOP)
+        while Self.hasRunningThread(process) { usleep(1000) }
+    }
+
+    private static func hasRunningThread(_ process: pid_t) -> Bool {
+        let folder = "/proc/\(process)/task"
+        return ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).contains {
+            let status = try? String(contentsOfFile: "\(folder)/\($0)/status", encoding: .utf8)
+            return status?.contains(/State:\s+[RSD]/) == true
+        }
+    }
 
     package func resume(_ index: Int) { kill(members[index].processIdentifier, SIGCONT) }
 
