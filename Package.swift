@@ -26,8 +26,10 @@ func optimization(of name: String, in tier: String) -> [SwiftSetting] {
     if (hot + ["Raft", "RaftSimulation"]).contains(name) {
         return [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
     }
-    // The cluster's own work does not pass through these tiers.
-    let isCold = ["Teaching", "Tools"].contains(tier)
+    // The cluster's own work does not pass through these.
+    let isCold =
+        ["Teaching", "Tools"].contains(tier)
+        || ["Diagnosis", "Phrases", "Scenes", "Transcript"].contains(name)
     return isCold ? [.unsafeFlags(["-Osize"], .when(configuration: .release))] : []
 }
 
@@ -242,15 +244,37 @@ let atCluster: [Target.Dependency] = [
     "PodNetwork", "Scheduler", "Simulation",
 ]
 
-/// `SessionTests` tests these, through `why` and `draw`.
-let explaining: [Target] =
-    component("Phrases", in: "Teaching", imports: ["Encoding"], tests: nil)
-    + component("Diagnosis", in: "Teaching", imports: atCluster, tests: nil)
-    + component("Scenes", in: "Teaching", imports: atCluster + ["Diagnosis"], tests: nil)
+let world: [Target] =
+    component("UserFiles", in: "World")
+    + component(
+        "Cluster", in: "World",
+        imports: [
+            "API", "APIServer", "CNI", "Client", "ContainerRuntime", "ControllerManager", "DNS",
+            "Digests", "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI",
+            "PodNetwork",
+            "Proxy", "Scheduler", "Settings", "Simulation", "Userland", "Etcdctl",
+            "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
+            "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
+            "UserFiles", "CSQLite", grdb,
+        ], tests: ["ManifestFuzz"])
+    + component("Transcript", in: "World", imports: ["Encoding"])
+    // `SessionTests` tests the next three, through `why` and `draw`.
+    + component("Phrases", in: "World", imports: ["Encoding"], tests: nil)
+    + component("Diagnosis", in: "World", imports: atCluster, tests: nil)
+    + component("Scenes", in: "World", imports: atCluster + ["Diagnosis"], tests: nil)
+    + component(
+        "Session", in: "World",
+        imports: [
+            "API", "APIServer", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Digests",
+            "Encoding",
+            "Etcd", "Etcdctl",
+            "Machine",
+            "PKI", "Phrases", "PodNetwork", "Scenes", "Simulation", "Transcript", "UserFiles",
+            "Userland",
+        ], testdata: ["testdata"])
 
 let teaching: [Target] =
-    component("Transcript", in: "Teaching", imports: ["Encoding"])
-    + component(
+    component(
         "Drills", in: "Teaching", imports: ["Digests", "Encoding", "Phrases", "Simulation"],
         tests: nil)
     // Its tests are those of the whole tier.
@@ -281,19 +305,7 @@ let teaching: [Target] =
         tests: nil)
 
 let workbench: [Target] =
-    component("UserFiles", in: "Workbench")
-    + component(
-        "Cluster", in: "Workbench",
-        imports: [
-            "API", "APIServer", "CNI", "Client", "ContainerRuntime", "ControllerManager", "DNS",
-            "Digests", "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI",
-            "PodNetwork",
-            "Proxy", "Scheduler", "Settings", "Simulation", "Userland", "Etcdctl",
-            "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
-            "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
-            "UserFiles", "CSQLite", grdb,
-        ], tests: ["ManifestFuzz"])
-    + component(
+    component(
         "Gateway", in: "Workbench",
         imports: [
             "API", "APIServer", "Cluster", "Digests", "Encoding", "PKI", "Simulation", "UserFiles",
@@ -317,16 +329,6 @@ let workbench: [Target] =
     + component(
         "RealEtcd", in: "Workbench",
         imports: ["Etcd", "EtcdGRPC", "Gateway", "PKI", "Simulation"] + nio, tests: nil)
-    + component(
-        "Session", in: "Workbench",
-        imports: [
-            "API", "APIServer", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Digests",
-            "Encoding",
-            "Etcd", "Etcdctl",
-            "Machine",
-            "PKI", "Phrases", "PodNetwork", "Scenes", "Simulation", "Transcript", "UserFiles",
-            "Userland",
-        ], testdata: ["testdata"])
     + component(
         "REPL", in: "Workbench",
         imports: [
@@ -402,7 +404,7 @@ let package = Package(
         .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
         .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
     ],
-    targets: (machinery + controlPlane + node + addOns + tools + explaining + teaching + workbench)
+    targets: (machinery + controlPlane + node + addOns + tools + world + teaching + workbench)
         .filter {
             !$0.isTest || chosenTests?.contains($0.name) ?? true
         },

@@ -31,7 +31,7 @@ struct DestructionTests {
             return calls.firstMatch(in: code, range: NSRange(0..<code.utf16.count)) != nil
         }
         let others = found.map { String($0.path.dropFirst("Sources/".count)) }
-            .filter { !$0.hasPrefix("Workbench/UserFiles/") }
+            .filter { !$0.hasPrefix("World/UserFiles/") }
         #expect(Set(others) == Set(Self.exceptions.keys))
     }
 }

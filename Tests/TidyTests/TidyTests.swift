@@ -14,7 +14,7 @@ struct TidyTests {
         var lines: [String]
 
         var isWorkbench: Bool {
-            ["Sources/Workbench/", "Sources/Teaching/"].contains(where: path.hasPrefix)
+            ["Sources/World/", "Sources/Teaching/", "Sources/Workbench/"].contains(where: path.hasPrefix)
         }
         var isSimulation: Bool { path.hasPrefix("Sources/Machinery/Simulation/") }
     }
@@ -78,11 +78,9 @@ struct TidyTests {
 
     @Test("the modules that go on after a fork use Locked, not Mutex")
     func locksAfterFork() throws {
-        let modules = ["Cluster", "Commands", "REPL", "Session", "UserFiles"]
+        let modules = ["World", "Teaching", "Workbench/Commands", "Workbench/REPL"]
         for source in try Self.sources()
-        where source.path.hasPrefix("Sources/Teaching/")
-            || modules.contains(where: { source.path.hasPrefix("Sources/Workbench/\($0)/") })
-        {
+        where modules.contains(where: { source.path.hasPrefix("Sources/\($0)/") }) {
             #expect(!source.lines.contains { Self.code($0).contains("Mutex") }, "\(source.path)")
         }
     }
