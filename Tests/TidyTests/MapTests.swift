@@ -20,6 +20,27 @@ struct MapTests {
         #expect(missing.isEmpty)
     }
 
+    @Test("no module imports one from a folder above its own")
+    func layers() throws {
+        let folders = "Machinery ControlPlane Node AddOns Tools World Teaching Workbench"
+            .split(separator: " ")
+        let sources = try TidyTests.sources()
+        var heights: [Substring: Int] = [:]
+        for parts in modules(of: sources).map({ $0.split(separator: "/") }) {
+            heights[parts[1]] = try #require(folders.firstIndex(of: parts[0]))
+        }
+        var imports = 0
+        for source in sources {
+            let own = try #require(heights[source.path.split(separator: "/")[2]])
+            for line in source.lines where line.hasPrefix("import ") || line.hasPrefix("package import ") {
+                guard let height = line.split(separator: " ").last.flatMap({ heights[$0] }) else { continue }
+                imports += 1
+                #expect(height <= own, "\(source.path): \(line)")
+            }
+        }
+        #expect(imports > 1000)
+    }
+
     @Test("every file that a README names exists")
     func readmes() throws {
         let sources = try TidyTests.sources()
