@@ -282,7 +282,7 @@ let teaching: [Target] =
         "Labs", in: "Teaching",
         imports: inSession + ["Digests", "Drills", "Etcdctl", "Kubectl", "Scenes", "Userland"],
         tests: [
-            "Authoring", "Gateway", "Grading", "PKI", "REPL", "ScreenImport",
+            "Authoring", "Gateway", "Grading", "PKI", "REPL", "Legacy",
             "Tutor",
         ],
         testdata: ["routes", "testdata"])
@@ -294,10 +294,10 @@ let teaching: [Target] =
             "Userland",
         ],
         tests: nil)
-    + component("ScreenImport", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
+    + component("Legacy", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
     + component(
         "Grading", in: "Teaching",
-        imports: inSession + ["Digests", "Drills", "Labs", "ScreenImport", "Tutor"],
+        imports: inSession + ["Digests", "Drills", "Labs", "Legacy", "Tutor"],
         tests: nil)
     + component(
         "Authoring", in: "Teaching",

@@ -1,5 +1,5 @@
 import Phrases
-@testable import ScreenImport
+@testable import Legacy
 import Session
 import TestSupport
 import Testing

@@ -1,6 +1,6 @@
 import Phrases
 @testable import Tutor
-@testable import ScreenImport
+@testable import Legacy
 import Foundation
 import Session
 import TestSupport

@@ -1,5 +1,5 @@
 import Phrases
-import ScreenImport
+import Legacy
 
 @testable import Grading
 import API

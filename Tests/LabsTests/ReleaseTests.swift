@@ -1,6 +1,6 @@
 import Phrases
 @testable import Tutor
-@testable import ScreenImport
+@testable import Legacy
 @testable import Grading
 import Cluster
 import Encoding

@@ -1,5 +1,5 @@
 import Phrases
-import ScreenImport
+import Legacy
 import Authoring
 import Foundation
 import Labs

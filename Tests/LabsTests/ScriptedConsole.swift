@@ -1,5 +1,5 @@
 import Phrases
-import ScreenImport
+import Legacy
 import Labs
 import Session
 import Simulation

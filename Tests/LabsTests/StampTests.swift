@@ -3,7 +3,7 @@ import TestSupport
 import Userland
 import Grading
 import Labs
-import ScreenImport
+import Legacy
 import Session
 import Simulation
 import Testing

@@ -1,7 +1,7 @@
 package import Labs
 import Simulation
 package import Tutor
-import ScreenImport
+import Legacy
 package import Cluster
 import Session
 

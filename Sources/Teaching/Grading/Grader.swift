@@ -2,7 +2,7 @@ import Drills
 package import Labs
 import Simulation
 package import Tutor
-import ScreenImport
+import Legacy
 import Cluster
 import Session
 import Transcript

@@ -1,5 +1,5 @@
 package import Labs
-package import ScreenImport
+package import Legacy
 import API
 import Transcript
 

@@ -1,6 +1,6 @@
 package import Labs
 package import Tutor
-package import ScreenImport
+package import Legacy
 import Cluster
 package import Session
 import Transcript
