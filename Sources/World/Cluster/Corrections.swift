@@ -2,7 +2,8 @@ import Machine
 
 /// What a release has corrected so that a replay of an earlier session would take another course.
 ///
-/// A session keeps the behaviour of the release in which it began (docs/reference/releases.md).
+/// A session of release 1, 2 or 3 keeps the behaviour of that release, because it has no seal. Add a case only if
+/// one of the stored samples loses a point without it (docs/reference/releases.md).
 package enum Correction: CaseIterable, Sendable {
     /// The scheduler spreads the pods of an owner or a Service.
     case defaultSpreading
@@ -12,7 +13,7 @@ package enum Correction: CaseIterable, Sendable {
     case kubeadmManifests
     /// kube-proxy repairs flushed rules after an hour, and moves no other rule.
     case proxyRepair
-    /// Add-ons have upstream's labels, ports and probes.
+    /// Add-ons have upstream's images and variants; `Topology.earlierManifests` has the earlier manifests.
     case addOnManifests
     /// CoreDNS's `cache`, `loadbalance` and `loop` act.
     case dnsPlugins
@@ -22,6 +23,8 @@ package enum Correction: CaseIterable, Sendable {
     case shortStories
     /// An endless input of `wc`, `gzip` or a digest, and an endless loop of awk, are load; they meet no limit.
     case endlessLoad
+    /// A kubelet replaces a deleted mirror pod at once, and not when it next reads its manifests.
+    case promptMirrors
 
     /// The programs that hosts lack without `gnuTools`.
     static let addedPrograms = """
@@ -36,7 +39,7 @@ package enum Correction: CaseIterable, Sendable {
     fileprivate var release: Int {
         switch self {
         case .defaultSpreading, .adminGroup, .kubeadmManifests, .proxyRepair, .addOnManifests,
-            .dnsPlugins, .gnuTools, .shortStories, .endlessLoad:
+            .dnsPlugins, .gnuTools, .shortStories, .endlessLoad, .promptMirrors:
             3
         }
     }

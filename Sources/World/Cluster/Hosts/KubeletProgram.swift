@@ -58,6 +58,7 @@ struct KubeletProgram: Program {
         configuration.bootCount = node.bootCount
         configuration.secondsFromUTC = cluster.topology.hostSecondsFromUTC
         configuration.kubeletVersion = version
+        configuration.replacesMirrorsAtOnce = cluster.topology.has(.promptMirrors)
         configuration.podDirectories = node.podDirectories
         (configuration.log, configuration.web) = (log, WebClient(process: process))
         return configuration

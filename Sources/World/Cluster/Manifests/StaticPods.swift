@@ -203,7 +203,8 @@ enum StaticPods {
     ]
 
     /// The flags that `program` runs with. Before `Correction.kubeadmManifests` these are kubeadm's on
-    /// the master, and of its own only those that were read then.
+    /// the master, and of its own only those that were read then. Two of those kept their defaults if the
+    /// value was not valid.
     static func wordsAsRead(
         _ words: [String], by program: String, _ process: Process, _ cluster: Cluster
     ) -> [String] {
@@ -214,8 +215,15 @@ enum StaticPods {
         else { return words }
         let usual = pod.allFlags.filter { flag in !names.contains { flag.hasPrefix("--\($0)=") } }
         return usual
-            + names.filter { !process.flag($0).isEmpty }.map {
-                "--\($0)=" + process.flag($0).joined(separator: ",")
+            + names.compactMap { name in
+                let values = process.flag(name)
+                let value =
+                    switch name {
+                    case "leader-elect": values.last.flatMap(GoText.bool).map(String.init)
+                    case "v": values.last.flatMap { Int($0) }.map(String.init)
+                    default: values.isEmpty ? nil : values.joined(separator: ",")
+                    }
+                return value.map { "--\(name)=\($0)" }
             }
     }
 }
