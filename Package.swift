@@ -282,26 +282,34 @@ let teaching: [Target] =
         "Labs", in: "Teaching",
         imports: inSession + ["Digests", "Drills", "Etcdctl", "Kubectl", "Scenes", "Userland"],
         tests: [
-            "Authoring", "Gateway", "Grading", "PKI", "REPL", "Legacy",
+            "Authoring", "Evidence", "Gateway", "Grading", "PKI", "REPL", "Legacy",
             "Tutor",
         ],
         testdata: ["routes", "testdata"])
     + component(
+        "Evidence", in: "Teaching", imports: ["Labs", "Session", "Simulation"],
+        tests: nil)
+    + component(
         "Tutor", in: "Teaching",
         imports: inSession + [
-            "ContainerRuntime", "Digests", "Drills", "GoCommandLine", "Kubectl", "Labs", "Scenes",
+            "ContainerRuntime", "Digests", "Drills", "Evidence", "GoCommandLine", "Kubectl", "Labs",
+            "Scenes",
             "Settings",
             "Userland",
         ],
         tests: nil)
-    + component("Legacy", in: "Teaching", imports: inSession + ["Labs", "Tutor"], tests: nil)
+    + component(
+        "Legacy", in: "Teaching", imports: inSession + ["Drills", "Evidence", "Labs", "Tutor"],
+        tests: nil)
     + component(
         "Grading", in: "Teaching",
-        imports: inSession + ["Digests", "Drills", "Labs", "Legacy", "Tutor"],
+        imports: inSession + ["Digests", "Drills", "Evidence", "Labs", "Legacy", "Tutor"],
         tests: nil)
     + component(
         "Authoring", in: "Teaching",
-        imports: inSession + ["ContainerRuntime", "Drills", "Grading", "Labs", "Scenes", "Tutor"],
+        imports: inSession + [
+            "ContainerRuntime", "Drills", "Evidence", "Grading", "Labs", "Scenes", "Tutor",
+        ],
         tests: nil)
 
 let workbench: [Target] =
@@ -334,7 +342,7 @@ let workbench: [Target] =
         imports: [
             "API", "APIServer", "CReadline", "Cluster", "Diagnosis", "Drills", "Editors",
             "Encoding",
-            "Etcdctl", "Grading",
+            "Etcdctl", "Evidence", "Grading",
             "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation",
             "Transcript", "Tutor", "UserFiles", "Userland",
         ])
@@ -342,7 +350,8 @@ let workbench: [Target] =
     + component(
         "Commands", in: "Workbench",
         imports: [
-            "API", "Authoring", "CMalloc", "Cluster", "Drills", "Encoding", "Grading", "Labs",
+            "API", "Authoring", "CMalloc", "Cluster", "Drills", "Encoding", "Evidence", "Grading",
+            "Labs", "Legacy",
             "Phrases",
             "PodNetwork",
             "REPL", "Session", "Simulation", "Transcript", "Tutor", "UserFiles", arguments,

@@ -1,5 +1,5 @@
-// The messages between the page and Kubarium. PageFeed.swift and Room.swift send the first list;
-// PageRequest.swift and Room.swift take the second.
+// The messages between the page and Kubarium. `Incoming` and `Outgoing` have the same names as `ToPage` and
+// `FromPage` in PageMessage.swift; a test compares them.
 
 export type Tone = "plain" | "good" | "bad" | "faint";
 export type Box = { id: string; title: string; tone: Tone; figures: Figure[] };
@@ -108,6 +108,15 @@ export type Result = {
 };
 export type File = { name: string; text: string };
 
+export type Size = { columns: number; rows: number };
+export type Learner = {
+  name: string;
+  place: { lab: LabKey; step: number; steps: number } | null;
+  presence: "here" | "away" | "ended" | "free" | "removed";
+  activity: { task?: string; command?: string; minutes?: number; failures?: number; isStuck?: boolean; hasHandUp?: boolean };
+  points: HandIn[];
+};
+
 export type Incoming = {
   welcome: { labs: Lab[]; topics: string[]; token?: string; personalCode?: string; isCodeNew?: boolean };
   /** The labs again, after the class has got one more. */
@@ -120,7 +129,19 @@ export type Incoming = {
   given: LabKey;
   /** CSV; empty if nothing has been handed in. */
   gradebook: string;
+  /** The table of `kubarium grade`. */
+  grades: string;
+  learners: Learner[];
+  /** `seconds` are those that are left. */
+  exam: { tasks: number; seconds: number };
   refused: string;
+  /** The seat is open in too many other tabs. */
+  replaced: string;
+  pong: null;
+  size: Size;
+  /** The open step, and the last command, for the teacher's table. */
+  task: { lab: LabKey; title: string; step: number; steps: number; text: string } | null;
+  typed: { command: string; failures: number };
   seat: string;
   notice: string;
   announcement: string;
@@ -146,6 +167,19 @@ export type Incoming = {
 
 export type Outgoing = {
   keys: string;
+  /** A piece of a long paste; `keys` has the last one. */
+  part: string;
+  size: Size;
+  ping: undefined;
+  /** These three take a learner's name. */
+  watch: string;
+  free: string;
+  remove: string;
+  "free-absent": undefined;
+  announce: string;
+  exam: { tasks: number; minutes: number; level: number };
+  "end-exam": undefined;
+  grade: undefined;
   lab: LabKey;
   grid: LabKey;
   replay: CellPlace;

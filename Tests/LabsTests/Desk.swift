@@ -1,3 +1,4 @@
+import Evidence
 import Phrases
 @testable import Tutor
 @testable import Grading

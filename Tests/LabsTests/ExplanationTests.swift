@@ -262,6 +262,19 @@ struct ExplanationTests {
         ("image: busybox", "image: \"busybox\"  # the same", "", []),
     ]
 
+    @Test(
+        "advice reads what has run, however it was typed",
+        arguments: [
+            "kubectl create dow.yaml", "k create dow.yaml", "kubectl -n default create dow.yaml",
+            "file=dow.yaml; kubectl create $file",
+        ])
+    func spellings(_ line: String) throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let window = try desk.window(lab: try desk.library.lab("3"), hasWorkspace: false)
+        let advice = Texts(.english).sentence(.fileWithoutFlag(verb: "create", file: "dow.yaml"))
+        #expect(window.type("alias k=kubectl", line).contains(advice))
+    }
+
     @Test("a learner who asks for a hint inside a container is told to ask on the host")
     func inside() {
         let attempt = Attempt(
@@ -289,7 +302,8 @@ struct ExplanationTests {
             })
         #expect(ErrorReader(attempt).reasons.isEmpty == line.hasSuffix("created"))
         #expect(reads < 20)
-        let said = LabProgress.sentences(ErrorReader(attempt).reasons, Texts(.english))
+        let said = EventPrinter(texts: Texts(.english)).text(
+            of: LabProgress.advice(ErrorReader(attempt).reasons, Texts(.english)))
         #expect(said.count { $0 == "\n" } <= 1, "an error that repeats is explained once")
     }
 

@@ -1,3 +1,4 @@
+import Evidence
 import TestSupport
 import Foundation
 import Testing

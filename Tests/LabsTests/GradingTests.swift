@@ -1,3 +1,4 @@
+import Evidence
 import Phrases
 import Legacy
 
@@ -251,14 +252,15 @@ struct GradeFormatTests {
         let lines = text(.csv).components("\r\n")
         #expect(
             lines[0]
-                == "learner,lab,file,outcome,points,of,steps,lost,line,reason,copies,understood,questions,hints"
+                == "learner,lab,file,outcome,points,of,steps,lost,line,reason,copies,understood,questions,hints,"
+                + "release,not_confirmed,unchecked"
         )
         #expect(
             lines[1]
                 == "'=cmd()|' /C calc'!A0,03-x,\"e,vil.txt\",failed,2,5,a=2/2;b=0/3,b,7,"
-                + "\"lost, \"\"so\"\" <it> & goes\u{1b}[2J\",,,,")
-        #expect(lines[2] == "bob,03-x,bob.txt,passed,2,2,a=2/2,,,,eve=92%,,,")
-        #expect(lines[3] == "eve,,eve.txt,broken,0,0,,,,this is no text,,,,")
+                + "\"lost, \"\"so\"\" <it> & goes\u{1b}[2J\",,,,,,,")
+        #expect(lines[2] == "bob,03-x,bob.txt,passed,2,2,a=2/2,,,,eve=92%,,,,,,")
+        #expect(lines[3] == "eve,,eve.txt,broken,0,0,,,,this is no text,,,,,,,")
         #expect(lines.count == 5 && lines[4].isEmpty)
     }
 
@@ -272,7 +274,7 @@ struct GradeFormatTests {
             })
         let text = GradeFormat.csv.text(report, Texts(.english))
         let cells = SeparatedRows(SavedText.lines(text), separator: ",").rows.map { $0.cells }
-        #expect(cells.allSatisfy { $0.count == 14 })
+        #expect(cells.allSatisfy { $0.count == 17 })
         #expect(cells.dropFirst().map(\.[0]) == [names[0], "'＝1+1", "'\n=1+1", "'-1"])
     }
 

@@ -1,3 +1,4 @@
+import Evidence
 import Phrases
 @testable import Tutor
 @testable import Legacy
@@ -327,9 +328,9 @@ struct LabSessionTests {
         #expect(proof == bench.labSession.proof.rendered)
         #expect(bench.type("ls") == "greeting.txt  prices.txt\n")
         let judge = ProofJudge(lab, LabWorkbench(library: bench.library, texts: Texts(.english)))
-        let verdict = try judge.judge(proof)
-        #expect(verdict.finding == nil)
-        #expect(verdict.book.points(of: lab) == 3)
+        let judgement = try judge.judge(proof)
+        #expect(judgement.finding == nil)
+        #expect(judgement.verdict.points == 3)
         // As mail, editors and git leave it.
         for saved in [
             proof.replacing("\n", with: "\r\n"), String(proof.dropLast()), proof + "\n \n",
@@ -342,7 +343,7 @@ struct LabSessionTests {
         #expect(finding.message.contains("cat greeting.tx"))
         #expect(try judge.judge(proof.replacing("seed 3", with: "seed 4")).finding?.line == 2)
         let unspent = proof.replacing("\nspent 09-prices/price", with: "")
-        #expect(try judge.judge(unspent).book.points(of: lab) == 0)
+        #expect(try judge.judge(unspent).verdict.points == 0)
         let other = proof.replacing("\n", with: "\r\n")
         try grade(["ann.txt": proof, "bob.txt": other, "eve.txt": forged], bench)
     }

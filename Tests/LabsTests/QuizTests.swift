@@ -1,4 +1,5 @@
 import Cluster
+import Evidence
 import Foundation
 import Phrases
 import Session
@@ -252,7 +253,7 @@ struct QuizTests {
             GradeFormat.table.text(GradeReport(rows: [row]), Texts(.english)).contains(
                 "understood 3 of 4, 3 hints"))
         #expect(
-            GradeFormat.csv.text(GradeReport(rows: [row]), Texts(.english)).hasSuffix(",3,4,3\r\n"))
+            GradeFormat.csv.text(GradeReport(rows: [row]), Texts(.english)).contains(",3,4,3,"))
         #expect(
             try ProgressBook(parsing: learner.labSession.progress.book.rendered).understood(
                 in: learner.lab) == 3)

@@ -1,3 +1,5 @@
+import Drills
+import Evidence
 import Phrases
 @testable import Tutor
 @testable import Legacy
@@ -51,12 +53,12 @@ struct ReleaseTests {
         let proof = try text("21.proof")
         let judgement = try ProofJudge(lab, workbench).judge(proof)
         #expect(judgement.finding == nil)
-        #expect(judgement.book.points(of: lab) == lab.points)
+        #expect(judgement.verdict.points == lab.points)
         // Other texts of the cluster are forgiven, another command is not.
         let digest = try #require(proof.firstMatch(of: /told [0-9a-f]{64}/)?.output)
         let corrected = proof.replacing(digest, with: "told " + String(repeating: "0", count: 64))
         let other = try ProofJudge(lab, workbench).judge(corrected)
-        #expect(other.finding == nil && other.note?.contains("release 1") == true)
+        #expect(other.finding == nil && other.verdict.unchecked?.contains("release 1") == true)
         let today = corrected.replacing(
             "kubarium-session 1", with: "kubarium-session \(Session.Defaults.release)")
         #expect(try ProofJudge(lab, workbench).judge(today).finding != nil)
@@ -104,6 +106,18 @@ struct ReleaseTests {
         try body(SessionConsole(session))
     }
 
+    @Test("each lab and fault has its first release, and all labs and faults of release 3 are kept")
+    func earlierLabs() throws {
+        let library = try #require(workbench.library)
+        let listed = try text("labs/legacy/first-releases.txt", in: RealLab.root)
+        let frozen = LabLibrary(root: RealLab.root + "/labs/legacy/release-3", language: .english)
+        let faults = try frozen.faultCatalog().faults.map(\.name)
+        #expect(try frozen.labs().count == 38 && faults.count == 95)
+        for name in try library.names + library.faultCatalog().faults.map(\.name) {
+            #expect(faults.contains(name) || listed.contains("\n\(name) "), "\(name)")
+        }
+    }
+
     // MARK: - Release 2
 
     /// The labs of `verdicts.txt`, and whether release 2 accepted their screens.
@@ -141,14 +155,13 @@ struct ReleaseTests {
         switch judge.strict(screen, on: try console(), workbench) {
         case .decided(let verdict): #expect(lost(verdict) == wrong)
         case .failed(let fault):
-            let again = try UnstampedText.console(for: lab, workbench, after: fault)
-            #expect(lost(judge.partial(screen, after: fault, on: again)) == wrong)
+            #expect(lost(judge.partial(screen, after: fault, workbench, in: nil)) == wrong)
         }
     }
 
     @Test("release 2's folder of state gives its progress, its session and its proof, unchanged")
     func state() throws {
-        #expect(Self.verdicts.count == 17)
+        #expect(Self.verdicts.count == 20)
         let desk = try Desk()
         try FileManager.default.copyItem(
             atPath: Self.second + "/state", toPath: desk.folder + "/state")
@@ -172,7 +185,7 @@ struct ReleaseTests {
         }
         let padded = try text("state/sessions/\(lab.name).proof", in: Self.second).replacing(
             "\n", with: " \n")
-        #expect(try ProofJudge(lab, workbench).judge(padded).book.points(of: lab) == 3)
+        #expect(try ProofJudge(lab, workbench).judge(padded).verdict.points == 3)
     }
 
     @Test("a lab that release 2 recorded can be done")

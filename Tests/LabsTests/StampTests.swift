@@ -1,3 +1,4 @@
+import Evidence
 import Phrases
 import TestSupport
 import Userland
@@ -76,7 +77,7 @@ struct StampTests {
         for form in [text, copied(text, width: 61), text.replacing("\n", with: "  \r\n")] {
             let judgement = try judgement(form)
             #expect(judgement.finding?.rendered(workbench.texts) == nil)
-            #expect(judgement.book.points(of: lab) == lab.points)
+            #expect(judgement.verdict.points == lab.points)
         }
     }
 
@@ -97,7 +98,7 @@ struct StampTests {
             forged.replaceSubrange(range, with: new)
             let judgement = try judgement(forged.joined(separator: "\n"))
             #expect(judgement.finding?.line == range.lowerBound + 1)
-            #expect(Array(judgement.refusals.keys) == ["create"])
+            #expect(judgement.verdict.steps.filter { !$0.isDone }.map(\.name) == ["create"])
         }
     }
 
@@ -107,15 +108,17 @@ struct StampTests {
         type(.line("kubectl get nodes"))
         let text = solved()
         let cheated = try judgement(text.replacing(/.*\$ solution\n/, with: ""))
-        #expect(cheated.book.points(of: lab) == lab.points - lab.pointsOfSteps[1])
+        #expect(cheated.verdict.points == lab.points - lab.pointsOfSteps[1])
         let cut = try judgement(text.replacing(/.*\$ kubectl get nodes\n/, with: ""))
         #expect(cut.finding?.message.hasPrefix("a typed line") == true)
-        #expect(cut.book.doneSteps(of: lab) == 1)
+        #expect(cut.verdict.receipts.count == 1)
     }
 
     @Test("the proof and the screen of one session are copies of each other")
     func copies() throws {
-        let marks = try [solved(), labSession.proof.rendered].map { Set(try judgement($0).marks) }
+        let marks = try [solved(), labSession.proof.rendered].map {
+            Set(try judgement($0).verdict.marks)
+        }
         #expect(CopyFinder(marks).pairs.count == 1)
     }
 

@@ -62,7 +62,7 @@ struct WindowTests {
         labSession.show { shown in
             if case .own(let text) = shown { said.withLock { $0 += text } }
         }
-        labSession.showSolution()
+        labSession.show(labSession.core.grant(PromptRequest(.solution)))
         let text = said.withLock { $0 }
         #expect(text.contains("kubectl get") && !text.contains("${"))
     }

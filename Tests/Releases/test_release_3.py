@@ -6,6 +6,7 @@ recorded.tar.gz is made by Scripts/record-release.py. stored.tar.gz has work typ
 import csv
 import io
 import os
+import shutil
 import subprocess
 import tarfile
 import tempfile
@@ -28,9 +29,11 @@ class Release3Tests(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         unpack("stored.tar.gz", folder.name)
         self.folder = Path(folder.name) / "release-3"
+        self.home = ""
 
     def kubarium(self, *words, typed=(), state="state", code=0):
         variables = {"KUBARIUM_STATE": str(self.folder / state), "LANG": "C", "TMPDIR": str(self.folder)}
+        variables["KUBARIUM_HOME"] = str(self.home)
         result = subprocess.run(
             [KUBARIUM, *map(str, words)],
             input="".join(line + "\n" for line in typed),
@@ -64,6 +67,26 @@ class Release3Tests(unittest.TestCase):
     def test_the_routes_and_the_faults_keep_their_points(self):
         unpack("recorded.tar.gz", self.folder)
         self.assert_points(self.points(self.folder / "points.csv"), step=19)
+
+    def test_proofs_screens_and_sessions_keep_their_points_after_the_labs_have_changed(self):
+        unpack("recorded.tar.gz", self.folder)
+        self.home = self.folder / "home"
+        for name in ["labs", "transcripts"]:
+            shutil.copytree(HERE.parents[1] / name, self.home / name)
+        for name, old, new in [
+            ("drills/application.txt", "emporium grocer", "emporium grocer stall"),
+            ("03-downward-env/dow.yaml", "apiVersion", "# A comment.\napiVersion"),
+            ("03-downward-env/lab.md", "goal: pod/downward is Running", "goal: secret/more is there"),
+        ]:
+            path = self.home / "labs" / name
+            self.assertIn(old, path.read_text())
+            path.write_text(path.read_text().replace(old, new))
+        points = self.points(self.folder / "points.csv")
+        drills = [path for path in points if not path.startswith("routes/")][:3]
+        self.assert_points({path: points[path] for path in points if "/03-" in path or path in drills}, step=1)
+        shown = self.kubarium("run", 3, "--continue", typed=["kubectl exec downward -- env"])
+        self.assertRegex(shown, r"(?s)You keep your 3 points.*step environment done")
+        self.assertIn("will see: 6/15", self.kubarium("submit", 3))
 
     def test_a_stamped_screen_that_shows_etcd_s_raw_bytes_is_graded(self):
         unpack("recorded.tar.gz", self.folder)

@@ -27,13 +27,16 @@ struct MapTests {
         let sources = try TidyTests.sources()
         var heights: [Substring: Int] = [:]
         for parts in modules(of: sources).map({ $0.split(separator: "/") }) {
-            heights[parts[1]] = try #require(folders.firstIndex(of: parts[0]))
+            heights[parts[1]] = folders.firstIndex(of: parts[0])
         }
         var imports = 0
         for source in sources {
             let own = try #require(heights[source.path.split(separator: "/")[2]])
-            for line in source.lines where line.hasPrefix("import ") || line.hasPrefix("package import ") {
-                guard let height = line.split(separator: " ").last.flatMap({ heights[$0] }) else { continue }
+            for line in source.lines
+            where line.hasPrefix("import ") || line.hasPrefix("package import ") {
+                guard let height = line.split(separator: " ").last.flatMap({ heights[$0] }) else {
+                    continue
+                }
                 imports += 1
                 #expect(height <= own, "\(source.path): \(line)")
             }

@@ -1,5 +1,5 @@
-import Encoding
 import API
+import Encoding
 
 /// A component that a cluster gets from others: a manifest, and the programs of its images.
 package struct AddOn: Sendable {
@@ -17,8 +17,7 @@ package struct AddOn: Sendable {
     /// The add-on that defines the kinds of its objects; a cluster that starts with this one gets that, too.
     package let needs: String?
     /// YAML; written only when somebody asks for it.
-    private let source: @Sendable () -> String
-    private var isOfRelease2 = false
+    private var source: @Sendable () -> String
 
     /// An add-on with these parts.
     package init(
@@ -31,28 +30,13 @@ package struct AddOn: Sendable {
     }
 
     /// The YAML of its objects.
-    package func manifest() -> String { Self.lines(of: source(), asOfRelease2: isOfRelease2) }
+    package func manifest() -> String { source() }
 
-    /// The same with the manifest of releases 1 and 2, whose pods' names their sessions have.
-    package var asOfRelease2: AddOn {
+    /// The same add-on with another manifest.
+    package func with(manifest: String) -> AddOn {
         var copy = self
-        copy.isOfRelease2 = true
+        copy.source = { manifest }
         return copy
-    }
-
-    /// A manifest's source marks the lines that release 3 has added with ` #+` at their end, and those
-    /// that it has dropped with ` #-`. Returns one of the two texts, without marks.
-    package static func lines(of source: String, asOfRelease2: Bool) -> String {
-        let (kept, dropped) = asOfRelease2 ? (" #-", " #+") : (" #+", " #-")
-        return source.parts(between: "\n").filter { !$0.hasSuffix(dropped) }
-            .map { $0.hasSuffix(kept) ? String($0.dropLast(kept.count)) : $0 }
-            .joined(separator: "\n")
-    }
-
-    /// The source of a manifest that was `old` in releases 1 and 2.
-    package static func replacing(_ old: String, with new: String) -> String {
-        (old.parts(between: "\n").map { $0 + " #-" } + new.parts(between: "\n").map { $0 + " #+" })
-            .joined(separator: "\n")
     }
 
     /// The definitions of kinds without schemas. Each entry is a kind and its short names.

@@ -79,19 +79,16 @@ subjects:
 # Gives Services an address from an IPAddressPool.
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: controller, namespace: metallb-system} #-
-metadata: #+
-  name: controller #+
-  namespace: metallb-system #+
-  labels: {app: metallb, component: controller} #+
+metadata:
+  name: controller
+  namespace: metallb-system
+  labels: {app: metallb, component: controller}
 spec:
   selector:
-    matchLabels: {app: controller} #-
-    matchLabels: {app: metallb, component: controller} #+
+    matchLabels: {app: metallb, component: controller}
   template:
     metadata:
-      labels: {app: controller} #-
-      labels: {app: metallb, component: controller} #+
+      labels: {app: metallb, component: controller}
     spec:
       serviceAccountName: metallb
       containers:
@@ -101,19 +98,16 @@ spec:
 # Draws the packets for those addresses to one node, given an L2Advertisement.
 apiVersion: apps/v1
 kind: DaemonSet
-metadata: {name: speaker, namespace: metallb-system} #-
-metadata: #+
-  name: speaker #+
-  namespace: metallb-system #+
-  labels: {app: metallb, component: speaker} #+
+metadata:
+  name: speaker
+  namespace: metallb-system
+  labels: {app: metallb, component: speaker}
 spec:
   selector:
-    matchLabels: {app: speaker} #-
-    matchLabels: {app: metallb, component: speaker} #+
+    matchLabels: {app: metallb, component: speaker}
   template:
     metadata:
-      labels: {app: speaker} #-
-      labels: {app: metallb, component: speaker} #+
+      labels: {app: metallb, component: speaker}
     spec:
       serviceAccountName: metallb
       hostNetwork: true

@@ -39,8 +39,7 @@ spec:
     matchLabels: {app: fluentd}
   template:
     metadata:
-      labels: {app: fluentd} #-
-      labels: {app: fluentd, k8s-app: fluentd-logging} #+
+      labels: {app: fluentd, k8s-app: fluentd-logging}
     spec:
       tolerations: [{operator: Exists}]
       containers:

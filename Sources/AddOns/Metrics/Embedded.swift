@@ -13,32 +13,29 @@ metadata: {name: kubernetes-dashboard, namespace: kubernetes-dashboard}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: kubernetes-dashboard, namespace: kubernetes-dashboard} #-
-metadata: #+
-  name: kubernetes-dashboard #+
-  namespace: kubernetes-dashboard #+
-  labels: {k8s-app: kubernetes-dashboard} #+
+metadata:
+  name: kubernetes-dashboard
+  namespace: kubernetes-dashboard
+  labels: {k8s-app: kubernetes-dashboard}
 spec:
   selector:
     matchLabels: {app: kubernetes-dashboard}
   template:
     metadata:
-      labels: {app: kubernetes-dashboard} #-
-      labels: {app: kubernetes-dashboard, k8s-app: kubernetes-dashboard} #+
+      labels: {app: kubernetes-dashboard, k8s-app: kubernetes-dashboard}
     spec:
       serviceAccountName: kubernetes-dashboard
       containers:
       - name: kubernetes-dashboard
         image: kubernetesui/dashboard:v2.7.0
-        ports: [{containerPort: 8443}] #+
+        ports: [{containerPort: 8443}]
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: kubernetes-dashboard, namespace: kubernetes-dashboard} #-
-metadata: #+
-  name: kubernetes-dashboard #+
-  namespace: kubernetes-dashboard #+
-  labels: {k8s-app: kubernetes-dashboard} #+
+metadata:
+  name: kubernetes-dashboard
+  namespace: kubernetes-dashboard
+  labels: {k8s-app: kubernetes-dashboard}
 spec:
   selector: {app: kubernetes-dashboard}
   ports: [{port: 443, targetPort: 8443}]
@@ -78,8 +75,7 @@ spec:
     matchLabels: {app: grafana}
   template:
     metadata:
-      labels: {app: grafana} #-
-      labels: {app: grafana, app.kubernetes.io/name: grafana} #+
+      labels: {app: grafana, app.kubernetes.io/name: grafana}
     spec:
       containers:
       - name: grafana
@@ -137,24 +133,22 @@ subjects:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: metrics-server, namespace: kube-system} #-
-metadata: #+
-  name: metrics-server #+
-  namespace: kube-system #+
-  labels: {k8s-app: metrics-server} #+
+metadata:
+  name: metrics-server
+  namespace: kube-system
+  labels: {k8s-app: metrics-server}
 spec:
   selector:
     matchLabels: {app: metrics-server}
   template:
     metadata:
-      labels: {app: metrics-server} #-
-      labels: {app: metrics-server, k8s-app: metrics-server} #+
+      labels: {app: metrics-server, k8s-app: metrics-server}
     spec:
       serviceAccountName: metrics-server
       containers:
       - name: metrics-server
         image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
-        ports: [{name: https, containerPort: 10250, protocol: TCP}] #+
+        ports: [{name: https, containerPort: 10250, protocol: TCP}]
         args:
         - --secure-port=10250
         - --metric-resolution=15s
@@ -163,16 +157,14 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: metrics-server, namespace: kube-system} #-
-metadata: #+
-  name: metrics-server #+
-  namespace: kube-system #+
-  labels: {k8s-app: metrics-server} #+
+metadata:
+  name: metrics-server
+  namespace: kube-system
+  labels: {k8s-app: metrics-server}
 spec:
   selector: {app: metrics-server}
   ports:
-  - {name: https, port: 443, targetPort: 10250} #-
-  - {name: https, port: 443, targetPort: https} #+
+  - {name: https, port: 443, targetPort: https}
 ---
 # The API server passes requests for this group on to the Service.
 apiVersion: apiregistration.k8s.io/v1
@@ -264,8 +256,7 @@ spec:
     matchLabels: {app: prometheus}
   template:
     metadata:
-      labels: {app: prometheus} #-
-      labels: {app: prometheus, app.kubernetes.io/name: prometheus} #+
+      labels: {app: prometheus, app.kubernetes.io/name: prometheus}
     spec:
       serviceAccountName: prometheus
       containers:

@@ -25,10 +25,10 @@ extension AddOn {
     ]
 
     private static let certManagerNamespace = """
-        --- #+
-        apiVersion: v1 #+
-        kind: Namespace #+
-        metadata: {name: cert-manager} #+
+        ---
+        apiVersion: v1
+        kind: Namespace
+        metadata: {name: cert-manager}
 
         """
 }

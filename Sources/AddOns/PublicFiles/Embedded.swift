@@ -543,8 +543,7 @@ spec:
     matchLabels: {app: flannel}
   template:
     metadata:
-      labels: {app: flannel} #-
-      labels: {app: flannel, k8s-app: flannel, tier: node} #+
+      labels: {app: flannel, k8s-app: flannel, tier: node}
     spec:
       hostNetwork: true
       tolerations: [{operator: Exists}]

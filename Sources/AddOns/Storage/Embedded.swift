@@ -165,8 +165,7 @@ spec:
     matchLabels: {app: snapshot-controller}
   template:
     metadata:
-      labels: {app: snapshot-controller} #-
-      labels: {app: snapshot-controller, app.kubernetes.io/name: snapshot-controller} #+
+      labels: {app: snapshot-controller, app.kubernetes.io/name: snapshot-controller}
     spec:
       serviceAccountName: csi-hostpath
       containers:
@@ -251,7 +250,7 @@ spec:
       containers:
       - name: local-path-provisioner
         image: rancher/local-path-provisioner:v0.0.32
-        command: [local-path-provisioner, start] #+
+        command: [local-path-provisioner, start]
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

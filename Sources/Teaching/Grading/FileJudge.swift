@@ -1,3 +1,4 @@
+package import Evidence
 package import Labs
 import Simulation
 package import Tutor
@@ -24,11 +25,11 @@ package struct FileJudge {
         /// The first thing that is wrong; nil if the file passes.
         package var finding: Finding?
         package var points = 0
-        /// What should be known about a file that passes all the same.
-        package var note: String?
+        /// What could not be checked, or should be known, in a file that has points.
+        package var notes: [String]
 
-        package init(finding: Finding? = nil, points: Int = 0, note: String? = nil) {
-            (self.finding, self.points, self.note) = (finding, points, note)
+        package init(finding: Finding? = nil, points: Int = 0, notes: [String] = []) {
+            (self.finding, self.points, self.notes) = (finding, points, notes)
         }
     }
 
@@ -41,7 +42,19 @@ package struct FileJudge {
             return Outcome(finding: Finding(line: 1, message: reason, next: nil))
         }
         switch inCopy({ work(text) }) {
-        case .decided(let verdict): return Outcome(points: verdict.points, note: verdict.reason)
+        case .decided(let verdict):
+            let doubts = verdict.doubts(texts).map(GradeFormat.printable)
+            guard verdict.outcome == .passed else {
+                let kept = texts.earns(verdict.points, in: lab)
+                return Outcome(
+                    finding: Finding(
+                        line: verdict.line ?? 1,
+                        message: GradeFormat.printable(verdict.reason ?? ""), next: nil),
+                    notes: [kept] + doubts)
+            }
+            return Outcome(
+                points: verdict.points,
+                notes: doubts.isEmpty ? [verdict.reason].compactMap(\.self) : doubts)
         case .failed(let fault): return Outcome(finding: fault.finding)
         }
     }
@@ -88,8 +101,10 @@ package struct FileJudge {
         let judge = SubmissionJudge(lab, texts: texts)
         do {
             if let judgement = try ProofJudge(lab, workbench).judgeIfExact(text) {
-                return judgement.finding.map { .failed(.init($0)) }
-                    ?? .decided(judge.verdict(judgement))
+                guard let finding = judgement.finding, judgement.verdict.unchecked == nil else {
+                    return .decided(judgement.verdict)
+                }
+                return .failed(.init(finding))
             }
             let console = try UnstampedText.console(for: lab, workbench)
             let answer = judge.strict(text, on: console, workbench)

@@ -1,4 +1,5 @@
 import Drills
+import Evidence
 package import Labs
 import Simulation
 package import Tutor
@@ -30,6 +31,10 @@ package struct Grader {
     package var expected: [String] = []
     /// Whether a console text earns nothing.
     package var takesOnlyProofs = false
+    /// Whether a step that the replay has not confirmed earns nothing.
+    package var takesOnlyConfirmed = false
+    /// The work of an earlier release earns nothing.
+    package var oldestRelease = 1
 
     /// Which seed a submission was made with.
     package enum Seeds: Sendable {
@@ -67,7 +72,7 @@ package struct Grader {
     ) -> GradeReport {
         var verdicts: [Int: Verdict] = [:]
         func note(_ position: Int, _ verdict: Verdict) {
-            verdicts[position] = verdict
+            verdicts[position] = applyingRules(to: verdict)
             onProgress(verdicts.count)
         }
         for lab in labs {
@@ -97,6 +102,22 @@ package struct Grader {
         report.rows = report.rows.flatMap(rowsOfMembers)
         report.sort()
         return report
+    }
+
+    /// `verdict` under `oldestRelease` and `takesOnlyConfirmed`.
+    private func applyingRules(to verdict: Verdict) -> Verdict {
+        var verdict = verdict
+        // Release 2 was the last whose screens had no stamps.
+        let release = verdict.release ?? (verdict.points > 0 ? 2 : oldestRelease)
+        if release < oldestRelease {
+            verdict.refuse(texts.tooOld(verdict.release, since: oldestRelease)) { _ in true }
+            verdict.unchecked = nil
+        } else if takesOnlyConfirmed, !verdict.unconfirmed.isEmpty {
+            verdict.refuse(texts.notConfirmed(verdict.unconfirmed)) { !$0.isConfirmed }
+        } else if verdict.release == nil, verdict.points > 0 {
+            verdict.unchecked = texts.hasNoStamps
+        }
+        return verdict
     }
 
     /// A group's file is judged once, and has a row for each member.
@@ -232,26 +253,24 @@ package struct Grader {
         if takesOnlyProofs, !RecordingText.isRecording(text) {
             return .decided(judge.lostAll(.failed, texts.isNoProof(lab)))
         }
-        var own = lab
         let claimed = RecordingText.seed(of: text)
-        own.seed = seed(of: job.submission, lab, claimed: claimed)
-        if var verdict = judge.with(seed: own.seed).exact(text, workbench, in: fresh) {
-            if let claimed, claimed != own.seed, !lab.hasFixedSeed,
+        let own = lab.with(seed: seed(of: job.submission, lab, claimed: claimed))
+        let judge = judge.with(seed: own.seed)
+        if let fault = job.fault {
+            return .decided(judge.partial(text, after: fault, workbench, in: fresh?.session))
+        }
+        if var verdict = judge.exact(text, workbench, in: fresh) {
+            if let claimed, claimed != own.seed, !lab.hasFixedSeed, verdict.receipts.isEmpty,
                 let advice = advice(onSeed: claimed, of: lab)
             {
                 verdict.reason = advice
             }
             return .decided(verdict)
         }
-        let console: any Console
         do {
-            console = try UnstampedText.console(
-                for: own, workbench, in: fresh?.session, after: job.fault)
+            let console = try UnstampedText.console(for: own, workbench, in: fresh?.session)
+            return judge.strict(text, on: console, workbench)
         } catch { return .decided(judge.broken("\(error)")) }
-        guard let fault = job.fault else {
-            return judge.with(seed: own.seed).strict(text, on: console, workbench)
-        }
-        return .decided(judge.partial(text, after: fault, on: console))
     }
 
     /// What a proof with another seed than its learner's means; nil where a roster has named the seed.

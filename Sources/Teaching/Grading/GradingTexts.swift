@@ -1,4 +1,5 @@
 import Encoding
+import Evidence
 import Phrases
 package import Labs
 
@@ -49,6 +50,64 @@ extension Texts {
             "the judge itself failed on this file, perhaps out of memory (signal \(signal))",
             "评判程序在此文件上出错，可能是内存不足（信号 \(signal)）")
     }
+    // MARK: - Other releases and versions
+
+    /// The beginning of a sentence; `release` is nil for the running one.
+    func madeWith(release: Int?, isOtherLab: Bool) -> String {
+        let parts = [
+            release.map { pick("release \($0)", "第 \($0) 版") },
+            isOtherLab ? pick("another version of the lab", "该实验的另一个版本") : nil,
+        ].compactMap(\.self)
+        return pick(
+            "made with " + parts.joined(separator: " and "),
+            "完成时使用的是" + parts.joined(separator: "和"))
+    }
+    var outputsNotCompared: String {
+        pick(", so its outputs were not compared", "，因此未比对其输出")
+    }
+    var outputsAgree: String { pick("; all its outputs agree with the replay", "；其输出与重放完全一致") }
+    func outputsDiffer(from line: Int) -> String {
+        pick(
+            "; its outputs differ from line \(line) on, so it is judged by what was typed, and an edit would not be noticed",
+            "；从第 \(line) 行起输出不同，因此按输入的命令评判，无法发现文件是否被改动")
+    }
+    var wasRebuilt: String {
+        pick(
+            "begun before an update; its first steps count by the receipts of that attempt",
+            "始于更新之前；前面的步骤按那次尝试的凭据计分")
+    }
+    var hasNoStamps: String {
+        pick(
+            "it has no stamps, so its release is unknown, and a deleted `solution` would not be noticed",
+            "没有 stamp，因此无法得知其版本，也无法发现被删去的 `solution`")
+    }
+    func notConfirmed(_ steps: [String]) -> String {
+        pick(
+            "not confirmed: " + steps.joined(separator: ", "),
+            "未经确认：" + steps.joined(separator: "、"))
+    }
+    var uncheckedHeading: String {
+        pick(
+            "These hand-ins are of another release or version of their lab, or name none:",
+            "以下提交来自其他版本的 Kubarium 或实验，或未标明版本：")
+    }
+    func earns(_ points: Int, in lab: Lab) -> String {
+        pick("its finished steps earn ", "已完成的步骤得 ") + self.points(points, of: lab.points)
+    }
+    func releaseLacked(_ lab: Lab, _ release: Int) -> String {
+        pick(
+            "it claims to be of release \(release), which did not have \(lab.name)",
+            "它声称由第 \(release) 版生成，但该版本没有 \(lab.name)")
+    }
+    /// `release` is nil for a text without stamps.
+    func tooOld(_ release: Int?, since oldest: Int) -> String {
+        (release.map { madeWith(release: $0, isOtherLab: false) }
+            ?? pick("a text without stamps names no release", "没有 stamp 的文本未标明版本"))
+            + pick("; only work of release \(oldest) or later counts", "；只有第 \(oldest) 版及之后的提交才计分")
+    }
+
+    // MARK: - Learners
+
     var nothingHandedIn: String { pick("nothing handed in", "未提交") }
     func needsClassWord(_ seed: UInt64) -> String {
         pick(

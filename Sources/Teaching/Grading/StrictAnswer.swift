@@ -1,4 +1,5 @@
-package import Labs
+package import Evidence
+import Labs
 package import Legacy
 import API
 import Transcript

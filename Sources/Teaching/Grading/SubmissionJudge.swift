@@ -1,3 +1,4 @@
+package import Evidence
 package import Labs
 package import Tutor
 package import Legacy
@@ -7,7 +8,7 @@ import Transcript
 
 /// Judges one submission on a console of its own: strictly first, and if that fails step by step.
 package struct SubmissionJudge {
-    private var lab: Lab
+    private let lab: Lab
     private let texts: Texts
 
     package init(_ lab: Lab, texts: Texts) {
@@ -16,9 +17,7 @@ package struct SubmissionJudge {
 
     /// The judge for a learner whose cluster has another seed.
     func with(seed: UInt64) -> SubmissionJudge {
-        var judge = self
-        judge.lab.seed = seed
-        return judge
+        SubmissionJudge(lab.with(seed: seed), texts: texts)
     }
 
     /// A file that cannot be judged.
@@ -51,18 +50,23 @@ package struct SubmissionJudge {
         -> StrictAnswer
     {
         let answer = strict(text, on: console) { try? UnstampedText.console(for: lab, workbench) }
-        var earlier = workbench
-        earlier.topology.behavior = 2
-        func spare() -> (any Console)? { try? UnstampedText.console(for: lab, earlier) }
+        let (earlier, judge) = (workbench.acting(like: 2), asEarlier(workbench))
+        func spare() -> (any Console)? { try? UnstampedText.console(for: judge.lab, earlier) }
         guard case .failed(let today) = answer, let console = spare() else { return answer }
-        switch strict(text, on: console, spare: spare) {
+        switch judge.strict(text, on: console, spare: spare) {
         case .decided(var verdict):
-            verdict.reason = texts.earlierScreen
+            (verdict.reason, verdict.limit) = (texts.earlierScreen, lab.points)
             return .decided(verdict)
         case .failed(var fault):
             fault.behavior = earlier.topology.behavior
             return fault.finding.line > today.finding.line ? .failed(fault) : answer
         }
+    }
+
+    /// The judge of the same lab as the releases without seals had it.
+    private func asEarlier(_ workbench: LabWorkbench) -> SubmissionJudge {
+        SubmissionJudge(
+            workbench.library.flatMap { EarlierLabs($0).lab(like: lab) } ?? lab, texts: texts)
     }
 
     /// Everything is done.
@@ -79,35 +83,28 @@ package struct SubmissionJudge {
         _ text: String, _ workbench: LabWorkbench, in fresh: LabWorkbench.FreshSession? = nil
     ) -> Verdict? {
         do {
-            return try ProofJudge(lab, workbench).judgeIfExact(text, in: fresh).map(verdict)
+            return try ProofJudge(lab, workbench).judgeIfExact(text, in: fresh)?.verdict
         } catch {
             return broken(error.description)
         }
     }
 
-    func verdict(_ judgement: ProofJudge.Judgement) -> Verdict {
-        let finding = judgement.finding
-        let steps = zip(lab.steps, lab.pointsOfSteps).map { step, points in
-            let reason: String? =
-                switch judgement.book.mark(step, of: lab) {
-                case .done: nil
-                case .shown: texts.stepIsShown
-                case nil:
-                    judgement.refusals[step.name] ?? finding?.oneLine(texts)
-                        ?? texts.missing(step.name)
-                }
-            return StepVerdict(
-                name: step.name, points: points, reason: reason, line: finding?.line)
-        }
-        var verdict = Verdict(
-            finding == nil ? .passed : .failed, steps: steps,
-            reason: finding?.oneLine(texts) ?? judgement.note,
-            line: finding?.line, marks: judgement.marks)
-        verdict.understanding = judgement.understanding
-        return verdict
+    /// What each step is worth in a text that has not passed, in the lab and on the cluster in which `fault` was found.
+    func partial(
+        _ text: String, after fault: UnstampedText.Fault, _ workbench: LabWorkbench,
+        in unused: LearnerSession?
+    ) -> Verdict {
+        let judge = fault.behavior == nil ? self : asEarlier(workbench)
+        do {
+            let console = try UnstampedText.console(
+                for: judge.lab, workbench, in: unused, after: fault)
+            var verdict = judge.partial(text, after: fault, on: console)
+            verdict.limit = lab.points
+            return verdict
+        } catch { return broken(error.description) }
     }
 
-    /// What each step is worth in a text that has not passed. **Order**: `console` is fresh.
+    /// The same on `console`. **Order**: `console` is fresh.
     package func partial(
         _ text: String, after fault: UnstampedText.Fault, on console: any Console
     ) -> Verdict {

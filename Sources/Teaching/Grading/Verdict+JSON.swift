@@ -1,3 +1,4 @@
+package import Evidence
 import Labs
 package import API
 
@@ -12,6 +13,9 @@ extension Verdict {
                     ("line", .optional(line)),
                     ("steps", .array(steps.map(\.json))),
                     ("marks", .strings(marks.map(\.description))),
+                    ("release", .optional(release)), ("unchecked", .optional(unchecked)),
+                    ("limit", .optional(limit)),
+                    ("receipts", .array(receipts.map { .strings($0.words) })),
                 ] + understandingFields))
     }
 
@@ -33,6 +37,12 @@ extension Verdict {
         self.init(
             outcome, steps: read, reason: json["reason"].string, line: json["line"].int,
             marks: (json["marks"].array ?? []).compactMap { $0.string.flatMap(CopyMark.init) })
+        (release, unchecked, limit) = (
+            json["release"].int, json["unchecked"].string, json["limit"].int
+        )
+        receipts = json.list("receipts").compactMap {
+            Receipt(words: ($0.array ?? []).compactMap(\.string))
+        }
         if let understood = json["understood"].int, let questions = json["questions"].int,
             let hints = json["hints"].int
         {
@@ -48,7 +58,7 @@ extension StepVerdict {
             Object([
                 ("name", .string(name)), ("points", .int(Int64(points))),
                 ("done", .bool(isDone)), ("reason", .optional(reason)),
-                ("line", .optional(line)),
+                ("line", .optional(line)), ("confirmed", .bool(isDone && isConfirmed)),
             ]))
     }
 
@@ -56,6 +66,7 @@ extension StepVerdict {
         guard let name = json["name"].string, let points = json["points"].int else { return nil }
         self.init(
             name: name, points: points, reason: json["reason"].string, line: json["line"].int)
+        isConfirmed = !isDone || json["confirmed"] == true
     }
 }
 

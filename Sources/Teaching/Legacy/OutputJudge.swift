@@ -60,13 +60,13 @@ struct OutputJudge {
         var line = ConsoleCommand(terminal: command.prompt.terminal, input: command.input)
         if command.isOwn {
             // An answer is no line for a shell: it may have a lone quote.
-            if PromptCommands.word(of: line.input[0]) == PromptCommands.answer { line.input = [""] }
+            if PromptWord(beginning: line.input[0]) == .answer { line.input = [""] }
             _ = run(line)
             return .own
         }
         // In releases 1 and 2, a container's shell did not know these words. It still does not
         // behind another command.
-        if !command.prompt.isHost, let word = command.input.first.flatMap(PromptCommands.word),
+        if !command.prompt.isHost, let word = command.input.first.map(PromptWord.firstWord),
             ContainerWords.names.contains(word),
             command.output.first?.hasSuffix("not found") == true
         {
@@ -92,15 +92,11 @@ struct OutputJudge {
             }
             (result.output, result.exitCode) = (output, 0)
         }
-        if isFromPrompt, result.record.runs.contains(where: { $0.arguments.first == "trace" }) {
-            // Release 2's `trace` lacked these stations for a read, and for a write that failed.
-            for station in ["  storage  ", "  kubelet  "]
-            where !claim.shown.contains(where: { $0.hasPrefix(station) }) {
-                result.output.removeAll { $0.hasPrefix(station) }
-            }
-        }
-        // Release 2's `why` told a longer story, and had no verdict. The goals get today's output.
-        if isFromPrompt, result.record.runs.contains(where: { $0.arguments.first == "why" }) {
+        // In release 2, `why` told a longer story, and `trace` chose another request and had fewer stations. The
+        // goals get today's output.
+        if isFromPrompt,
+            result.record.runs.contains(where: { ["why", "trace"].contains($0.arguments.first) })
+        {
             mask.skip(commandAt: result.start)
             return .same(result)
         }

@@ -1,3 +1,4 @@
+import Evidence
 import Labs
 import Encoding
 import Session

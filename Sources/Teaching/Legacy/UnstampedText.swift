@@ -1,3 +1,4 @@
+package import Evidence
 import Simulation
 package import Cluster
 package import Labs
@@ -6,7 +7,7 @@ import Transcript
 package import Tutor
 
 /// A console text that does not say when its lines were typed: a screen of release 1 or 2, or what
-/// `demo --plain` prints. This is all that other modules use of this one.
+/// `demo --plain` prints.
 package struct UnstampedText {
     private let lab: Lab
     private let texts: Texts
@@ -60,9 +61,7 @@ package struct UnstampedText {
         after fault: Fault? = nil
     ) throws(ClusterError) -> any Console {
         if let behavior = fault?.behavior {
-            var earlier = workbench
-            earlier.topology.behavior = behavior
-            return try Self.console(for: lab, earlier)
+            return try Self.console(for: lab, workbench.acting(like: behavior))
         }
         func console(in session: LearnerSession) -> SessionConsole {
             // Some commands wait for a Job of a quarter of an hour.

@@ -1,6 +1,7 @@
 import Grading
 import Encoding
 import Foundation
+import Session
 import UserFiles
 
 /// The folder of a class. Only one process can have it open.
@@ -9,7 +10,7 @@ import UserFiles
 /// class.json        the `ClassRecord`
 /// learners/NAME/    the learner's `KUBARIUM_STATE`, which only the learner's process writes
 /// attempts/NAME/    see `HandIns`
-/// hand-ins/NAME/
+/// hand-ins/NAME/    and beside them, for `kubarium grade`, the word of the seeds and the first release
 /// stumbles/         see `StepGrid`
 /// moments/          a course; see `Moment`
 /// ```
@@ -50,6 +51,10 @@ final class ClassFolder: Sendable {
                 part.names.filter { (try? Door.name($0)) == $0 && !part.folder($0).names.isEmpty })
         }
         if saved == nil {
+            if record.seats.isEmpty {
+                try? folder.folder("hand-ins").write(
+                    Array("\(Session.Defaults.release)\n".utf8), to: HandedFile.firstRelease)
+            }
             // The work of a class that has begun was done with its seeds.
             let isNew = record.seats.isEmpty && !wantingOneSeed
             record.seedWord = savedSeedWord ?? (isNew ? Door.newKey() : nil)

@@ -1,5 +1,7 @@
 import API
+import Encoding
 import Foundation
+import Grading
 import Labs
 import UserFiles
 
@@ -25,6 +27,12 @@ struct GradeProgram: Sendable {
         return String(decoding: output ?? [], as: UTF8.self)
     }
 
+    /// Nil for a class that began before release 4.
+    private var firstRelease: String? {
+        (try? PrivateFolder(settings.path("hand-ins")).read(HandedFile.firstRelease))
+            .map { SavedText.text($0).trimmed }
+    }
+
     private var hasHandIns: Bool {
         let folder = PrivateFolder(settings.path("hand-ins"))
         return folder.names.contains { !folder.folder($0).names.isEmpty }
@@ -43,7 +51,8 @@ struct GradeProgram: Sendable {
         guard (try? folder.write(proof, to: name)) != nil,
             let output = try? run(
                 [folder.path, "--lab", lab.description, "--format", "json"]
-                    + (seedWord.map { ["--seed-per-learner=" + $0] } ?? [])),
+                    + (seedWord.map { ["--seed-per-learner=" + $0] } ?? [])
+                    + (firstRelease.map { ["--since=" + $0] } ?? [])),
             let verdict = (try? JSONParser.parse(output))?.list("submissions").first,
             let points = verdict["points"].int, let most = verdict["of"].int
         else { return nil }

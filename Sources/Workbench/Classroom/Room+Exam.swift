@@ -3,6 +3,7 @@ import Drills
 import Foundation
 import Grading
 import Labs
+import REPL
 
 /// An exam that a teacher has set. It ends for all at once, so a learner who comes late has less time.
 struct ClassExam: Codable, Equatable, Sendable {
@@ -24,7 +25,7 @@ extension Room {
                 return paper
             }
             change(exam: ClassExam(paper: paper, end: time(nil) + paper.minutes * 60))
-        } catch { teacher.send("notice", .string(error.description)) }
+        } catch { teacher.send(.notice, .string(error.description)) }
     }
 
     func endExam() {
@@ -42,21 +43,19 @@ extension Room {
     func offerExam(at seat: Seat) {
         guard let exam = record.exam, seat.isRunning else { return }
         let paper = exam.paper
-        seat.write([
-            "type": "exam",
-            "value": [
+        seat.write(
+            FromPage.exam.message([
                 "word": .string(paper.word), "tasks": Value(count: paper.tasks),
                 "minutes": Value(count: paper.minutes), "level": Value(count: paper.level),
                 "seed": .string(String(LearnerSeed(secret: paper.word).seed(of: seat.name))),
                 "end": Value(count: exam.end),
-            ],
-        ])
+            ]))
     }
 
     func showExam(to teacher: Visitor) {
         guard let exam = record.exam else { return }
         teacher.send(
-            "exam",
+            .exam,
             [
                 "tasks": Value(count: exam.paper.tasks),
                 "seconds": Value(count: exam.end - time(nil)),

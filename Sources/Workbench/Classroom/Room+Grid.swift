@@ -2,6 +2,7 @@ import API
 import Dispatch
 import Encoding
 import NIOCore
+import REPL
 
 /// The teacher's grid, the replay of one of its cells, and "give everybody this moment".
 extension Room {
@@ -12,7 +13,7 @@ extension Room {
                 case let new = grid.value(of: lab, seats: record.seats), new != teacher.grid
             else { continue }
             teacher.grid = new
-            teacher.send("grid", new)
+            teacher.send(.grid, new)
         }
     }
 
@@ -21,10 +22,10 @@ extension Room {
         guard let name = record[request["name"].string ?? ""]?.name,
             let lab = LabKey(request["lab"]).flatMap({ menu[$0] }),
             let step = request["step"].int, lab.steps.indices.contains(step)
-        else { return teacher.send("notice", "There is no such cell. Reload the page.") }
+        else { return teacher.send(.notice, "There is no such cell. Reload the page.") }
         guard !exchange(&isReplaying, with: true) else {
             return teacher.send(
-                "notice", Self.isBusy)
+                .notice, Self.isBusy)
         }
         let (settings, words) = (
             settings, settings.command("replay", lab.name, "--step", String(step))
@@ -34,12 +35,12 @@ extension Room {
         }.assumeIsolated().whenSuccess { [self] output in
             isReplaying = false
             guard var replay = try? JSONParser.parse(output) else {
-                return teacher.send("notice", .string("The attempt of \(name) cannot be replayed."))
+                return teacher.send(.notice, .string("The attempt of \(name) cannot be replayed."))
             }
             (replay["name"], replay["lab"], replay["step"]) = (
                 .string(name), lab.key.value, Value(count: step)
             )
-            teacher.send("replay", replay)
+            teacher.send(.replay, replay)
         }
     }
 
@@ -49,7 +50,7 @@ extension Room {
     /// `{task, check}` say what to do, in place of the step that is open there.
     func giveMoment(_ request: Value?, by teacher: Visitor) {
         guard let seat = record[request["name"].string ?? ""] else {
-            return teacher.send("notice", "There is no such learner.")
+            return teacher.send(.notice, "There is no such learner.")
         }
         let isPast = request["attempt"] != nil
         let source = MomentMaker.Source(
@@ -60,9 +61,9 @@ extension Room {
             (request["task"].string ?? "").trimmed, (request["check"].string ?? "").trimmed
         )
         guard !exchange(&isReplaying, with: true) else {
-            return teacher.send("notice", Self.isBusy)
+            return teacher.send(.notice, Self.isBusy)
         }
-        teacher.send("notice", "Trying the moment…")
+        teacher.send(.notice, "Trying the moment…")
         DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings] in
             Result { () throws(Refusal) in
                 (
@@ -73,14 +74,14 @@ extension Room {
         }.assumeIsolated().whenSuccess { [self] result in
             isReplaying = false
             switch result {
-            case .failure(let refusal): teacher.send("notice", .string(refusal.description))
+            case .failure(let refusal): teacher.send(.notice, .string(refusal.description))
             case .success(let (lab, labs)):
                 menu = labs
                 for visitor in teachers + seats.values.flatMap(\.visitors) {
-                    visitor.send("labs", menu.value)
+                    visitor.send(.labs, menu.value)
                 }
                 openForAll(lab)
-                teacher.send("given", lab.value)
+                teacher.send(.given, lab.value)
             }
         }
     }

@@ -1,6 +1,7 @@
 import API
 import Dispatch
 import NIOCore
+import REPL
 
 /// Connects the `HandInDesk` with sessions, pages and `kubarium grade`.
 extension Room {
@@ -34,6 +35,6 @@ extension Room {
     }
 
     private func showPoints(of name: String) {
-        for visitor in seats[name]?.visitors ?? [] { visitor.send("points", desk.points(of: name)) }
+        for visitor in seats[name]?.visitors ?? [] { visitor.send(.points, desk.points(of: name)) }
     }
 }

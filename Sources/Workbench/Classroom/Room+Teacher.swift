@@ -2,6 +2,7 @@ import API
 import Dispatch
 import Foundation
 import NIOCore
+import REPL
 
 /// What the teacher sees and can do.
 extension Room {
@@ -12,35 +13,35 @@ extension Room {
 
     func obey(_ message: Value, of teacher: Visitor) {
         let name = record[message.text("value")]?.name
-        switch message.text("type") {
-        case "watch":
+        switch FromPage(of: message) {
+        case .watch:
             guard let name else { return }
             seat(name).add(teacher)
-            seat(name).obey(["type": "hand", "value": false])
-        case "announce":
+            seat(name).obey(FromPage.hand.message(false))
+        case .announce:
             record.announcement = String(message.text("value").prefix(500))
             for visitor in seats.values.flatMap(\.visitors) {
-                visitor.send("announcement", .string(record.announcement))
+                visitor.send(.announcement, .string(record.announcement))
             }
-        case "lab":
+        case .lab:
             guard let lab = lab(in: message, from: teacher) else { return }
             openForAll(lab)
-        case "grid": (teacher.gridLab, teacher.grid) = (LabKey(message["value"]), .null)
-        case "replay": replay(message["value"], for: teacher)
-        case "moment": giveMoment(message["value"], by: teacher)
-        case "exam": setExam(message["value"], by: teacher)
-        case "end-exam": endExam()
-        case "free": if let name { signOut(name, leaving: .firstClaimant) }
-        case "free-absent":
+        case .grid: (teacher.gridLab, teacher.grid) = (LabKey(message["value"]), .null)
+        case .replay: replay(message["value"], for: teacher)
+        case .moment: giveMoment(message["value"], by: teacher)
+        case .exam: setExam(message["value"], by: teacher)
+        case .endExam: endExam()
+        case .free: if let name { signOut(name, leaving: .firstClaimant) }
+        case .freeAbsent:
             for entry in record.seats where presence(of: entry) == .away {
                 signOut(entry.name, leaving: .firstClaimant)
             }
-        case "remove":
+        case .remove:
             guard let name else { return }
             signOut(name, leaving: .removed)
             seats[name]?.end("The teacher has ended this session.")
-        case "grade": grade(as: "grades") { $0.table() }
-        case "gradebook": grade(as: "gradebook") { $0.gradebook() }
+        case .grade: grade(as: .grades) { $0.table() }
+        case .gradebook: grade(as: .gradebook) { $0.gradebook() }
         default: break
         }
     }
@@ -55,12 +56,12 @@ extension Room {
         guard !teachers.isEmpty, case let new = Value.array(record.seats.map(row)), new != table
         else { return }
         table = new
-        for teacher in teachers { teacher.send("learners", new) }
+        for teacher in teachers { teacher.send(.learners, new) }
     }
 
     /// Shows a problem on the teacher's pages and in the teacher's terminal.
     func tellTeachers(_ text: String) {
-        for teacher in teachers { teacher.send("notice", .string(text)) }
+        for teacher in teachers { teacher.send(.notice, .string(text)) }
         try? FileHandle.standardError.write(contentsOf: Data("kubarium: \(text)\n".utf8))
     }
 
@@ -70,11 +71,11 @@ extension Room {
     }
 
     /// Runs `kubarium grade`, and sends the teachers its text as a message of `type`.
-    private func grade(as type: String, _ run: @escaping @Sendable (GradeProgram) -> String) {
+    private func grade(as type: ToPage, _ run: @escaping @Sendable (GradeProgram) -> String) {
         guard !exchange(&isGrading, with: true) else {
             for teacher in teachers {
                 teacher.send(
-                    "notice", "The hand-ins are being graded. Try again when that is done.")
+                    .notice, "The hand-ins are being graded. Try again when that is done.")
             }
             return
         }

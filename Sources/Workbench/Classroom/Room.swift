@@ -2,6 +2,7 @@ import API
 import Labs
 import NIOCore
 import Encoding
+import REPL
 
 /// The class: its seats, and who may come in. `Room+Teacher.swift` has what the teacher can do.
 ///
@@ -57,16 +58,16 @@ final class Room {
             do { try admit(visitor, message) } catch { visitor.refuse(error.description) }
             return
         }
-        switch message.text("type") {
-        case "lab" where startsSessions:
+        switch FromPage(of: message) {
+        case .lab where startsSessions:
             guard let lab = lab(in: message, from: visitor) else { return }
             record.change(seat.name) { $0.dueLab = lab }
             open(lab, at: seat)
-        case "leave" where ownSeat == nil:
+        case .leave where ownSeat == nil:
             record.renewToken(of: seat.name)
             signOutBrowsers(of: seat.name, saying: "You have left your seat.")
-        case "part": visitor.paste.add(message.text("value"))
-        case "keys":
+        case .part: visitor.paste.add(message.text("value"))
+        case .keys:
             let keys = visitor.paste.finish(with: message.text("value"))
             if seat.isRunning { return seat.type(keys) }
             if startsSessions, keys == [13] { start(seat) }
@@ -87,14 +88,14 @@ final class Room {
         guard ownSeat == nil, message["key"] == nil else {
             try door.check(message.text("key"), is: .key(record.key), from: visitor.address)
             visitor.send(
-                "welcome", ["labs": labs, "topics": menu.topics, "code": .string(code ?? "")])
+                .welcome, ["labs": labs, "topics": menu.topics, "code": .string(code ?? "")])
             if let ownSeat {
                 ownSeat.add(visitor)
                 return startsSessions ? start(ownSeat) : ()
             }
             visitor.isTeacher = true
             teachers.append(visitor)
-            visitor.send("announcement", .string(record.announcement))
+            visitor.send(.announcement, .string(record.announcement))
             showExam(to: visitor)
             if let unsaved { warn(unsaved) }
             return table = .null
@@ -135,15 +136,15 @@ final class Room {
         folder?.prepareHandIns(for: record)
         let seat = seat(entry.name)
         visitor.send(
-            "welcome",
+            .welcome,
             [
                 "labs": labs, "topics": menu.topics, "token": .string(entry.token ?? ""),
                 "personalCode": .string(personalCode),
                 "isCodeNew": .bool(entry.personalCode == nil),
             ])
         seat.add(visitor)
-        visitor.send("announcement", .string(record.announcement))
-        visitor.send("points", desk.points(of: entry.name))
+        visitor.send(.announcement, .string(record.announcement))
+        visitor.send(.points, desk.points(of: entry.name))
         start(seat)
     }
 
@@ -186,14 +187,14 @@ final class Room {
     /// The lab that `message` names. If there is no such lab, `visitor` is told so.
     func lab(in message: Value, from visitor: Visitor) -> LabKey? {
         if let lab = LabKey(message["value"]), menu[lab] != nil { return lab }
-        visitor.send("notice", "This class has no such lab. Reload the page, and choose again.")
+        visitor.send(.notice, "This class has no such lab. Reload the page, and choose again.")
         return nil
     }
 
     /// Opens the lab that has just become due, or leaves it due if the learner is away.
     func open(_ lab: LabKey, at seat: Seat, isForAll: Bool = false) {
         guard seat.isRunning else { return seat.hasLearner ? start(seat) : () }
-        seat.write(["type": "lab", "value": lab.value, "isForAll": .bool(isForAll)])
+        seat.write(FromPage.lab.message(lab.value, ["isForAll": .bool(isForAll)]))
         // A session that is in this lab already may have no new place to report.
         if let place = record[seat.name]?.place { record.note(place, of: seat.name) }
     }

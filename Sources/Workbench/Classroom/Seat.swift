@@ -108,16 +108,18 @@ final class Seat {
     }
 
     private func pass(_ message: Value) {
-        if message["type"] == "proof" { return onProof(message) }
-        if message["type"] == "stumble" { return onStumble(message) }
-        if message["type"] == "task" { note(task: message["value"]) }
+        switch ToClass(of: message) {
+        case .proof: return onProof(message)
+        case .stumble: return onStumble(message)
+        case nil: if ToPage(of: message) == .task { note(task: message["value"]) }
+        }
         let line = JSONWriter.text(message)
         if message["isReply"] != true { memory.add(message, line: line) }
         for visitor in visitors { visitor.send(line: line) }
     }
 
     private func note(task: Value?) {
-        if task != memory.latest["task"] { stepBegan = .now }
+        if task != memory.latest(.task) { stepBegan = .now }
         onPlace(
             LabKey(task["lab"]).map {
                 SeatRecord.Place(
@@ -141,7 +143,7 @@ final class Seat {
     }
 
     func tell(_ text: String) {
-        for visitor in visitors { visitor.send("notice", .string(text)) }
+        for visitor in visitors { visitor.send(.notice, .string(text)) }
     }
 
     // MARK: - Browsers
@@ -154,7 +156,7 @@ final class Seat {
         for old in visitors.filter({ !$0.isTeacher }).dropLast(Defaults.tabs) {
             old.refuse("This session is open in \(Defaults.tabs) other tabs.", isReplaced: true)
         }
-        visitor.send("seat", .string(name))
+        visitor.send(.seat, .string(name))
         for line in memory.lines { visitor.send(line: line) }
         visitor.send(output: ByteBuffer(bytes: memory.screen))
     }
@@ -164,20 +166,19 @@ final class Seat {
     /// Does what the learner's own browser asks for.
     func obey(_ message: Value) {
         let value = message["value"]
-        switch message.text("type") {
-        case "size":
+        switch FromPage(of: message) {
+        case .size:
             size = (
                 min(max(value["columns"].int ?? 80, 20), 400),
                 min(max(value["rows"].int ?? 24, 5), 200)
             )
             running?.process.terminal.resize(size)
-            pass([
-                "type": "size",
-                "value": ["columns": Value(count: size.columns), "rows": Value(count: size.rows)],
-            ])
-        case "hand": pass(["type": "hand", "value": .bool(value == true)])
-        case let type where PageRequest.types.contains(type):
-            write(["type": .string(type), "value": value ?? .null])
+            pass(
+                ToPage.size.message([
+                    "columns": Value(count: size.columns), "rows": Value(count: size.rows),
+                ]))
+        case .hand: pass(ToPage.hand.message(.bool(value == true)))
+        case let type? where PageRequest.types.contains(type): write(type.message(value ?? .null))
         default: break
         }
     }
@@ -186,7 +187,7 @@ final class Seat {
 
     /// What the teacher's table shows of the work on the open step.
     var activity: Value {
-        let (task, typed) = (memory.latest["task"], memory.latest["typed"])
+        let (task, typed) = (memory.latest(.task), memory.latest(.typed))
         let minutes = Int(stepBegan.duration(to: .now).components.seconds / 60)
         let failures = typed["failures"].int ?? 0
         let isStuck =
@@ -195,7 +196,7 @@ final class Seat {
         return [
             "task": task["text"] ?? "", "command": typed["command"] ?? "",
             "minutes": Value(count: minutes), "failures": Value(count: failures),
-            "isStuck": .bool(isStuck), "hasHandUp": .bool(memory.latest["hand"] == true),
+            "isStuck": .bool(isStuck), "hasHandUp": .bool(memory.latest(.hand) == true),
         ]
     }
 }

@@ -1,18 +1,21 @@
 import API
+import REPL
 
 /// What a browser needs to show a session that began before it connected.
 struct SeatMemory {
     /// The end of what the terminal has printed.
     private(set) var screen: [UInt8] = []
     /// The last value of each type of message that is not a part of the picture.
-    private(set) var latest: Value = [:]
+    private var values: Value = [:]
     private var parts: [(type: String, at: Int, line: String)] = []
     private var size = 0
+
+    func latest(_ type: ToPage) -> Value? { values[type.rawValue] }
 
     /// The messages, as `PageFeed` sent them.
     var lines: [String] {
         parts.map(\.line)
-            + (latest.object ?? Object()).map {
+            + (values.object ?? Object()).map {
                 JSONWriter.text(["type": .string($0), "value": $1])
             }
     }
@@ -26,15 +29,15 @@ struct SeatMemory {
 
     mutating func add(_ message: Value, line: String) {
         let type = message.text("type")
-        guard let at = message["at"].int else { return latest[type] = message["value"] }
-        if type == "forget" { return parts.removeAll { $0.at > at } }
+        guard let at = message["at"].int else { return values[type] = message["value"] }
+        if type == ToPage.forget.rawValue { return parts.removeAll { $0.at > at } }
         parts.append((type, at, line))
         size += line.utf8.count
         guard size > Defaults.pictureBytes else { return }
         // Drops every other past scene, so that the whole session stays in view, and the oldest output.
         var (counts, printed): ([String: Int], Int) = ([:], 0)
         parts = parts.reversed().filter {
-            if $0.type == "printed" {
+            if $0.type == ToPage.printed.rawValue {
                 printed += $0.line.utf8.count
                 return printed < Defaults.pictureBytes / 4
             }

@@ -17,7 +17,7 @@ struct StepGrid {
 
         /// Errors that differ only in generated names, numbers and addresses are the same error.
         var gist: String {
-            guard kind == LabSession.Stumble.Kind.error.rawValue else { return text }
+            guard kind == Tutor.Stumble.Kind.error.rawValue else { return text }
             return text.split(separator: " ").map { $0.contains(where: \.isNumber) ? "…" : $0 }
                 .joined(separator: " ")
         }

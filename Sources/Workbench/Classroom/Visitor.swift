@@ -1,6 +1,7 @@
 import API
 import NIOCore
 import NIOWebSocket
+import REPL
 
 /// One browser's WebSocket. Text frames are JSON; binary frames are a terminal's output.
 final class Visitor: ChannelInboundHandler {
@@ -22,15 +23,15 @@ final class Visitor: ChannelInboundHandler {
     var address: String { channel.remoteAddress?.ipAddress ?? "" }
     var hasJoined: Bool { isTeacher || seat != nil }
 
-    func send(_ type: String, _ value: Value) {
-        send(line: JSONWriter.text(["type": .string(type), "value": value]))
+    func send(_ type: ToPage, _ value: Value) {
+        send(line: JSONWriter.text(type.message(value)))
     }
     func send(line: String) { write(.text, ByteBuffer(string: line)) }
     func send(output: ByteBuffer) { write(.binary, output) }
 
     /// Says why, and obeys nothing more. With `isReplaced` the page does not offer to join again.
     func refuse(_ reason: String, isReplaced: Bool = false) {
-        send(isReplaced ? "replaced" : "refused", .string(reason))
+        send(isReplaced ? .replaced : .refused, .string(reason))
         isRefused = true
         room.leave(self)
         channel.close(promise: nil)
@@ -48,8 +49,8 @@ final class Visitor: ChannelInboundHandler {
         case .text where !isRefused:
             let message =
                 (try? JSONParser.parse(Array(frame.unmaskedData.readableBytesView))) ?? .null
-            if message["type"] == "ping" {
-                send("pong", .null)
+            if FromPage(of: message) == .ping {
+                send(.pong, .null)
             } else {
                 room.receive(message, from: self)
             }

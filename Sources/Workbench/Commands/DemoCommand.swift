@@ -122,7 +122,7 @@ struct DemoCommand: ParsableCommand {
         do {
             let page = try picture.feed(in: workbench.texts.language)
             if page != nil {
-                print("## " + workbench.texts.openThePage)
+                print(Texts.mark + workbench.texts.openThePage)
                 _ = readLine()
             }
             let stage = try DemoStage(

@@ -60,7 +60,7 @@ final class ScrollingScreen: DemoScreen {
     func say(_ text: String, near terminal: String) {
         if !isAtLineStart { put("\n") }
         for line in TextWidth.fill(text, to: columns() - 3) {
-            put(line.isEmpty ? "##\n" : "## \(line)\n")
+            put(line.isEmpty ? "##\n" : "\(Texts.mark)\(line)\n")
         }
     }
 
@@ -116,7 +116,7 @@ final class SplitScreen: DemoScreen {
     func say(_ text: String, near terminal: String) {
         if !grid.isAtLineStart(terminal) { grid.write("\n", to: terminal) }
         for line in TextWidth.fill(text, to: grid.paneWidth - 3) {
-            grid.write("## \(line)\n", to: terminal)
+            grid.write("\(Texts.mark)\(line)\n", to: terminal)
         }
         draw()
     }

@@ -243,7 +243,7 @@ final class DemoStage {
         guard let keyboard else { return }
         screen.suspend()
         keyboard.end()
-        print("## " + texts.demoTakenOver)
+        print(Texts.mark + texts.demoTakenOver)
         fflush(nil)
         let appearance = Appearance()
         labSession.session.control.terminal = script.terminal(at: player.itemIndex)

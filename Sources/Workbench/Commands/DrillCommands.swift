@@ -101,7 +101,7 @@ struct ExamCommand: ParsableCommand {
         do { answer = try desk.answer(ExamDesk.Request(word: word, order, language.texts)) } catch {
             throw Failure(error.description)
         }
-        for line in answer.lines { print("## " + line) }
+        for line in answer.lines { print(Texts.mark + line) }
         guard let task = answer.task else { return }
         try MainActor.assumeIsolated {
             try SessionRunner(options, kept, language, screen, library: library).run(

@@ -1,4 +1,6 @@
 import Encoding
+import Legacy
+import Session
 import UserFiles
 import Drills
 import Tutor
@@ -44,11 +46,19 @@ struct GradeCommand: ParsableCommand {
     var scale = false
     @Flag(help: "Give no points for a console text.")
     var proofsOnly = false
+    @Option(
+        help: ArgumentHelp(
+            "Give no points for work of a release before this one.", valueName: "release"))
+    var since: Int?
+    @Flag(help: "Give no points for a step that the replay has not confirmed.")
+    var confirmedOnly = false
     @Option(help: "How many files are judged in parallel; by default one per processor.")
     var jobs: Int?
     @Option(help: "The processor seconds that one file may take.")
     var seconds = Grader.secondsPerFile
     @OptionGroup var language: LanguageOptions
+
+    private static let releases = 1...Session.Defaults.release
 
     func validate() throws {
         if seedPerLearner != nil, roster != nil {
@@ -61,6 +71,9 @@ struct GradeCommand: ParsableCommand {
         if scale, fill == nil { throw ValidationError("--scale needs --fill") }
         if format == .junit, gradebook || fill != nil {
             throw ValidationError("a gradebook has the formats table, csv, excel and json")
+        }
+        if let since, !Self.releases.contains(since) {
+            throw ValidationError("--since is a release from 1 to \(Session.Defaults.release)")
         }
         if let jobs, !(1...64).contains(jobs) {
             throw ValidationError("--jobs is a number from 1 to 64")
@@ -89,7 +102,8 @@ struct GradeCommand: ParsableCommand {
             LabWorkbench(library: library, texts: texts), labs: labs, seeds: seeds(files, list),
             isolation: .processes(jobs ?? ProcessInfo.processInfo.activeProcessorCount),
             secondsPerFile: seconds)
-        grader.takesOnlyProofs = proofsOnly
+        (grader.takesOnlyProofs, grader.takesOnlyConfirmed) = (proofsOnly, confirmedOnly)
+        grader.oldestRelease = try since ?? firstRelease(files) ?? 1
         grader.expected = list.map { Array($0.seeds.keys) } ?? (gradebook ? emptyFolders : [])
         let bar = ProgressBar("grade")
         bar.show(0, of: submissions.all.count)
@@ -138,7 +152,25 @@ struct GradeCommand: ParsableCommand {
         guard lab == nil, !names.isEmpty, let catalog = try? library.faultCatalog() else {
             return []
         }
-        return names.compactMap { try? library.lab(of: $0, in: catalog) }
+        return names.compactMap {
+            (try? library.lab(of: $0, in: catalog))
+                ?? EarlierLabs(library).lab(named: $0.description)
+        }
+    }
+
+    /// The release with which the class began, if these are its hand-ins.
+    private func firstRelease(_ files: [HandedFile]) throws(Failure) -> Int? {
+        guard let file = files.first(where: { $0.path == HandedFile.firstRelease }) else {
+            return nil
+        }
+        guard let release = (try? file.text().trimmed).flatMap({ Int($0) }),
+            Self.releases.contains(release)
+        else {
+            throw Failure(
+                "\(folder)/\(file.path) names no release that this Kubarium knows; install a newer one, or give --since"
+            )
+        }
+        return release
     }
 
     private func seeds(_ files: [HandedFile], _ list: Roster?) -> Grader.Seeds {

@@ -82,7 +82,7 @@ struct VerifyCommand: ParsableCommand {
         var hasFailed = false
         var labs =
             named.map { [$0.lab] } ?? library.usableLabs(withCourses: false) { hasFailed = true }
-        for index in labs.indices { labs[index].seed = seed ?? labs[index].seed }
+        for index in labs.indices { labs[index] = labs[index].with(seed: seed ?? labs[index].seed) }
         let bar = ProgressBar("verify")
         bar.show(0, of: labs.count)
         let workbench = LabWorkbench(library: library, texts: language.texts)
@@ -105,7 +105,7 @@ struct VerifyCommand: ParsableCommand {
         try real.withNamespace(for: whole, of: library, texts, takesInterrupt: true) {
             lab, cluster in
             for step in whole.steps {
-                if let need = step.need { print("## " + texts.leftOut(step.task, for: need)) }
+                if let need = step.need { print(Texts.mark + texts.leftOut(step.task, for: need)) }
             }
             let session = try LabWorkbench(library: library, texts: texts).session(
                 for: lab, storage: .real(cluster)
@@ -145,12 +145,12 @@ struct VerifyCommand: ParsableCommand {
 
     private func show(_ outcome: FileJudge.Outcome, _ lab: Lab) {
         let texts = language.texts
-        guard let finding = outcome.finding else {
+        if let finding = outcome.finding {
+            print(texts.failed(lab.name))
+            print(finding.rendered(texts), terminator: "")
+        } else {
             print(texts.passed(lab.name, points: outcome.points))
-            if let note = outcome.note { print("  " + note) }
-            return
         }
-        print(texts.failed(lab.name))
-        print(finding.rendered(texts), terminator: "")
+        for note in outcome.notes { print("  " + note) }
     }
 }

@@ -1,3 +1,4 @@
+import Labs
 import Phrases
 import API
 import ArgumentParser
@@ -33,7 +34,7 @@ struct PageOptions: ParsableArguments {
                 "--page needs \(ServerProgram.path), which did not start. Build it with `make build`."
             )
         }
-        print("## \(address)")
+        print("\(Texts.mark)\(address)")
         fflush(nil)
         return PageFeed(link, isSeat: false)
     }

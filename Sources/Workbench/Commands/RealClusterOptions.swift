@@ -49,7 +49,7 @@ struct RealClusterOptions: ParsableArguments {
         let leave: @Sendable () -> Void = {
             guard let (real, problem) = access.leave() else { return }
             let line = problem.map { texts.notDeleted(real, because: $0) } ?? texts.deleted(real)
-            try? FileHandle.standardError.write(contentsOf: Data("## \(line)\n".utf8))
+            try? FileHandle.standardError.write(contentsOf: Data("\(Texts.mark)\(line)\n".utf8))
         }
         signal(SIGPIPE, SIG_IGN)
         let signals = [SIGINT, SIGHUP, SIGTERM].map { number in
@@ -67,9 +67,9 @@ struct RealClusterOptions: ParsableArguments {
         do { entered = try access.enter(for: lab.name) } catch {
             throw Failure(error.description, code: 1)
         }
-        StandardError.write("## \(texts.worksIn(entered.cluster))\n")
+        StandardError.write("\(Texts.mark)\(texts.worksIn(entered.cluster))\n")
         if !entered.others.isEmpty {
-            StandardError.write("## \(texts.otherNamespaces(entered.others))\n")
+            StandardError.write("\(Texts.mark)\(texts.otherNamespaces(entered.others))\n")
         }
         if !takesInterrupt {
             signals[0].cancel()

@@ -117,7 +117,7 @@ struct RecordCommand: ParsableCommand {
         labSession.file = SessionFile(path: draft, cause: "kubarium record")
         if isTerminal { print(workbench.texts.recordingBegins) }
         if isTerminal, !start.entries.isEmpty {
-            print("## " + workbench.texts.wentOn(labSession.commands.count))
+            print(Texts.mark + workbench.texts.wentOn(labSession.commands.count))
         }
         _ =
             isTerminal

@@ -84,7 +84,7 @@ struct SessionRunner {
         }
         if isTerminal, lab == nil { print(language.texts.welcome) }
         if isTerminal, attempt != nil {
-            print("## " + language.texts.wentOn(labSession.commands.count))
+            print(Texts.mark + language.texts.wentOn(labSession.commands.count))
         }
         fflush(nil)
         if let learner = options.learner {

@@ -44,8 +44,8 @@ struct SubmitCommand: ParsableCommand {
             StandardError.write("kubarium: \(error)\n")
         }
         switch lab {
-        case PromptCommands.exam: try submitExam()
-        case PromptCommands.drill:
+        case PromptWord.exam.rawValue: try submitExam()
+        case PromptWord.drill.rawValue:
             let library = try language.library()
             let last: Lab
             do { last = try state.drillDesk(library).lastLab() } catch {

@@ -1,4 +1,5 @@
 import Foundation
+import Labs
 import Simulation
 
 /// A bar for a jump of the cluster's clock that takes more than a moment: `clock advance 19h`.
@@ -32,7 +33,7 @@ struct JumpBar {
         let bar =
             String(repeating: "#", count: full)
             + String(repeating: ".", count: Self.width - full)
-        Screen.showForNow("## [\(bar)] \(texts.jump(percent: Int(part * 100)))")
+        Screen.showForNow("\(Texts.mark)[\(bar)] \(texts.jump(percent: Int(part * 100)))")
     }
 
 }

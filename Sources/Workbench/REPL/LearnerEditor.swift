@@ -1,3 +1,4 @@
+import Labs
 import Userland
 import Machine
 import Foundation
@@ -66,11 +67,11 @@ struct LearnerEditor: Sendable {
         if status == 0 { return new }
         if new == old {
             if [126, 127].contains(status) { return editWithOwn(request, missing: editor) }
-            Screen.show("## \(texts.editorFailed(editor, status))\n")
+            Screen.show("\(Texts.mark)\(texts.editorFailed(editor, status))\n")
             return old
         }
         guard request.isOfKubectlEdit else {
-            Screen.show("## \(texts.editorFailedAfterWrite(editor, status))\n")
+            Screen.show("\(Texts.mark)\(texts.editorFailedAfterWrite(editor, status))\n")
             return new
         }
         // As in the real one, `:cq` cancels the edit.
@@ -84,10 +85,11 @@ struct LearnerEditor: Sendable {
     private func setAside(_ saved: [UInt8], of path: String, cause: String, saying reason: String) {
         var keeper = FileKeeper(cause: cause, trash: trash)
         guard (try? keeper.keep(saved, ofSimulated: path)) == nil else {
-            return Screen.show("## \(texts.inTrash(because: reason))\n")
+            return Screen.show("\(Texts.mark)\(texts.inTrash(because: reason))\n")
         }
         Screen.show(
-            "## \(texts.notInTrash(because: reason))\n\(String(decoding: saved, as: UTF8.self))\n")
+            "\(Texts.mark)\(texts.notInTrash(because: reason))\n\(String(decoding: saved, as: UTF8.self))\n"
+        )
     }
 
     private func editWithOwn(_ request: EditRequest, missing: String? = nil) -> [UInt8]? {
@@ -95,7 +97,7 @@ struct LearnerEditor: Sendable {
             request.program == "nano" || request.program == "edit"
             ? SmallEditor.edit(request, texts, note: missing.map(texts.notInstalled))
             : ViScreen.edit(request, note: texts.viHelp)
-        if new == nil { Screen.show("## \(texts.noScreen(request.program))\n") }
+        if new == nil { Screen.show("\(Texts.mark)\(texts.noScreen(request.program))\n") }
         return new
     }
 

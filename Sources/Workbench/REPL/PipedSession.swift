@@ -70,8 +70,7 @@ package final class PipedSession {
             let name = labSession.session.control.terminal
             terminal = labSession.session.terminal(name)
             if terminal.hasEnded { break }
-            runLine(line, terminal)
-            labSession.finished(at: name)
+            enter(line, at: name)
             // When a lab's shell has ended, the session before it may have come back.
             let isBack = labSession.session.existingTerminal(name) !== terminal
             if terminal.hasEnded, name.isEmpty, !isBack { break }
@@ -79,25 +78,23 @@ package final class PipedSession {
         return finish()
     }
 
-    private func runLine(_ line: String, _ terminal: SessionTerminal) {
-        let session = labSession.session
-        session.advance(until: { false }, limit: Session.Defaults.typingPause)
+    private func enter(_ line: String, at name: String) {
+        let simulation = labSession.session.simulation
+        // What jobs do in the pause before the line is not the line's work.
+        labSession.session.advance(until: { false }, limit: Session.Defaults.typingPause)
         shown.bytes.store(0, ordering: .relaxed)
-        let workBefore = session.simulation.workTime
-        labSession.type(.line(line), at: terminal.name)
-        let isDone = { terminal.isWaiting || terminal.hasEnded }
-        let excess = { [self] () -> String? in
-            if shown.bytes.load(ordering: .relaxed) > limits.output { return texts.showedTooMuch }
-            return session.simulation.workTime - workBefore > limits.work
-                ? texts.workedTooMuch : nil
+        let workBefore = simulation.workTime
+        var reason: String?
+        labSession.enter(line, at: name, after: .zero) {
+            if shown.bytes.load(ordering: .relaxed) > limits.output {
+                reason = texts.showedTooMuch
+            } else if simulation.workTime - workBefore > limits.work {
+                reason = texts.workedTooMuch
+            }
+            return reason != nil
+        } onInterrupt: {
+            show(.own(OwnLines.marked([reason ?? texts.tookTooLong])))
         }
-        session.advance(
-            until: { isDone() || excess() != nil }, limit: Session.Defaults.commandLimit)
-        if isDone() { return }
-        let reason = excess() ?? texts.tookTooLong
-        labSession.type(.interrupt, at: terminal.name)
-        session.advance(until: isDone, limit: Session.Defaults.interruptLimit)
-        show(.own("## \(reason)\n"))
     }
 
     /// The end of input: ends what still reads, so that its exit code counts.

@@ -93,7 +93,7 @@ package final class PromptLoop {
         if let judge = labSession.judge, !appearance.isPlain {
             // The replay of a long session takes a while.
             labSession.judge = { [note = labSession.texts.judging] text, lab in
-                Screen.showForNow("## \(note)")
+                Screen.showForNow(Texts.mark + note)
                 defer { Screen.erase() }
                 return judge(text, lab)
             }
@@ -155,7 +155,7 @@ package final class PromptLoop {
             pacer.isResting && !labSession.isOnRealCluster && pacer.speed > 0
             && session.control.pace == .real
         guard exchange(&hasSaidRest, with: rests) != rests, rests else { return nil }
-        return appearance.paint("## \(texts.clockRests)\n")
+        return appearance.paint(OwnLines.marked([texts.clockRests]))
     }
 
     private func complete(_ line: String, _ cursor: Int) -> Completion {
@@ -225,7 +225,9 @@ package final class PromptLoop {
         )
         simulation.advance(to: instant) { isOver() || .now >= end }
         if pacer.noteReached(simulation.now) {
-            editor?.showAbove { Screen.show(appearance.paint("## \(texts.clockIsSlow)\n")) }
+            editor?.showAbove {
+                Screen.show(appearance.paint(OwnLines.marked([texts.clockIsSlow])))
+            }
         }
         return simulation.now >= instant
     }
@@ -288,11 +290,11 @@ package final class PromptLoop {
             return
         }
         if reading != nil, let warning = labSession.takeExamWarning() {
-            editor?.showAbove { Screen.show(appearance.paint(warning)) }
+            editor?.showAbove { labSession.say(warning) }
         }
         if page != nil { labSession.reviewGoals() }
         if let news = labSession.takeOutsideNews() {
-            editor?.showAbove { Screen.show(appearance.paint(news)) }
+            editor?.showAbove { labSession.say(news) }
         }
         guard labSession.hasUntoldRequests || labSession.isStepReached else { return }
         editor?.showAbove { labSession.glance() }
@@ -330,7 +332,7 @@ package final class PromptLoop {
                 start.duration(to: session.simulation.now) > Defaults.heldPrompt
             {
                 hasAdvised = true
-                Screen.show(appearance.paint("## \(texts.promptIsHeld)\n"))
+                Screen.show(appearance.paint(OwnLines.marked([texts.promptIsHeld])))
             }
             if isInterrupted { labSession.type(.interrupt, at: terminal.name) }
             let isSuspended = KeyboardSignals.takeSuspension()

@@ -46,6 +46,6 @@ package enum AddOns {
 extension AddOn {
     /// The add-on with the manifest that a cluster of `topology` gets.
     package func fitting(_ topology: Topology) -> AddOn {
-        topology.has(.addOnManifests) ? self : asOfRelease2
+        topology.earlierManifests[name].map(with(manifest:)) ?? self
     }
 }

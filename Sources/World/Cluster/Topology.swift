@@ -46,6 +46,8 @@ package struct Topology: Sendable {
     static let patchVersions = (0...4).map { "v1.36.\($0)" }
     /// The release of Kubarium that the cluster acts like (`Correction`); nil for this one.
     package var behavior: Int?
+    /// That release's manifests where they differ from today's. **Shape**: an add-on's name, or `coredns`, to YAML.
+    package var earlierManifests: [String: String] = [:]
     /// Admission plugins of the API server that are on besides the usual ones.
     package var enableAdmissionPlugins = ["NodeRestriction"]
     /// Default admission plugins to disable.

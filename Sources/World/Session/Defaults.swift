@@ -45,6 +45,10 @@ package enum Defaults {
     /// Counts the releases whose sessions show other texts or are written in another way; the first
     /// line of a recording has it. `docs/reference/releases.md` lists them.
     package static let release = 4
+    /// The first release whose proofs, sessions and stamps carry their result.
+    package static let firstSealedRelease = 4
+    /// The most that a lab, or one of its steps, can be worth. It keeps sums from overflowing.
+    package static let mostPoints = 1_000_000
     /// How many files are mirrored once the session has added its own.
     package static let mirroredFiles = 4000
     /// How many names of a workspace folder are looked at.

@@ -171,7 +171,7 @@ package final class LearnerSession {
         case .courseTypes(let begins):
             note(input, for: name)
             home.noteCourseTypes(begins, nextCommand: simulation.history.nextID)
-        case .lab, .told, .word: note(input, for: name)
+        case .lab, .told, .word, .carried: note(input, for: name)
         }
     }
 

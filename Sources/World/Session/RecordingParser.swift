@@ -16,9 +16,7 @@ extension RecordingText {
     }
 
     /// Whether a text says that it is a recording.
-    package static func isRecording(_ text: String) -> Bool {
-        release(ofLine: text.utf8.prefix { $0 != 10 && $0 != 13 }) != nil
-    }
+    package static func isRecording(_ text: String) -> Bool { release(of: text) != nil }
 
     /// The release that a first line names; nil for other lines, and for releases to come.
     static func release(ofLine line: some Sequence<UInt8>) -> Int? {
@@ -59,6 +57,17 @@ extension RecordingText {
         }
         return parser.recording
     }
+
+    /// The words of the lines `seal` of a recording's text; nil if it has none, or if its checksum is wrong.
+    package static func seal(of text: String) -> [[String]]? {
+        let lines = SavedText.lines(withOwnLineEnds(text)).dropLast()
+        guard let last = lines.last, last.hasPrefix(sealMark),
+            last == checksumLine(below: lines.dropLast().map(String.init))
+        else { return nil }
+        return try? lines.dropLast().filter { $0.hasPrefix(sealMark) }.map {
+            try RecordingParser.fields(String($0)).dropFirst().map(RecordingParser.unescaped)
+        }
+    }
 }
 
 /// Reads a recording line by line.
@@ -94,6 +103,12 @@ private struct RecordingParser {
             try takeEntry(words)
         } else if words.first == "end" {
             hasEnded = true
+        } else if line.hasPrefix(RecordingText.sealMark) {
+            guard recording.release >= Defaults.firstSealedRelease else {
+                throw Problem(
+                    message:
+                        "release \(recording.release) wrote no seal; the first line was changed")
+            }
         } else {
             try takeHead(words)
         }
@@ -188,6 +203,16 @@ private struct RecordingParser {
         case "told": return .told
         case "course-types" where ["begin", "end"].contains(rest):
             return .courseTypes(rest == "begin")
+        case "carried":
+            let parts = fields(rest)
+            guard parts.count == 4, let points = Int(parts[1]),
+                (0...Defaults.mostPoints).contains(points), ["done", "shown"].contains(parts[2]),
+                let release = Int(parts[3]), (1...Defaults.release).contains(release)
+            else { throw Problem(message: "carried STEP POINTS done|shown RELEASE") }
+            return .carried(
+                CarriedStep(
+                    name: try unescaped(parts[0]), points: points, isShown: parts[2] == "shown",
+                    release: release))
         case "knock":
             guard let knock = Knock(words: try fields(rest).map(unescaped)) else {
                 throw Problem(message: "not a request from outside")
@@ -217,7 +242,7 @@ private struct RecordingParser {
         }
     }
 
-    private static func fields(_ text: String) -> [String] {
+    static func fields(_ text: String) -> [String] {
         text.utf8.split(separator: 32, omittingEmptySubsequences: false)
             .map { String(decoding: $0, as: UTF8.self) }
     }
@@ -257,7 +282,7 @@ private struct RecordingParser {
         return bytes
     }
 
-    private static func unescaped(_ text: String) throws(Problem) -> String {
+    static func unescaped(_ text: String) throws(Problem) -> String {
         var result = ""
         var escape: String?
         for scalar in text.unicodeScalars {

@@ -23,6 +23,11 @@ extension RecordingText {
         return if case .lab(let name)? = entry?.input { name } else { nil }
     }
 
+    /// The release that has written the recording `text`.
+    package static func release(of text: String) -> Int? {
+        release(ofLine: text.utf8.prefix { $0 != 10 && $0 != 13 })
+    }
+
     /// The seed of the proof that begins with `text`.
     package static func seed(of text: String) -> UInt64? {
         text.prefix(100).firstMatch(of: /[\r\n]seed (\d+)/.matchingSemantics(.unicodeScalar))

@@ -20,11 +20,16 @@ import Simulation
 /// @1678918209000000000 . outside /root/thesis.pdf unread-file 7340032
 /// @1678918209000000000 . line kubectl create -f dow.yaml
 /// @1678918209120000000 . told 5f70...
+/// seal lab 03-downward-env 3fa9c1d2e07b 5
+/// seal sum 77d0...
 /// end 81c3...
 /// ```
 /// A cluster with one member of etcd has no line about it. The instant is in nanoseconds, then comes the terminal, `.` for the first. In a **proof** `told`
 /// and `end` bear a digest of all lines and all outputs up to there, so that nothing can be changed
 /// without changing all that follows, and none of it can be made up without typing it.
+///
+/// The lines `seal` say what the session has earned. They are `Seal`'s, and no replay reads them. The last of them
+/// is a checksum of all lines above it.
 ///
 /// From release 3 on no line ends in a blank, so blanks that an editor adds there can be dropped.
 package struct RecordingText: Sendable {
@@ -32,14 +37,17 @@ package struct RecordingText: Sendable {
     /// What each `told` found shown since the one before, in order; nil for a text without digests.
     package var outputs: [[UInt8]]?
 
+    /// The words of each line `seal`, without the checksum's line.
+    package var seal: [[String]]
+
     /// The first line, up to the release that wrote the text.
     package static let magic = "kubarium-session "
 
     /// Whether a file with these first bytes is a recording, of whichever release.
     package static func begins(_ bytes: [UInt8]) -> Bool { bytes.starts(with: magic.utf8) }
 
-    package init(_ recording: SessionRecording, outputs: [[UInt8]]? = nil) {
-        (self.recording, self.outputs) = (recording, outputs)
+    package init(_ recording: SessionRecording, outputs: [[UInt8]]? = nil, seal: [[String]] = []) {
+        (self.recording, self.outputs, self.seal) = (recording, outputs, seal)
     }
 
     /// The whole text.
@@ -58,8 +66,18 @@ package struct RecordingText: Sendable {
             }
             lines.append(line)
         }
+        if !seal.isEmpty {
+            lines += seal.map { Self.sealMark + $0.map { Self.escaped($0) }.joined(separator: " ") }
+            lines.append(Self.checksumLine(below: lines))
+        }
         lines.append(chain.map { "end \($0.hex)" } ?? "end")
         return lines.joined(separator: "\n") + "\n"
+    }
+
+    static let sealMark = "seal "
+
+    static func checksumLine(below lines: [String]) -> String {
+        sealMark + "sum " + Digest.sha256.hex(Array(lines.joined(separator: "\n").utf8))
     }
 
     /// The size of the proof of `recording`, whose text without digests has `plainBytes`.
@@ -132,6 +150,8 @@ package struct RecordingText: Sendable {
         case .language(let language): "language " + language.rawValue
         case .told: "told"
         case .courseTypes(let begins): "course-types " + (begins ? "begin" : "end")
+        case .carried(let step):
+            "carried \(escaped(step.name)) \(step.points) \(step.isShown ? "shown" : "done") \(step.release)"
         case .knock(let knock): "knock " + knock.words.map { escaped($0) }.joined(separator: " ")
         }
     }

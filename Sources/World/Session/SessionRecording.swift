@@ -54,7 +54,7 @@ package struct SessionRecording: Sendable, Hashable {
 
     /// Gives it `options` if it is of a release that did not record them, and had to be given them again.
     package mutating func assume(_ options: ClusterOptions) {
-        if release < 4 { self.options = options }
+        if release < Defaults.firstSealedRelease { self.options = options }
     }
 
     /// The names of the workspace's files whose content it holds, each once. **Order**: sorted.
@@ -78,6 +78,21 @@ package struct InputLogEntry: Sendable, Hashable, Codable {
 
     package init(instant: SimulatedInstant, terminal: String = "", input: SessionInput) {
         (self.instant, self.terminal, self.input) = (instant, terminal, input)
+    }
+}
+
+/// A step that a session has taken over from an earlier attempt.
+package struct CarriedStep: Sendable, Hashable, Codable {
+    package var name: String
+    /// What the step was worth.
+    package var points: Int
+    /// Whether its solution was shown, so that it earned nothing.
+    package var isShown: Bool
+    /// The release in which it was done.
+    package var release: Int
+
+    package init(name: String, points: Int, isShown: Bool, release: Int) {
+        (self.name, self.points, self.isShown, self.release) = (name, points, isShown, release)
     }
 }
 
@@ -114,6 +129,8 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case courseTypes(Bool)
     /// A client outside has sent something.
     case knock(Knock)
+    /// A step counts as it did in an earlier attempt, whose replay no longer earns its points.
+    case carried(CarriedStep)
 
     /// Whether an editor notes it, inside the command that started the editor.
     var isFromEditor: Bool {

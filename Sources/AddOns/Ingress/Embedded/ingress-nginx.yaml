@@ -33,11 +33,11 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: ingress-
 subjects:
 - {kind: ServiceAccount, name: ingress-nginx, namespace: ingress-nginx}
 ---
-# A stand-in without webhooks, which guides delete or wait for. #+
-apiVersion: admissionregistration.k8s.io/v1 #+
-kind: ValidatingWebhookConfiguration #+
-metadata: {name: ingress-nginx-admission} #+
---- #+
+# A stand-in without webhooks, which guides delete or wait for.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: ingress-nginx-admission}
+---
 # An Ingress with ingressClassName: nginx belongs to this controller.
 apiVersion: networking.k8s.io/v1
 kind: IngressClass
@@ -46,18 +46,16 @@ spec: {controller: k8s.io/ingress-nginx}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: ingress-nginx-controller, namespace: ingress-nginx} #-
-metadata: #+
-  name: ingress-nginx-controller #+
-  namespace: ingress-nginx #+
-  labels: {app.kubernetes.io/name: ingress-nginx, app.kubernetes.io/instance: ingress-nginx, app.kubernetes.io/component: controller} #+
+metadata:
+  name: ingress-nginx-controller
+  namespace: ingress-nginx
+  labels: {app.kubernetes.io/name: ingress-nginx, app.kubernetes.io/instance: ingress-nginx, app.kubernetes.io/component: controller}
 spec:
   selector:
     matchLabels: {app: ingress-nginx-controller}
   template:
     metadata:
-      labels: {app: ingress-nginx-controller} #-
-      labels: {app: ingress-nginx-controller, app.kubernetes.io/name: ingress-nginx, app.kubernetes.io/instance: ingress-nginx, app.kubernetes.io/component: controller} #+
+      labels: {app: ingress-nginx-controller, app.kubernetes.io/name: ingress-nginx, app.kubernetes.io/instance: ingress-nginx, app.kubernetes.io/component: controller}
     spec:
       serviceAccountName: ingress-nginx
       containers:
@@ -66,16 +64,14 @@ spec:
         args:
         - --controller-class=k8s.io/ingress-nginx
         - --publish-service=ingress-nginx/ingress-nginx-controller
-        ports: [{containerPort: 80}, {containerPort: 443}] #-
-        ports: [{name: http, containerPort: 80}, {name: https, containerPort: 443}] #+
+        ports: [{name: http, containerPort: 80}, {name: https, containerPort: 443}]
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: ingress-nginx-controller, namespace: ingress-nginx} #-
-metadata: #+
-  name: ingress-nginx-controller #+
-  namespace: ingress-nginx #+
-  labels: {app.kubernetes.io/name: ingress-nginx, app.kubernetes.io/instance: ingress-nginx, app.kubernetes.io/component: controller} #+
+metadata:
+  name: ingress-nginx-controller
+  namespace: ingress-nginx
+  labels: {app.kubernetes.io/name: ingress-nginx, app.kubernetes.io/instance: ingress-nginx, app.kubernetes.io/component: controller}
 spec:
   type: LoadBalancer
   # Only the controller's node accepts outside clients, and keeps their address.

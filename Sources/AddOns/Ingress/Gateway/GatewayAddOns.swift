@@ -8,11 +8,7 @@ extension AddOn {
         "gateway-api",
         url:
             "https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml",
-        manifest: replacing(
-            kinds(
-                of: Gateway.resource.group,
-                ["Gateway gtw", "HTTPRoute", "GRPCRoute", "ReferenceGrant"],
-                global: "GatewayClass gc"), with: GatewayDefinitions.manifest))
+        manifest: GatewayDefinitions.manifest)
 
     /// A controller for the GatewayClass `nginx`, behind a Service of type LoadBalancer.
     package static let gatewayFabric = gatewayFabric("default", Embedded.nginxGatewayFabric)

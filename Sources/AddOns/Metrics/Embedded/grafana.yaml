@@ -31,8 +31,7 @@ spec:
     matchLabels: {app: grafana}
   template:
     metadata:
-      labels: {app: grafana} #-
-      labels: {app: grafana, app.kubernetes.io/name: grafana} #+
+      labels: {app: grafana, app.kubernetes.io/name: grafana}
     spec:
       containers:
       - name: grafana

@@ -33,24 +33,22 @@ subjects:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: metrics-server, namespace: kube-system} #-
-metadata: #+
-  name: metrics-server #+
-  namespace: kube-system #+
-  labels: {k8s-app: metrics-server} #+
+metadata:
+  name: metrics-server
+  namespace: kube-system
+  labels: {k8s-app: metrics-server}
 spec:
   selector:
     matchLabels: {app: metrics-server}
   template:
     metadata:
-      labels: {app: metrics-server} #-
-      labels: {app: metrics-server, k8s-app: metrics-server} #+
+      labels: {app: metrics-server, k8s-app: metrics-server}
     spec:
       serviceAccountName: metrics-server
       containers:
       - name: metrics-server
         image: registry.k8s.io/metrics-server/metrics-server:v0.8.0
-        ports: [{name: https, containerPort: 10250, protocol: TCP}] #+
+        ports: [{name: https, containerPort: 10250, protocol: TCP}]
         args:
         - --secure-port=10250
         - --metric-resolution=15s
@@ -59,16 +57,14 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: metrics-server, namespace: kube-system} #-
-metadata: #+
-  name: metrics-server #+
-  namespace: kube-system #+
-  labels: {k8s-app: metrics-server} #+
+metadata:
+  name: metrics-server
+  namespace: kube-system
+  labels: {k8s-app: metrics-server}
 spec:
   selector: {app: metrics-server}
   ports:
-  - {name: https, port: 443, targetPort: 10250} #-
-  - {name: https, port: 443, targetPort: https} #+
+  - {name: https, port: 443, targetPort: https}
 ---
 # The API server passes requests for this group on to the Service.
 apiVersion: apiregistration.k8s.io/v1

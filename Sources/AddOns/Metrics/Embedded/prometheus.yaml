@@ -74,8 +74,7 @@ spec:
     matchLabels: {app: prometheus}
   template:
     metadata:
-      labels: {app: prometheus} #-
-      labels: {app: prometheus, app.kubernetes.io/name: prometheus} #+
+      labels: {app: prometheus, app.kubernetes.io/name: prometheus}
     spec:
       serviceAccountName: prometheus
       containers:

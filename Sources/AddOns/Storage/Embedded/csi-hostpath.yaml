@@ -160,8 +160,7 @@ spec:
     matchLabels: {app: snapshot-controller}
   template:
     metadata:
-      labels: {app: snapshot-controller} #-
-      labels: {app: snapshot-controller, app.kubernetes.io/name: snapshot-controller} #+
+      labels: {app: snapshot-controller, app.kubernetes.io/name: snapshot-controller}
     spec:
       serviceAccountName: csi-hostpath
       containers:

@@ -44,7 +44,7 @@ spec:
       containers:
       - name: local-path-provisioner
         image: rancher/local-path-provisioner:v0.0.32
-        command: [local-path-provisioner, start] #+
+        command: [local-path-provisioner, start]
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

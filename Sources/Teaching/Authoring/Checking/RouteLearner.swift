@@ -1,3 +1,4 @@
+import Evidence
 import Labs
 import Tutor
 import Grading
@@ -133,8 +134,10 @@ final class RouteLearner {
             guard let judgement = try? judge.judgeIfExact(text) else {
                 return "the \(kind) is not replayed"
             }
-            let (got, given) = (judgement.book.points(of: lab), book.points(of: lab))
-            if got == given, judgement.refusals.isEmpty { return nil }
+            let (got, given) = (judgement.verdict.points, book.points(of: lab))
+            if got == given, judgement.verdict.receipts == labSession.progress.receipts(of: lab) {
+                return nil
+            }
             let reason = judgement.finding?.rendered(texts) ?? ""
             return "the prompt gave \(given) points, and the \(kind) earns \(got): \(reason)"
         }
@@ -204,19 +207,13 @@ final class RouteLearner {
     private func typeHeld() { held.take().map(type) }
 
     private func type(_ line: String) {
-        let session = labSession.session
-        let name = session.control.terminal
-        let terminal = session.terminal(name)
-        if let pauses, terminal.prompt != "> " {
-            think(pauses)
-        } else {
-            session.advance(until: { false }, limit: Session.Defaults.typingPause)
-        }
-        labSession.type(.line(line), at: name)
-        session.advance(
-            until: { terminal.isWaiting || terminal.hasEnded }, limit: Session.Defaults.commandLimit
-        )
-        labSession.finished(at: name)
+        let name = labSession.session.control.terminal
+        let thinking = labSession.session.terminal(name).prompt == "> " ? nil : pauses
+        thinking.map(think)
+        // Some commands wait for a Job of a quarter of an hour.
+        labSession.enter(
+            line, at: name, after: thinking == nil ? Session.Defaults.typingPause : .zero,
+            limit: .hours(1))
     }
 
     /// Types the solutions of the open steps, up to the one called `end`.
@@ -230,18 +227,8 @@ final class RouteLearner {
                 }
                 labSession.whilePlaying { labSession.play(command) }
             }
-            wait(for: step, index)
+            labSession.wait(for: step)
             guard labSession.progress.stepIndex > index else { return }
-        }
-    }
-
-    private func wait(for step: Lab.Step, _ index: Int) {
-        let session = labSession.session
-        let limit = step.waits.map(\.limit).max() ?? Session.Defaults.conditionLimit
-        let end = session.simulation.now.advanced(by: limit)
-        while labSession.progress.stepIndex == index, session.simulation.now < end {
-            session.advance(until: { false }, limit: Session.Defaults.typingPause)
-            labSession.feed(.told, to: "")
         }
     }
 }

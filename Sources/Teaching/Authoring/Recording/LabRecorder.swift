@@ -127,7 +127,7 @@ package struct LabRecorder {
         case .line(let line):
             // Our own words are about a lesson, not a part of one.
             let isOwn = Prompt.split(prompt).map {
-                PromptCommands.areTyped(in: line, at: $0.prompt, besides: ["resume"])
+                $0.prompt.readsWord(in: line, besides: ["resume"])
             }
             return line.isEmpty || isOwn == true ? nil : line
         case .endOfFile:

@@ -1,17 +1,17 @@
-package import Labs
-package import Tutor
 package import Cluster
+package import Evidence
+package import Labs
+import Legacy
 import Session
-import Simulation
+package import Tutor
 
-/// Judges a proof, or a screen with stamps: replays its session, and looks at what was reached.
+/// Judges a proof, or a screen with stamps.
 ///
-/// **Invariants**
-/// 1. The replay, written as a proof again, has the same lines. So whatever was changed in the file,
-///    a line, an instant or a digest, it is rejected; line ends do not count. A proof of an earlier
-///    release may have other digests, since some texts have been corrected: only what was typed must
-///    be the same then.
-/// 2. The steps that count are those that the replay itself has done.
+/// | made with | what counts | what the replay does |
+/// | --- | --- | --- |
+/// | this release and this version of the lab | the replay's receipts | must show the same bytes |
+/// | another release or version | the seal's receipts | confirms them, or not |
+/// | release 1, 2 or 3 | the receipts of a replay in that release's lab | nothing more |
 package struct ProofJudge {
     private let lab: Lab
     private let workbench: LabWorkbench
@@ -25,14 +25,7 @@ package struct ProofJudge {
     package struct Judgement: Sendable {
         /// What is wrong; nil if the proof passes.
         package var finding: Finding?
-        /// The steps that the replay has done; none if the proof is not to be believed.
-        package var book = ProgressBook()
-        /// What a teacher should know about a proof that is judged all the same.
-        package var note: String?
-        /// Why steps that the learner's prompt had passed earn nothing, by their names.
-        package var refusals: [String: String] = [:]
-        package var marks: [CopyMark] = []
-        package var understanding: Understanding?
+        package var verdict: Verdict
     }
 
     /// Replays `text`, in `fresh` if the lab's cluster is booted already. Nil if it is neither a proof
@@ -44,7 +37,14 @@ package struct ProofJudge {
     {
         if RecordingText.isRecording(text) { return try judge(text, in: fresh) }
         guard let screen = StampedScreen(text, of: lab) else { return nil }
-        return try judge(screen, in: fresh)
+        var judgement = try judge(ReplayedWork(screen, of: lab, workbench), in: fresh) { earlier in
+            StampedScreen(text, of: earlier).map { ReplayedWork($0, of: earlier, workbench) }
+        }
+        if let row = screen.unfitting, judgement.finding?.difference == nil {
+            let message = texts.stampLacksLine + texts.proofIsExact(lab)
+            judgement.fail(with: Finding(line: row + 1, message: message, next: nil), texts)
+        }
+        return judgement
     }
 
     /// The same for a text that must be a proof.
@@ -52,153 +52,218 @@ package struct ProofJudge {
         throws(ClusterError) -> Judgement
     {
         let text = RecordingText.withOwnLineEnds(text)
-        var judgement = try judge(proof: text, in: fresh)
-        judgement.marks.append(CopyMark(.proof, text))
-        return judgement
+        let work: ReplayedWork
+        do { work = try ReplayedWork(proof: text, of: lab, release: workbench.release) } catch {
+            return refused(Finding(line: error.line, message: error.message, next: nil))
+        }
+        if let name = work.seal?.lab ?? (lab.course == nil ? nil : RecordingText.lab(of: text)),
+            name != lab.name
+        {
+            return refused(
+                Finding(line: 1, message: texts.proofOfOther(name, than: lab), next: nil))
+        }
+        return try judge(work, in: fresh) { _ in work }
     }
 
-    private func judge(proof text: String, in fresh: LabWorkbench.FreshSession?)
-        throws(ClusterError) -> Judgement
-    {
-        let recording: SessionRecording
-        do { recording = try RecordingText.parse(text) } catch {
-            return Judgement(finding: Finding(line: error.line, message: error.message, next: nil))
-        }
-        if lab.course != nil, let name = RecordingText.lab(of: text), name != lab.name {
-            return Judgement(
-                finding: Finding(line: 1, message: texts.proofOfOther(name, than: lab), next: nil))
-        }
-        if let finding = workbench.refusal(of: recording, in: lab) {
-            return Judgement(finding: finding)
-        }
-        let earlier: (lab: Lab, changed: [Int])?
-        do {
-            earlier = recording.release > 2 ? nil : try workbench.library?.release2(of: lab)
-        } catch {
-            throw ClusterError(error.description)
-        }
-        var plan = recording
-        plan.entries = []
-        let labSession = try LabSession(
-            workbench, recording: plan, fresh: fresh, known: earlier?.lab ?? lab)
-        let (progress, console) = (labSession.progress, SessionConsole(labSession.session))
-        let changed = ChangedSteps(earlier?.changed ?? [], of: lab, texts)
-        labSession.onTold = { [name = lab.name] told in
-            if progress.lab?.name == name {
-                changed.take(told, done: progress.stepIndex, in: console)
+    /// `reading` gives the same hand-in as it is understood in an earlier release's lab.
+    private func judge(
+        _ work: ReplayedWork, in fresh: LabWorkbench.FreshSession?, reading: (Lab) -> ReplayedWork?
+    ) throws(ClusterError) -> Judgement {
+        var judgement =
+            if work.isCurrent {
+                try exact(work, in: fresh)
+            } else if let seal = work.seal {
+                try sealed(work, seal, in: fresh)
+            } else if work.release < Session.Defaults.firstSealedRelease {
+                try unsealed(work, in: fresh, reading: reading)
+            } else {
+                refused(Finding(line: work.end, message: texts.headDeparts, next: nil))
             }
-        }
-        labSession.replay(recording.entries, until: nil)
-        let isAsThen = labSession.replayedProof.rendered.utf8.elementsEqual(text.utf8)
-        if !isAsThen, let finding = Self.departure(of: text, from: labSession, texts) {
-            return Judgement(finding: finding)
-        }
-        let refused = changed.refused(of: progress.book.doneSteps(of: lab), on: console)
-        var judgement = judgement(
-            of: labSession, refusing: refused, at: text.utf8.count { $0 == 10 })
-        judgement.note = isAsThen ? nil : texts.earlierRelease(recording.release)
-        judgement.marks = marks(of: recording)
+        let carried = judgement.verdict.receipts.compactMap(\.carriedFrom)
+        judgement.verdict.release = (carried + [work.release]).min()
+        judgement.verdict.marks = work.marks(in: lab)
         return judgement
     }
 
-    /// What a proof and the screen of one session share: nobody else types a line at the same instant.
-    /// A pipe does, so its lines are no marks.
-    private func marks(of recording: SessionRecording) -> [CopyMark] {
-        guard recording.pace == .real else { return [] }
-        return recording.entries.dropFirst(lab.prelude?.entries.count ?? 0).compactMap { entry in
-            guard case .line(let line) = entry.input else { return nil }
-            return CopyMark(.instant, "\(entry.instant.nanosecondsSinceEpoch) \(line)")
-        }
-    }
-
-    private func judge(_ screen: StampedScreen, in fresh: LabWorkbench.FreshSession?)
+    private func exact(_ work: ReplayedWork, in fresh: LabWorkbench.FreshSession?)
         throws(ClusterError) -> Judgement
     {
-        var recording = screen.recording
-        (recording.seed, recording.profile) = (lab.seed, lab.profile)
-        recording.nodeCount = (lab.profile?.topology ?? workbench.topology).nodes.count
-        if var finding = workbench.refusal(of: recording, in: lab) {
-            finding.line = screen.end + 1
-            return Judgement(finding: finding)
-        }
-        let replay = try ScreenReplay(screen, recording, of: lab, workbench, in: fresh)
-        let mismatch = ScreenComparison(screen.rows, above: screen.end)
-            .firstMismatch(in: replay.exchanges)
-        var judgement = judgement(of: replay.labSession, refusing: [], at: screen.end + 1)
-        if let row = screen.unfitting {
-            judgement.finding = Finding(
-                line: row + 1, message: texts.stampLacksLine + texts.proofIsExact(lab), next: nil)
-        }
-        if let mismatch {
-            let finding = Finding(
-                line: mismatch.row + 1, message: texts.replayDiffers + texts.proofIsExact(lab),
-                difference: mismatch.difference, next: mismatch.exchange.typed)
-            let lost = min(mismatch.exchange.steps, lab.steps.count - 1)
-            judgement = self.judgement(
-                of: replay.labSession, refusing: [(lost, finding.oneLine(texts))], at: finding.line)
-            judgement.finding = finding
-        }
-        judgement.marks = [CopyMark(.proof, screen.stamps.joined())] + marks(of: recording)
-        return judgement
-    }
-
-    /// The steps that `labSession` has done, without the `refused` ones. The file ends at `line`.
-    private func judgement(
-        of labSession: LabSession, refusing refused: [(index: Int, goal: String)], at line: Int
-    ) -> Judgement {
-        let progress = labSession.progress
-        var judgement = Judgement()
-        if progress.lab?.name == lab.name { judgement.understanding = progress.understanding }
-        for (index, goal) in refused { judgement.refusals[lab.steps[index].name] = goal }
-        for step in lab.steps where judgement.refusals[step.name] == nil {
-            guard let mark = progress.book.mark(step, of: lab) else { continue }
-            judgement.book.note(mark, step.name, of: lab.name)
-        }
-        guard let step = lab.steps.first(where: { judgement.book.mark($0, of: lab) == nil }) else {
+        if let finding = refusal(of: work, in: lab) { return refused(finding) }
+        let (core, departure) = try work.replay(in: lab, workbench, fresh: fresh)
+        guard let departure else {
+            var judgement = replayed(core, of: lab, at: work.end)
+            let carried = judgement.verdict.receipts.filter {
+                $0.carriedFrom != nil && $0.earned > 0
+            }
+            if !carried.isEmpty {
+                judgement.doubt(Set(carried.map(\.step)), because: texts.wasRebuilt, texts)
+            }
             return judgement
         }
-        var goal = judgement.refusals[step.name]
-        if goal == nil, lab.format > 1, progress.lab?.name == lab.name {
-            goal =
-                progress.openGoals(texts, in: SessionConsole(labSession.session))?.sentences.first
-        }
-        let message = texts.missing(step.name) + (goal.map { ": \($0)" } ?? "")
-        judgement.finding = Finding(line: line, message: message, next: nil)
+        guard let step = departure.step else { return refused(departure.finding) }
+        let finding = departure.finding
+        var judgement = replayed(
+            core, of: lab, refusing: [(step, finding.oneLine(texts))], at: finding.line)
+        judgement.fail(with: finding, texts)
         return judgement
     }
 
-    /// The first line at which the replay's own proof is another.
-    static func departure(
-        of text: String, from labSession: LabSession, _ texts: Texts
-    ) -> Finding? {
-        let isOfNow = labSession.recording.release == Session.Defaults.release
-        func lines(_ text: String) -> [ArraySlice<UInt8>] {
-            let lines = Array(text.utf8).split(separator: 10, omittingEmptySubsequences: false)
-            return isOfNow ? lines : lines.map(typed)
+    private func sealed(_ work: ReplayedWork, _ seal: Seal, in fresh: LabWorkbench.FreshSession?)
+        throws(ClusterError) -> Judgement
+    {
+        // Another version of the lab may have had another cluster, and another seed of its own.
+        let isOtherLab = seal.version != lab.version
+        let finding = refusal(of: work, in: lab)
+        let hasWrongSeed = lab.hasLearnersSeed && work.recording.seed != lab.seed
+        if let finding, !isOtherLab || hasWrongSeed { return refused(finding) }
+        if let finding = refusal(ofRelease: work.release) { return refused(finding) }
+        var check: ReceiptCheck?
+        _ = try work.replay(in: lab, workbench, fresh: finding == nil ? fresh : nil) { core in
+            let own = ReceiptCheck(seal, of: lab, on: core)
+            check = own
+            return own.take
         }
-        let (claimed, replayed) = (lines(text), lines(labSession.replayedProof.rendered))
-        let common = zip(claimed, replayed).prefix { $0 == $1 }.count
-        if common == claimed.count, common == replayed.count { return nil }
-        let entry = common - headLines(of: labSession.recording)
-        let command = labSession.command(atEntry: entry)
-        return Finding(
-            line: common + 1, message: command.map(texts.departs) ?? texts.headDeparts, next: nil)
+        let points = Dictionary(zip(lab.steps.map(\.name), lab.pointsOfSteps)) { first, _ in first }
+        var judgement = judgement(
+            of: seal.receipts, open: seal.openSteps.map { ($0, points[$0] ?? 0) }, at: work.end)
+        judgement.verdict.understanding = seal.understanding
+        let origin = texts.madeWith(
+            release: work.release == workbench.release ? nil : work.release, isOtherLab: isOtherLab)
+        judgement.doubt(
+            check?.unconfirmed() ?? [], because: origin + texts.outputsNotCompared, texts)
+        return judgement
     }
 
-    /// What a line says of what came in: without its instant, since a cluster of another release
-    /// needs another time to come up, and without its digest or blanks at its end.
-    private static func typed(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-        let line = line.dropLast(line.reversed().prefix { $0 == 32 || $0 == 9 }.count)
-        let words = line.split(separator: 32)
-        let isEntry = line.first == UInt8(ascii: "@") && words.count > 1
-        let hasDigest =
-            words.count == 2 && words[0].elementsEqual("end".utf8)
-            || words.count == 4 && words[2].elementsEqual("told".utf8)
-        let start = isEntry ? words[1].startIndex : line.startIndex
-        return line[start..<(hasDigest ? words[words.count - 1].startIndex : line.endIndex)]
+    // MARK: - Releases without seals
+
+    /// A teacher may have had an own version of one of Kubarium's labs, so today's lab is tried, too.
+    private func unsealed(
+        _ work: ReplayedWork, in fresh: LabWorkbench.FreshSession?, reading: (Lab) -> ReplayedWork?
+    ) throws(ClusterError) -> Judgement {
+        if let finding = refusal(ofRelease: work.release) { return refused(finding) }
+        guard let labs = workbench.library.map(EarlierLabs.init), let earlier = labs.lab(like: lab),
+            let earlierWork = reading(earlier)
+        else { return try unsealed(work, in: lab, goals: (lab, []), fresh: fresh) }
+        let goals: (lab: Lab, changed: [Int])
+        do { goals = work.release > 2 ? (earlier, []) : try labs.release2(of: earlier) } catch {
+            throw ClusterError(error.description)
+        }
+        let then = try unsealed(
+            earlierWork, in: earlier, goals: goals, fresh: earlier.start == lab.start ? fresh : nil)
+        if then.finding == nil { return then }
+        let today = try unsealed(work, in: lab, goals: (lab, []), fresh: nil)
+        return today.verdict.points > then.verdict.points ? today : then
     }
 
-    private static func headLines(of recording: SessionRecording) -> Int {
-        RecordingText(recording).head.count
+    /// The replay follows `goals.lab`; the steps at `goals.changed` must reach the goals of `lab`, too.
+    private func unsealed(
+        _ work: ReplayedWork, in lab: Lab, goals: (lab: Lab, changed: [Int]),
+        fresh: LabWorkbench.FreshSession?
+    ) throws(ClusterError) -> Judgement {
+        if let finding = refusal(of: work, in: lab) { return refused(finding) }
+        let changed = ChangedSteps(goals.changed, of: lab, texts)
+        let (core, departure) = try work.replay(in: goals.lab, workbench, fresh: fresh) { core in
+            { _, events in changed.take(events, of: core) }
+        }
+        let refused = changed.refused(
+            of: core.progress.receipts(of: lab).count, on: SessionConsole(core.session))
+        var judgement = replayed(core, of: lab, refusing: refused, at: work.end)
+        let origin = texts.madeWith(release: work.release, isOtherLab: false)
+        guard let line = departure?.finding.line else {
+            judgement.verdict.unchecked = origin + texts.outputsAgree
+            return judgement
+        }
+        judgement.doubt([], because: origin + texts.outputsDiffer(from: line), texts)
+        return judgement
+    }
+
+    // MARK: - Verdicts
+
+    private func refusal(of work: ReplayedWork, in lab: Lab) -> Finding? {
+        var finding = workbench.refusal(of: work.recording, in: lab)
+        if case .screen = work.source { finding?.line = work.end }
+        return finding
+    }
+
+    private func refusal(ofRelease release: Int) -> Finding? {
+        guard let library = workbench.library, release < EarlierLabs(library).firstRelease(of: lab)
+        else { return nil }
+        return Finding(line: 1, message: texts.releaseLacked(lab, release), next: nil)
+    }
+
+    private func refused(_ finding: Finding) -> Judgement {
+        let judge = SubmissionJudge(lab, texts: texts)
+        return Judgement(
+            finding: finding,
+            verdict: judge.lostAll(.failed, finding.oneLine(texts), line: finding.line))
+    }
+
+    /// The steps that `core` has done in `lab`, without the `refused` ones. The file ends at `line`.
+    private func replayed(
+        _ core: TutorCore, of lab: Lab, refusing refused: [(index: Int, goal: String)] = [],
+        at line: Int
+    ) -> Judgement {
+        let (progress, receipts) = (core.progress, core.progress.receipts(of: lab))
+        let isOpen = progress.lab?.name == lab.name
+        var goals = Dictionary(refused.map { (lab.steps[$0].name, $1) }) { first, _ in first }
+        if goals.isEmpty, isOpen, lab.format > 1, let step = progress.step {
+            goals[step.name] =
+                progress.openGoals(texts, in: SessionConsole(core.session))?.sentences.first
+        }
+        let open = zip(lab.steps.map(\.name), lab.pointsOfSteps).filter { name, _ in
+            !receipts.contains { $0.step == name }
+        }
+        var judgement = judgement(of: receipts, open: open, missing: goals, at: line)
+        if isOpen { judgement.verdict.understanding = progress.understanding }
+        return judgement
+    }
+
+    /// `missing` has, by a step's name, the goal for which it earns nothing, even if it has a receipt.
+    private func judgement(
+        of receipts: [Receipt], open: [(String, Int)], missing: [String: String] = [:], at line: Int
+    ) -> Judgement {
+        let lost = receipts.map(\.step).filter { missing[$0] != nil } + open.map(\.0)
+        let finding = lost.first.map { name in
+            let goal = missing[name].map { ": \($0)" } ?? ""
+            return Finding(line: line, message: texts.missing(name) + goal, next: nil)
+        }
+        let reason = finding?.oneLine(texts)
+        let steps =
+            receipts.map {
+                StepVerdict(
+                    name: $0.step, points: $0.points,
+                    reason: missing[$0.step] ?? ($0.isShown ? texts.stepIsShown : nil),
+                    line: finding?.line)
+            } + open.map { StepVerdict(name: $0, points: $1, reason: reason, line: line) }
+        var verdict = Verdict(
+            finding == nil ? .passed : .failed, steps: steps, reason: reason, line: finding?.line)
+        verdict.limit = lab.points
+        verdict.receipts = receipts.map { receipt in
+            var receipt = receipt
+            receipt.isShown = receipt.isShown || missing[receipt.step] != nil
+            return receipt
+        }
+        return Judgement(finding: finding, verdict: verdict)
+    }
+}
+
+extension ProofJudge.Judgement {
+    /// Makes `new` the first thing that is wrong.
+    fileprivate mutating func fail(with new: Finding, _ texts: Texts) {
+        let reason = new.oneLine(texts)
+        for index in verdict.steps.indices {
+            verdict.steps[index].line = new.line
+            if index >= verdict.receipts.count { verdict.steps[index].reason = reason }
+        }
+        (finding, verdict.outcome, verdict.reason, verdict.line) = (new, .failed, reason, new.line)
+    }
+
+    /// Notes what could not be checked, and that the steps called `names` count by their receipts alone.
+    fileprivate mutating func doubt(_ names: Set<String>, because reason: String, _ texts: Texts) {
+        for index in verdict.steps.indices where names.contains(verdict.steps[index].name) {
+            verdict.steps[index].isConfirmed = false
+        }
+        verdict.unchecked = reason
+        verdict.reason = verdict.reason ?? reason
     }
 }

@@ -41,7 +41,9 @@ struct ScreenComparison {
         var start = 0
         for (index, exchange) in exchanges.enumerated() {
             let typed = ScreenRows.visible(exchange.typed)
-            if typed.isEmpty || PromptCommands.isWord(exchange.typed) && exchange.output.isEmpty {
+            if typed.isEmpty
+                || PromptWord(beginning: exchange.typed) != nil && exchange.output.isEmpty
+            {
                 continue
             }
             let next = exchanges.dropFirst(index + 1).first

@@ -7,8 +7,12 @@ import Simulation
 
 /// Replays the session of a stamped screen, and notes what it shows.
 struct ScreenReplay {
-    let labSession: LabSession
-    let exchanges: [ScreenComparison.Exchange]
+    private let labSession: LabSession
+    private let entries: [InputLogEntry]
+    private let notes: Locked<Notes>
+
+    var core: TutorCore { labSession.core }
+    var exchanges: [ScreenComparison.Exchange] { notes.withLock { $0.exchanges } }
 
     private struct Notes {
         var exchanges: [ScreenComparison.Exchange] = []
@@ -57,18 +61,22 @@ struct ScreenReplay {
         labSession.useEditor { request in
             notes.withLock { $0.edits.popFirst() }?(request.contents ?? [])
         }
-        labSession.onTold = { [progress = labSession.progress] told in
-            let isPaged = told.result.record.runs.contains {
+        (self.labSession, entries, self.notes) = (labSession, recording.entries, notes)
+    }
+
+    func run(onEntry: (InputLogEntry, [TutorEvent]) -> Void) {
+        core.replay(entries) { entry, events in
+            onEntry(entry, events)
+            guard let ended = events.endedCommand else { return }
+            let isPaged = ended.result.record.runs.contains {
                 ["less", "more"].contains($0.arguments.first)
             }
             notes.withLock { notes in
-                (notes.steps, notes.isAtPrompt) = (progress.stepIndex, true)
+                (notes.steps, notes.isAtPrompt) = (core.progress.stepIndex, true)
                 if isPaged, let last = notes.exchanges.indices.last {
                     notes.exchanges[last].isPaged = true
                 }
             }
         }
-        labSession.replay(recording.entries, until: nil)
-        (self.labSession, exchanges) = (labSession, notes.withLock { $0.exchanges })
     }
 }

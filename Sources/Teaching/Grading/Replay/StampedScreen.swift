@@ -1,3 +1,4 @@
+import Evidence
 import Labs
 import Tutor
 import Encoding
@@ -13,6 +14,10 @@ struct StampedScreen {
     private(set) var edits: [@Sendable ([UInt8]) -> [UInt8]?] = []
     /// The letters of the stamps in the chain.
     private(set) var stamps: [String] = []
+    /// What each of them says about the result; nil for a stamp of release 3.
+    private(set) var results: [Stamp.Result?] = []
+    /// The result that the last of them has.
+    private(set) var seal: Seal?
     /// The place of the last stamp in `rows`.
     private(set) var end = 0
     /// The place of the first stamp that names a line which the screen lacks; the chain ends before it.
@@ -26,6 +31,9 @@ struct StampedScreen {
         let link: Stamp.Link
         let parent: Int?
     }
+
+    /// The one release whose stamps have no result.
+    static let releaseWithoutResult = 3
 
     /// Each stamp is tried behind all earlier ones, so their number has a limit.
     private static let mostStamps = 1000
@@ -50,12 +58,39 @@ struct StampedScreen {
                 break
             }
             (longer.stamps, longer.end) = (stamps + [link.letters], link.row)
+            longer.results.append(link.stamp.result)
             self = longer
         }
+        seal = seal(of: chain.prefix(stamps.count), in: lab)
         let newest = found[last].stamp
         (recording.pace, recording.etcdMembers) = (newest.pace, lab.etcdMembers)
-        recording.spent = lab.spendable.enumerated().filter { newest.spent.contains($0.offset) }
+        // The places mean something else in another version of the lab.
+        let spent = newest.result?.version ?? lab.version == lab.version ? newest.spent : []
+        recording.spent = lab.spendable.enumerated().filter { spent.contains($0.offset) }
             .map { $0.element.key(in: lab) }.sorted()
+    }
+
+    private func seal(of chain: ArraySlice<Found>, in lab: Lab) -> Seal? {
+        guard let result = chain.last?.stamp.result else { return nil }
+        let names = lab.steps.map(\.name)
+        var receipts: [Receipt] = []
+        for (place, points) in result.points.enumerated() {
+            guard let found = chain.first(where: { $0.stamp.steps > place }) else { break }
+            let shown = StepEndings.name(
+                ofStep: place + 1, of: found.stamp.result?.stepCount ?? result.stepCount,
+                in: rows.lines[..<found.row])
+            receipts.append(
+                Receipt(
+                    step: shown ?? names.dropFirst(place).first ?? String(place + 1),
+                    points: points,
+                    isShown: result.shown.contains(place), instant: found.link.instant))
+        }
+        // A stamp has only the number of the open steps.
+        let open = names.suffix(max(0, result.stepCount - receipts.count))
+        return Seal(
+            release: result.release, lab: lab.name, version: result.version, receipts: receipts,
+            openSteps: open.filter { name in !receipts.contains { $0.step == name } },
+            understanding: result.understanding)
     }
 
     private static func stamps(in lines: [String], of lab: Lab) -> [Found] {

@@ -1,4 +1,5 @@
 import Drills
+import Evidence
 package import Labs
 import Phrases
 import Session

@@ -1,3 +1,4 @@
+import Evidence
 import Phrases
 package import Labs
 import Session
@@ -31,7 +32,8 @@ package enum GradeFormat: String, Sendable, CaseIterable {
             lines.append([
                 printable(row.submission.learner), row.submission.lab ?? "-",
                 verdict.outcome.rawValue, "\(verdict.points)/\(verdict.mostPoints)",
-                row.lost.isEmpty ? "-" : row.lost.joined(separator: ","), note(row, texts),
+                row.lost.isEmpty ? "-" : printable(row.lost.joined(separator: ",")),
+                note(row, texts),
             ])
         }
         var widths = lines[0].map { TextWidth.columns($0) }
@@ -52,10 +54,27 @@ package enum GradeFormat: String, Sendable, CaseIterable {
         }
         let passed = report.rows.count { $0.verdict.outcome == .passed }
         return body.joined() + texts.gradeSum(passed, of: report.rows.count) + "\n"
+            + uncheckedText(report.rows, texts, width)
+    }
+
+    /// The list of the hand-ins that are not of this release and of today's labs; empty if there are none.
+    static func uncheckedText(_ rows: [GradeReport.Row], _ texts: Texts, _ width: Int = .max)
+        -> String
+    {
+        let lines = rows.filter { $0.verdict.unchecked != nil }.map { row in
+            let notes = row.verdict.doubts(texts).joined(separator: "; ")
+            return TextWidth.row(
+                "  " + printable(row.submission.path) + ": ", printable(notes), width: width)
+        }
+        return lines.isEmpty
+            ? "" : "\n" + ([texts.uncheckedHeading] + lines).map { $0 + "\n" }.joined()
     }
 
     private static func note(_ row: GradeReport.Row, _ texts: Texts) -> String {
         var notes = row.copies.map { texts.copy(printable($0.learner), $0.share) }
+        if !row.verdict.unconfirmed.isEmpty {
+            notes.append(printable(texts.notConfirmed(row.verdict.unconfirmed)))
+        }
         if let reason = row.verdict.reason {
             notes.append((row.verdict.line.map { texts.line($0) } ?? "") + printable(reason))
         }
@@ -78,7 +97,7 @@ package enum GradeFormat: String, Sendable, CaseIterable {
 
     private static let csvHeader = [
         "learner", "lab", "file", "outcome", "points", "of", "steps", "lost", "line", "reason",
-        "copies", "understood", "questions", "hints",
+        "copies", "understood", "questions", "hints", "release", "not_confirmed", "unchecked",
     ]
 
     /// RFC 4180: lines end in CR LF; cells with commas, quotes or line breaks are quoted.
@@ -96,7 +115,10 @@ package enum GradeFormat: String, Sendable, CaseIterable {
                 steps.joined(separator: ";"), row.lost.joined(separator: ";"), line,
                 verdict.reason ?? "", copies.joined(separator: ";"),
             ]
-            return cells + verdict.understandingFields.map { $1.int?.description ?? "" }
+            return cells + verdict.understandingFields.map { $1.int?.description ?? "" } + [
+                verdict.release?.description ?? "", verdict.unconfirmed.joined(separator: ";"),
+                verdict.unchecked ?? "",
+            ]
         }
         return csv([csvHeader] + rows)
     }
@@ -142,7 +164,11 @@ package enum GradeFormat: String, Sendable, CaseIterable {
                         ("reason", .optional(verdict.reason)),
                         ("steps", .array(verdict.steps.map(\.json))),
                         ("copies", .array(copies)),
-                    ] + verdict.understandingFields))
+                    ] + verdict.understandingFields + [
+                        ("release", .optional(verdict.release)),
+                        ("notConfirmed", .strings(verdict.unconfirmed)),
+                        ("unchecked", .optional(verdict.unchecked)),
+                    ]))
         }
         let whole = Value.object(
             Object([
@@ -205,6 +231,9 @@ package enum GradeFormat: String, Sendable, CaseIterable {
         for copy in row.copies {
             text += "    <system-out>copy of \(xml(copy.learner)) (\(copy.share)%)</system-out>\n"
         }
+        for doubt in row.verdict.doubts(Texts(.english)) {
+            text += "    <system-out>\(xml(doubt))</system-out>\n"
+        }
         if let score = row.verdict.understanding.map(Texts(.english).summary), !score.isEmpty {
             text += "    <system-out>\(score)</system-out>\n"
         }
@@ -227,6 +256,13 @@ package enum GradeFormat: String, Sendable, CaseIterable {
             }
         }
         return escaped
+    }
+}
+
+extension Verdict {
+    /// What the judge could not check, and the steps that it has not confirmed.
+    func doubts(_ texts: Texts) -> [String] {
+        [unchecked, unconfirmed.isEmpty ? nil : texts.notConfirmed(unconfirmed)].compactMap(\.self)
     }
 }
 

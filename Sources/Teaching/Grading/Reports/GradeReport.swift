@@ -1,4 +1,5 @@
-package import Labs
+package import Evidence
+import Labs
 
 /// The grading results of all submissions.
 package struct GradeReport: Sendable {

@@ -1,5 +1,6 @@
 import API
 import Drills
+import Evidence
 package import Labs
 import Phrases
 
@@ -91,6 +92,7 @@ package struct Gradebook {
             let notes =
                 file.copies.map { texts.copy($0.learner, $0.share) }
                 + (problem.map { [$0] } ?? file.remarks)
+                + (file.verdict.points > 0 ? file.verdict.doubts(texts) : [])
                 + (file.submission.isUnassigned && problem == nil
                     ? [texts.unassigned(worth: file.verdict)] : [])
             let subject =

@@ -30,6 +30,8 @@ struct ModelSolution {
     }
 
     private static func typed(_ lines: [String]) -> [String] {
-        lines.map(\.trimmed).filter { !$0.isEmpty && $0 != "exit" && !PromptCommands.isWord($0) }
+        lines.map(\.trimmed).filter {
+            !$0.isEmpty && $0 != "exit" && PromptWord(beginning: $0) == nil
+        }
     }
 }

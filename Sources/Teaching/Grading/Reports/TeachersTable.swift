@@ -1,4 +1,5 @@
 import Encoding
+import Evidence
 package import Labs
 import Simulation
 
@@ -139,7 +140,9 @@ package struct TeachersTable {
             let result =
                 verdict.outcome == .broken
                 ? verdict.reason ?? "" : texts.points(verdict.points, of: verdict.mostPoints)
-            let doubt = submission.doubt.map { "; " + $0 } ?? ""
+            let doubt = ([submission.doubt].compactMap(\.self) + verdict.doubts(texts)).map {
+                "; " + $0
+            }.joined()
             assigned.append(
                 texts.went(submission.path, toLine: line, of: submission.learner, result + doubt))
         }

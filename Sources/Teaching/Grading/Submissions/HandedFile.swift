@@ -24,6 +24,9 @@ package struct HandedFile: Sendable, Hashable {
 
     /// The hidden file in which a class leaves the word of its learners' seeds.
     package static let seedWord = ".seed-word"
+    /// The hidden file in which a class leaves the release that it began with.
+    package static let firstRelease = ".first-release"
+    static let classFiles = [seedWord, firstRelease]
 
     package func text() throws(SubmissionReader.Refusal) -> String {
         if SubmissionName(path: path).upload.map({
@@ -40,8 +43,8 @@ package struct HandedFile: Sendable, Hashable {
         }
     }
 
-    /// The files in the folder or zip archive at `path`, and in the archives among them. Of hidden files there is
-    /// only `seedWord`. **Order**: by path.
+    /// The files in the folder or zip archive at `path`, and in the archives among them. Of hidden files there are
+    /// only `classFiles`. **Order**: by path.
     package static func all(at path: String) throws(SubmissionReader.Refusal) -> [HandedFile] {
         var (isFolder, room): (ObjCBool, Int) = (false, mostUnpacked)
         guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
@@ -63,7 +66,7 @@ package struct HandedFile: Sendable, Hashable {
         }
     }
 
-    private var isHidden: Bool { path != Self.seedWord && path.hasSuffix("/" + Self.seedWord) }
+    private var isHidden: Bool { Self.classFiles.contains { path.hasSuffix("/" + $0) } }
 
     /// A zipped folder holds the learners' folders and files, whatever the archive is called by now. The
     /// one folder of an archive is a learner's own only if a file directly in it names no learner.
@@ -117,7 +120,7 @@ package struct HandedFile: Sendable, Hashable {
         for (name, member) in zip.files {
             let path = head + name
             let isHidden = path.split(separator: "/").contains {
-                $0.hasPrefix(".") && $0 != seedWord || $0 == "__MACOSX"
+                $0.hasPrefix(".") && !classFiles.contains(String($0)) || $0 == "__MACOSX"
             }
             if isHidden { continue }
             var content: Content
@@ -150,7 +153,9 @@ package struct HandedFile: Sendable, Hashable {
                 head + NameEncoding(of: [name], western: .windows1252).text(name),
                 folder + [UInt8(ascii: "/")] + name
             )
-            guard path == seedWord || name.first != UInt8(ascii: ".") && !path.hasSuffix("__MACOSX")
+            guard
+                classFiles.contains(path)
+                    || name.first != UInt8(ascii: ".") && !path.hasSuffix("__MACOSX")
             else { continue }
             var (status, time) = (stat(), tm())
             lstat(terminated(place), &status)

@@ -9,7 +9,7 @@ package struct Submissions {
     /// a file with one of them is of no other lab.
     package init(_ files: [HandedFile], lab: Lab?, of labs: [Lab], faulty: Set<Int> = []) {
         let guess = LabGuess(labs)
-        all = files.filter { $0.path != HandedFile.seedWord }.map { file in
+        all = files.filter { !HandedFile.classFiles.contains($0.path) }.map { file in
             let (name, text) = (SubmissionName(path: file.path), (try? file.text()) ?? "")
             let inProof = RecordingText.isRecording(text) ? RecordingText.lab(of: text) : nil
             let named =

@@ -47,6 +47,7 @@ package struct Moment: Codable, Sendable {
             var step = Lab.Step(name: "task", line: 1)
             (step.task, step.checker) = (words, .script(HostScript(file: "check", text: check)))
             lab.blocks = [.step(step)]
+            lab.setVersion(texts: [text, check])
         case .step(let name, let stepName):
             // A moment is never of a moment's step, so a damaged file cannot lead in a circle.
             var library = library
@@ -64,6 +65,7 @@ package struct Moment: Codable, Sendable {
                 source.format, source.pictures, source.transcript
             )
             lab.blocks = [.prose(source.prose(before: index)), .step(step)]
+            lab.setVersion(texts: [text, stepName, source.version.description])
         }
         return lab
     }

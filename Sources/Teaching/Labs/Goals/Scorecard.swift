@@ -93,7 +93,7 @@ package struct Scorecard {
         // An editor shows what the learner has written, and a drawing what a step asks to find out.
         let isGiven =
             command?.isEditor == true
-            || result.record.runs.contains { $0.arguments.first == "draw" }
+            || result.record.runs.contains { $0.arguments.first == Spent.Insight.draw.rawValue }
         let turn = Turn(
             input: command?.input ?? [], output: isGiven ? [] : output,
             record: result.record)

@@ -15,6 +15,9 @@ package struct Lab: Sendable {
     package var section: String
     package var seed: UInt64
     package var points: Int
+    package var version = LabVersion(0)
+    /// Whether `seed` is a learner's, and not the one in the lab's file.
+    package var hasLearnersSeed = false
     /// By which rules its steps are judged: 1, by the commands of the transcript; 2, by goals; 3, by
     /// goals that may name effects, and that are checked with the judge's own credentials.
     package var format = 1
@@ -166,6 +169,13 @@ package struct Lab: Sendable {
 
     /// Whether its seed is a part of it, so that no learner gets another.
     package var hasFixedSeed: Bool { drill != nil || prelude != nil }
+
+    /// The lab for a learner whose cluster has `seed`.
+    package func with(seed: UInt64) -> Lab {
+        var lab = self
+        (lab.seed, lab.hasLearnersSeed) = (seed, hasLearnersSeed || seed != self.seed)
+        return lab
+    }
 
     /// Whether it makes its own cluster, or changes it unseen.
     package var isStaged: Bool {

@@ -57,6 +57,7 @@ extension LabLibrary {
             drill.labText(in: language), file: name.description, name: name.description,
             transcript: Transcript(), isLoose: true)
         lab.drill = drill
+        lab.setVersion(texts: [drill.labText(in: .english)])
         return lab
     }
 

@@ -75,6 +75,16 @@ package struct LabLibrary: Sendable {
         return FileManager.default.fileExists(atPath: own) ? own : "\(home)/labs/\(name)"
     }
 
+    /// The manifests of releases 1 and 2, for `Topology.earlierManifests`.
+    package var earlierManifests: [String: String] {
+        let folder = LabFolder(trusted: shared("legacy") + "/release-2")
+        var manifests: [String: String] = [:]
+        for name in folder.files(below: "manifests/") {
+            manifests[name.droppingSuffix(".yaml")] = try? folder.text("manifests/" + name)
+        }
+        return manifests
+    }
+
     static func parents(of path: String) -> [String] {
         var places: [String] = []
         var rest = path[...]
@@ -182,12 +192,14 @@ package struct LabLibrary: Sendable {
         throws(LabError) -> Lab
     {
         let (text, head) = (name + ".lab.md", String(name.reversed().drop { $0 != "/" }.reversed()))
+        let markdown = try folder.text(text)
         var lab = try LabParser.parse(
-            try folder.text(text), file: folder.path(of: text),
+            markdown, file: folder.path(of: text),
             name: String(name.dropFirst(head.count)),
             transcript: try transcript(file, in: folder), isLoose: true,
             profiles: { profile($0, beside: head, in: folder) })
         lab.transcriptFile = folder.path(of: file)
+        lab.setVersion(texts: [markdown, SavedText.text(try folder.bytes(file))])
         return lab
     }
 
@@ -224,6 +236,17 @@ package struct LabLibrary: Sendable {
             files: files,
             profiles: { profile($0, beside: head, in: folder) })
         (lab.transcriptFile, lab.pictures) = (folder.path(of: transcriptFile), pictures)
+        // A picture that only one language shows is among the other's files.
+        var whole = lab
+        let texts = [head + "lab.md", head + "lab.zh.md", transcriptFile].map {
+            (try? folder.bytes($0)).map(SavedText.text) ?? ""
+        }
+        for text in texts.prefix(2) where text != markdown {
+            pictures.read(namedIn: text, beside: head, in: folder)
+        }
+        whole.files = files.filter { !pictures.files.contains(head + $0.key) }
+        whole.setVersion(texts: texts)
+        lab.version = whole.version
         return lab
     }
 

@@ -167,7 +167,7 @@ package struct LabParser {
             throw error(1, "seed is not a number: \(head["seed"] ?? "")")
         }
         guard let points = Int(head["points"] ?? "10"),
-            (0...StepParser.mostPoints).contains(points)
+            (0...Session.Defaults.mostPoints).contains(points)
         else {
             throw error(1, "points is not a number: \(head["points"] ?? "")")
         }

@@ -23,8 +23,8 @@ import Transcript
 /// solution: kubectl create configmap prices --from-file=price=prices.txt
 /// ```
 /// `check:` is `goal:` with a state. A line that begins with two blanks goes on with the command above it.
-struct StepParser {
-    private(set) var step: Lab.Step
+package struct StepParser {
+    package private(set) var step: Lab.Step
     private let file: String
     /// The command above, which an indented line goes on with.
     private var open: Command?
@@ -35,7 +35,7 @@ struct StepParser {
 
     private let format: Int
 
-    init(name: String, line: Int, file: String, format: Int) {
+    package init(name: String, line: Int, file: String, format: Int) {
         step = Lab.Step(name: name, line: line)
         (self.file, self.format) = (file, format)
     }
@@ -43,7 +43,7 @@ struct StepParser {
     private static let lines =
         "do:, points:, scene:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
 
-    mutating func take(_ line: String, _ number: Int) throws(LabError) {
+    package mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if let open, line.hasPrefix("  ") {
             let rest = String(line.dropFirst(2).trimmedEnd)
             switch open {
@@ -228,14 +228,11 @@ struct StepParser {
 
     private mutating func takePoints(_ text: String, _ number: Int) throws(LabError) {
         guard step.points == nil else { throw error(number, "points is there twice") }
-        guard let points = Int(text), (0...Self.mostPoints).contains(points) else {
+        guard let points = Int(text), (0...Session.Defaults.mostPoints).contains(points) else {
             throw error(number, "points is not a number: \(text)")
         }
         step.points = points
     }
-
-    /// Far beyond any lab; keeps sums from overflowing.
-    static let mostPoints = 1_000_000
 
     private mutating func takeSolution(_ text: String, _ number: Int) throws(LabError) {
         guard !text.isEmpty else { throw error(number, "the solution has no command") }

@@ -70,6 +70,13 @@ struct ScenarioReader {
         lab.lastPage = finish.scripts
         let checked = lab.steps.count { $0.points == nil }
         lab.points = checked == 0 ? 0 : max(10, checked)
+        lab.setVersion(
+            texts: lab.steps.flatMap { step -> [String] in
+                let checker =
+                    if case .script(let script)? = step.checker { script.text } else { "" }
+                return [step.name, checker, step.solutionText] + step.hints.map(\.text)
+                    + step.solution.flatMap(\.input)
+            }, scripts: (lab.steps.flatMap(\.pages) + [lab.lastPage]).flatMap(\.sources))
         return lab
     }
 

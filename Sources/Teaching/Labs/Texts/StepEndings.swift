@@ -1,3 +1,4 @@
+import Encoding
 import Phrases
 
 /// Finds the lines with which the prompt ends a lab's steps, in any language.
@@ -9,15 +10,34 @@ package struct StepEndings {
         let steps = lab.steps
         let lines = steps.enumerated().flatMap { index, step in
             Language.allCases.map {
-                (Texts($0).stepDone(step.name, index + 1, of: steps.count), index + 1)
+                (Texts.mark + Texts($0).stepDone(step.name, index + 1, of: steps.count), index + 1)
             }
         }
         counts = Dictionary(lines, uniquingKeysWith: max)
     }
 
+    /// The name that the last such line of `lines` gives step `number` of `count`, in whichever version of a lab.
+    package static func name(
+        ofStep number: Int, of count: Int, in lines: some BidirectionalCollection<String>
+    )
+        -> String?
+    {
+        let forms = Language.allCases.map {
+            (Texts.mark + Texts($0).stepDone("\0", number, of: count)).parts(between: "\0")
+        }
+        for line in lines.reversed() where line.hasPrefix(Texts.mark) {
+            let line = line.withoutBlankEnd
+            for form in forms where line.hasPrefix(form[0]) && line.hasSuffix(form[1]) {
+                return String(line.dropFirst(form[0].count).dropLast(form[1].count))
+            }
+        }
+        return nil
+    }
+
     /// How many steps these lines show as done.
     package func doneCount(in lines: [String]) -> Int {
-        lines.lazy.filter { $0.hasPrefix("## ") }.compactMap { counts[$0.withoutBlankEnd] }.max()
+        lines.lazy.filter { $0.hasPrefix(Texts.mark) }.compactMap { counts[$0.withoutBlankEnd] }
+            .max()
             ?? 0
     }
 }

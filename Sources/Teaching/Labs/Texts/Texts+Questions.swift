@@ -113,6 +113,6 @@ extension Texts {
     }
     package var optionalDone: String { pick("the optional steps are done", "选做步骤已全部完成") }
     package func optionalStepDone(_ step: String) -> String {
-        pick("## optional: \(step) is finished", "## 选做：\(step) 已做完")
+        pick("optional: \(step) is finished", "选做：\(step) 已做完")
     }
 }

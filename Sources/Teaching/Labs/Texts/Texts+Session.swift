@@ -156,13 +156,6 @@ extension Texts {
             "this is not a session of the lab's cluster; its seed is \(seed)",
             "这不是该实验集群的会话；该实验的种子为 \(seed)")
     }
-    /// Of a proof whose digests are not those of today's texts.
-    package func earlierRelease(_ release: Int) -> String {
-        pick(
-            "made with release \(release); some texts have been corrected since, so it is judged by "
-                + "what was typed",
-            "由第 \(release) 版生成；此后部分输出已更正，因此按输入的命令评判")
-    }
     package var earlierScreen: String {
         pick(
             "it shows outputs of release 1 or 2 that have been corrected since, and is judged by those",

@@ -4,6 +4,9 @@ import Transcript
 
 /// Kubarium's own sentences. What the cluster says is never translated.
 package struct Texts: Sendable {
+    /// What stands before each of them at the prompt.
+    package static let mark = "## "
+
     package let language: Language
     /// Whether a page shows the lab's prose, questions and tasks, so that the prompt leaves them out.
     package var isBesideLesson = false
@@ -33,14 +36,14 @@ package struct Texts: Sendable {
     package func failed(_ lab: String) -> String { pick("\(lab): failed", "\(lab)：未通过") }
     package func stepDone(_ step: String, _ number: Int, of count: Int) -> String {
         pick(
-            "## step \(step) done (\(number) of \(count))", "## 步骤 \(step) 完成（\(number)/\(count)）")
+            "step \(step) done (\(number) of \(count))", "步骤 \(step) 完成（\(number)/\(count)）")
     }
     package func labDone(_ lab: Lab, points: Int) -> String {
-        pick("## lab \(lab.name) is done", "## 实验 \(lab.name) 已完成")
+        pick("lab \(lab.name) is done", "实验 \(lab.name) 已完成")
             + pick(": ", "：") + self.points(points, of: lab.points)
     }
     package func stepOpen(_ step: String) -> String {
-        pick("## step \(step) is not done yet", "## 步骤 \(step) 尚未完成")
+        pick("step \(step) is not done yet", "步骤 \(step) 尚未完成")
     }
     package var replayDiffers: String {
         pick(

@@ -12,7 +12,7 @@ enum TakenBack {
     static func removed(from commands: [Transcript.Command]) -> [Transcript.Command] {
         var kept: [Transcript.Command] = []
         for command in commands {
-            let word = command.input.first.flatMap(PromptCommands.word)
+            let word = command.input.first.map(PromptWord.firstWord)
             guard isOwn(command), word == "undo" || word == "reset" else {
                 kept.append(command)
                 continue
@@ -26,7 +26,7 @@ enum TakenBack {
     }
 
     private static func isOwn(_ command: Transcript.Command) -> Bool {
-        PromptCommands.areTyped(in: command.input.first, at: command.prompt)
+        command.prompt.readsWord(in: command.input.first)
     }
 
     private static func count(shownBy command: Transcript.Command) -> Int {

@@ -1,4 +1,6 @@
+import Kubectl
 import Labs
+package import Simulation
 package import Transcript
 
 /// A learner's attempt at a step's command, with the data needed to explain a failure.
@@ -7,6 +9,8 @@ package struct Attempt {
     package var expected: Transcript.Command
     package var typed: Transcript.Command
     package var output: [String]
+    /// The arguments of each program that has run, after aliases and variables were expanded.
+    let runs: [[String]]
     /// The first place where the outputs differ; nil if only an error or the state shows it.
     package var difference: OutputPattern.Difference?
     /// The lab's manifests by file name.
@@ -14,35 +18,47 @@ package struct Attempt {
     /// The contents of a file of the learner's, by its name as typed.
     package var file: (String) -> String?
 
+    /// A command of a transcript has no `record`; its text says what it runs.
     package init(
         expected: Transcript.Command, typed: Transcript.Command, output: [String],
+        record: CommandRecord? = nil,
         difference: OutputPattern.Difference? = nil, labFiles: [String: String] = [:],
         file: @escaping (String) -> String? = { _ in nil }
     ) {
         (self.expected, self.typed, self.output) = (expected, typed, output)
+        runs = record?.runs.map(\.arguments) ?? Self.runs(in: typed)
         (self.difference, self.labFiles, self.file) = (difference, labFiles, file)
     }
 
     /// The words of the lab's command.
-    var wantedWords: [String] { Self.words(expected) }
+    var wantedWords: [String] { Array(Self.runs(in: expected).joined()) }
 
-    var typedWords: [String] { Self.words(typed) }
+    /// The arguments of all `runs`.
+    var runWords: [String] { Array(runs.joined()) }
 
-    private static func words(_ command: Transcript.Command) -> [String] {
-        let lists = CommandWords(command.input.joined(separator: "\n")).commands
-        return lists.flatMap { $0.flatMap { $0 } }
+    /// The verb and the operands of the last run of kubectl, without its flags.
+    var kubectlOperands: [String] {
+        let run = runs.last { $0.first?.split(separator: "/").last == "kubectl" } ?? []
+        let words = Array(run.dropFirst().prefix { $0 != "--" })
+        let values = KubectlCommand.flagValues(in: words)
+        return words.indices.filter { !values.contains($0) && !words[$0].hasPrefix("-") }
+            .map { words[$0] }
+    }
+
+    private static func runs(in command: Transcript.Command) -> [[String]] {
+        Array(CommandWords(command.input.joined(separator: "\n")).commands.joined())
     }
 
     /// The namespace that the typed command names in a flag.
     var namespace: String? {
-        let words = typedWords.flatMap { $0.split(separator: "=").map(String.init) }
+        let words = runWords.flatMap { $0.split(separator: "=").map(String.init) }
         return zip(words, words.dropFirst()).first { ["-n", "--namespace"].contains($0.0) }?.1
     }
 
     /// The manifests that the typed command names after `-f`.
     var manifests: [String] {
         var names: [String] = []
-        let words = typedWords
+        let words = runWords
         for (index, word) in words.enumerated() {
             if word == "-f" || word == "--filename" {
                 if index + 1 < words.count { names.append(words[index + 1]) }

@@ -53,7 +53,7 @@ struct ErrorReader {
     private var placeholder: Reason? {
         let starts = ["error", "Error", "The ", "curl: "]
         let errors = attempt.output.filter { line in starts.contains { line.hasPrefix($0) } }
-        let word = attempt.typedWords.first { word in
+        let word = attempt.runWords.first { word in
             Self.placeholders.contains(word)
                 && errors.contains { $0.contains("\"\(word)\"") || $0.hasSuffix(": \(word)") }
         }
@@ -77,15 +77,15 @@ struct ErrorReader {
 
     /// A manifest that kubectl was given in the place of a kind or a name.
     private var fileWithoutFlag: Reason? {
-        let words = attempt.typedWords
-        guard words.count > 2, words[0] == "kubectl", Self.verbsWithFiles.contains(words[1]),
+        let words = attempt.kubectlOperands
+        guard words.count > 1, Self.verbsWithFiles.contains(words[0]),
             attempt.manifests.isEmpty,
             attempt.output.contains(where: { $0.lowercased().hasPrefix("error") }),
-            let file = words[2...].prefix(2).first(where: { word in
-                !word.hasPrefix("-") && [".yaml", ".yml", ".json"].contains(where: word.hasSuffix)
+            let file = words[1...].prefix(2).first(where: { word in
+                [".yaml", ".yml", ".json"].contains(where: word.hasSuffix)
             }), attempt.file(file) != nil
         else { return nil }
-        return .fileWithoutFlag(verb: words[1], file: file)
+        return .fileWithoutFlag(verb: words[0], file: file)
     }
 
     // MARK: - The shell and its tools
@@ -104,11 +104,10 @@ struct ErrorReader {
                 !line.hasPrefix("Error")
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
-            if PromptCommands.withoutProgram.contains(word) { return .wordNotAlone(word) }
-            if [PromptCommands.drill, PromptCommands.exam].contains(word) {
-                return isInside ? .wordOfHost(word) : .wordNotAlone(word)
+            if let own = PromptWord(rawValue: word) {
+                if isInside, own.isProgram || !own.worksInContainers { return .wordOfHost(word) }
+                if !own.isProgram { return .wordNotAlone(word) }
             }
-            if isInside, PromptCommands.names.contains(word) { return .wordOfHost(word) }
             if isInside, ContainerWords.names.contains(word) { return .wordNotAlone(word) }
             if isInside, word == "bash" { return .notInImage(word) }
             return .unknownCommand(word, near: nearest(word, Self.programs))
@@ -130,7 +129,7 @@ struct ErrorReader {
         {
             return .notInImage(program)
         }
-        guard attempt.typed.prompt.isHost, attempt.typedWords.first == "curl",
+        guard attempt.typed.prompt.isHost, attempt.runs.contains(where: { $0.first == "curl" }),
             let name = between(line, "Could not resolve host: ", ""),
             !name.contains(".") || name.contains(".svc")
         else { return nil }
@@ -141,20 +140,18 @@ struct ErrorReader {
 
     /// An unknown kind that no name follows may itself be the name.
     private func missingKind(after reason: Reason) -> [Reason] {
-        let words = attempt.typedWords
-        guard case .unknownResource(let word, let near) = reason, words.count == 3, words[2] == word
+        let words = attempt.kubectlOperands
+        guard case .unknownResource(let word, let near) = reason, words.count == 2, words[1] == word
         else { return [] }
         // `get` is usually typed without a name, so a similar kind is the better guess.
-        return words[1] == "get" && !near.isEmpty ? [] : [.missingKind(verb: words[1], name: word)]
+        return words[0] == "get" && !near.isEmpty ? [] : [.missingKind(verb: words[0], name: word)]
     }
 
     /// For `kubectl aply -f FILE`, kubectl names the flag and not the command that it does not know.
     private var misspeltVerb: Reason? {
-        let (words, known) = (attempt.typedWords, KubectlCommand.commandNames)
-        guard words.count > 1, words[0] == "kubectl", !words[1].hasPrefix("-"),
-            !known.contains(words[1])
-        else { return nil }
-        return .unknownVerb(words[1], near: nearest(words[1], known))
+        let known = KubectlCommand.commandNames
+        guard let verb = attempt.kubectlOperands.first, !known.contains(verb) else { return nil }
+        return .unknownVerb(verb, near: nearest(verb, known))
     }
 
     private func kubectl(_ line: String) -> Reason? {
@@ -170,8 +167,8 @@ struct ErrorReader {
         if let flag = between(line, "unknown flag: ", "")
             ?? between(line, "unknown shorthand flag: ", " in "),
             // A log may hold another program's complaint.
-            !attempt.typedWords.contains("logs")
-                || attempt.typedWords.contains(where: { $0.hasPrefix(flag) })
+            !attempt.runWords.contains("logs")
+                || attempt.runWords.contains(where: { $0.hasPrefix(flag) })
         {
             return misspeltVerb ?? .unknownFlag(flag)
         }
@@ -242,7 +239,7 @@ struct ErrorReader {
 
     /// The name in the lab's command at the place where the learner's has `name`.
     private func wanted(insteadOf name: String) -> String? {
-        let typed = Set(attempt.typedWords.flatMap(Self.parts))
+        let typed = Set(attempt.runWords.flatMap(Self.parts))
         let words = attempt.wantedWords.flatMap(Self.parts).filter { !typed.contains($0) }
         return nearest(name, words).first
     }

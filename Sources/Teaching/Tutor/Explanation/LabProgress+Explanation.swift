@@ -4,18 +4,16 @@ import Transcript
 /// Explanations of failed attempts.
 extension LabProgress {
     /// The reasons; where none can be told, the two lines that differ.
-    func explanation(of attempt: Attempt, _ texts: Texts) -> String {
+    func explanation(of attempt: Attempt, _ texts: Texts) -> [TutorEvent] {
         let reasons = Explainer.explain(attempt)
-        if !reasons.isEmpty { return Self.sentences(reasons, texts) }
-        guard let difference = attempt.difference else { return "" }
-        return "## \(texts.expected) \(difference.expected ?? texts.nothing)\n"
-            + "## \(texts.found) \(difference.found ?? texts.nothing)\n"
+        if !reasons.isEmpty { return Self.advice(reasons, texts) }
+        return .of(TutorEvent.advice, attempt.difference.map(texts.lines(of:)) ?? [])
     }
 
     /// Where the learner's manifests differ from the lab's, of those that the open step sends as they
     /// are. A file that the lab lets the learner edit is meant to differ.
-    func manifestExplanation(_ texts: Texts, files: (String) -> String?) -> String {
-        guard let lab, let step else { return "" }
+    func manifestExplanation(_ texts: Texts, files: (String) -> String?) -> [TutorEvent] {
+        guard let lab, let step else { return [] }
         func uses(_ step: Lab.Step) -> [Attempt] {
             Solution(lab).commands(of: step).map { Attempt(expected: $0, typed: $0, output: []) }
         }
@@ -23,15 +21,24 @@ extension LabProgress {
         let unedited = lab.textFiles.filter { name, _ in
             sent.contains(name)
                 && soFar.allSatisfy { use in
-                    use.typedWords.count { $0.hasSuffix(name) }
+                    use.runWords.count { $0.hasSuffix(name) }
                         == use.manifests.count { $0 == name }
                 }
         }
-        return Self.sentences(Explainer.explain(files: unedited, file: files), texts)
+        return Self.advice(Explainer.explain(files: unedited, file: files), texts)
     }
 
-    static func sentences(_ reasons: [Reason], _ texts: Texts) -> String {
-        Explainer.firstDistinct(reasons).map { "## \(texts.sentence($0))\n" }.joined()
+    static func advice(_ reasons: [Reason], _ texts: Texts) -> [TutorEvent] {
+        .of(TutorEvent.advice, Explainer.firstDistinct(reasons).map(texts.sentence))
+    }
+}
+
+extension Texts {
+    func lines(of difference: OutputPattern.Difference) -> [String] {
+        [
+            "\(expected) \(difference.expected ?? nothing)",
+            "\(found) \(difference.found ?? nothing)",
+        ]
     }
 }
 

@@ -29,7 +29,7 @@ extension LabSession {
     }
 
     /// Whether a command at `terminal` is over, and `finished(at:)` is due.
-    package func isDue(at terminal: SessionTerminal) -> Bool { state.follower.isDue(at: terminal) }
+    package func isDue(at terminal: SessionTerminal) -> Bool { core.follower.isDue(at: terminal) }
 
     /// Lets goals that are states tick between two commands.
     package func reviewGoals() {
@@ -40,7 +40,7 @@ extension LabSession {
     package func takeInsight() -> String? {
         guard let key = progress.active.spend(.draw) else { return nil }
         // No entry of the recording tells of the look, so its head must.
-        state.plan.spent = (state.plan.spent + [key]).sorted()
+        core.plan.spent = (core.plan.spent + [key]).sorted()
         save()
         return texts.countsAsHint(.draw)
     }
@@ -56,10 +56,11 @@ extension LabSession {
     }
 
     /// The lines of a manifest that a command's errors are about, each with a sentence.
-    package func problems(in told: Told) -> [(line: Int, text: String)] {
+    package func problems(in told: EndedCommand) -> [(line: Int, text: String)] {
         guard let command = told.command else { return [] }
         let attempt = Attempt(
             expected: command, typed: command, output: told.result.output,
+            record: told.result.record,
             labFiles: progress.lab?.textFiles ?? [:],
             file: { [session] in
                 session.home.contents(of: $0.replacing(Workspace.path(of: ""), with: "")).map(

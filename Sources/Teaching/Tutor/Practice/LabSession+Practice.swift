@@ -8,7 +8,7 @@ extension LabSession {
     // MARK: - Drills
 
     func drill(_ words: [String]) {
-        refusing(as: PromptCommands.drill) { () throws(LabError) in
+        refusing(as: .drill) { () throws(LabError) in
             let options = try WordOptions(
                 words, "level= seed= fault= lab= list continue", usage: texts.drillUsage)
             let wish = DrillWish(
@@ -22,7 +22,7 @@ extension LabSession {
     }
 
     func drill(_ request: DrillDesk.Request) {
-        refusing(as: PromptCommands.drill) { () throws(LabError) in
+        refusing(as: .drill) { () throws(LabError) in
             guard let library = workbench.library else { throw LabError(texts.noLabsFound) }
             if let busy = examDesk?.busy { throw LabError(busy) }
             save()
@@ -31,7 +31,7 @@ extension LabSession {
             switch request {
             case .new(let wish): switchTo(try desk.lab(for: wish))
             case .last: switchTo(try desk.lastLab(), asks: false)
-            case .list(let topic): say(try desk.list(of: topic, width: columns()))
+            case .list(let topic): show([.table(try desk.list(of: topic, width: columns()))])
             }
         }
     }
@@ -58,7 +58,7 @@ extension LabSession {
     }
 
     func exam(_ words: [String]) {
-        refusing(as: PromptCommands.exam) { () throws(LabError) in
+        refusing(as: .exam) { () throws(LabError) in
             let options = try WordOptions(
                 words, "tasks= minutes= level= seed=", usage: texts.examUsage)
             var order = ExamDesk.Order()
@@ -72,15 +72,15 @@ extension LabSession {
 
     /// Carries out a request of the learner's, or of a class.
     package func exam(_ request: ExamDesk.Request) {
-        refusing(as: PromptCommands.exam) { () throws(LabError) in
+        refusing(as: .exam) { () throws(LabError) in
             guard let desk = examDesk else { throw LabError(texts.examNeedsState) }
             save()
             let answer = try desk.answer(request, open: progress.lab?.name)
-            say(answer.lines.map { "## \($0)\n" }.joined())
+            say(lines: answer.lines)
             if let task = answer.task, task.name != progress.lab?.name { switchTo(task) }
         }
         if isExamOverdue {
-            if seat?.deliver == nil { say("## \(texts.howToSubmitExam)\n") }
+            if seat?.deliver == nil { say(texts.howToSubmitExam) }
             leaveLab()
         }
     }
@@ -91,22 +91,22 @@ extension LabSession {
         return !desk.admits(lab)
     }
 
-    /// The line that says that an exam's end is near, once for each exam.
+    /// The sentence that says that an exam's end is near, once for each exam.
     package func takeExamWarning() -> String? {
         guard progress.lab?.isExam == true, let (key, text) = examDesk?.warning,
             kept.said.insert(key).inserted
         else { return nil }
-        return "## \(text)\n"
+        return text
     }
 
     /// Shows the report, and leaves the task.
     package func closeExam() {
-        say("## \(texts.timeIsUp)\n")
+        say(texts.timeIsUp)
         exam(.report)
     }
 
-    private func refusing(as word: String, _ body: () throws(LabError) -> Void) {
-        do { try body() } catch { say("## \(word): \(error)\n") }
+    private func refusing(as word: PromptWord, _ body: () throws(LabError) -> Void) {
+        do { try body() } catch { say("\(word.rawValue): \(error)") }
     }
 }
 

@@ -24,21 +24,17 @@ package struct AttemptReplay {
     package init(_ recording: SessionRecording, of lab: Lab, _ workbench: LabWorkbench)
         throws(ClusterError)
     {
-        var plan = recording
-        plan.entries = []
-        let labSession = try LabSession(workbench, recording: plan, known: lab)
-        var seen: [Turn] = []
-        labSession.onTold = { [unowned labSession] told in
-            guard let command = told.command, labSession.progress.lab?.name == lab.name else {
-                return
-            }
-            seen.append(
+        let core = try TutorCore(workbench, for: recording, known: lab)
+        core.replay(recording.entries) { _, events in
+            guard let ended = events.endedCommand, let command = ended.command,
+                core.progress.lab?.name == lab.name
+            else { return }
+            turns.append(
                 Turn(
-                    command: command.input, output: told.result.output, step: told.step,
-                    entries: labSession.session.inputLog.count))
+                    command: command.input, output: ended.result.output, step: ended.step,
+                    entries: core.session.inputLog.count))
         }
-        labSession.replay(recording.entries, until: nil)
-        (turns, lastStep) = (seen, labSession.progress.stepIndex)
+        lastStep = core.progress.stepIndex
     }
 
     /// `[{command, output, entries, step}]`; `step` is the one that was open after the command.

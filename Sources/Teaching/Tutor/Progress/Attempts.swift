@@ -1,3 +1,4 @@
+import Evidence
 import Labs
 import Encoding
 import Foundation
@@ -8,6 +9,7 @@ import UserFiles
 ///
 /// ```
 /// 1.session                       attempt 1, after its last command
+/// 1.files                         the files that it has written in the home, unless it has a workspace
 /// 1-1-steps-1-points-3.proof      its proof at the moment when step 1 was done
 /// 1-2-steps-2-points-6.proof
 /// 2.session                       `--continue`, `reset` or another window: a new attempt
@@ -32,6 +34,8 @@ package struct Attempts: Sendable {
         package var isLook = false
         /// Whether the seed comes from `--learner` and `--class`.
         package var hasLearnersSeed = false
+        /// True if new stamps would not continue the ones that it has shown.
+        var hasBrokenStamps: Bool?
     }
 
     /// An attempt that can go on.
@@ -39,6 +43,16 @@ package struct Attempts: Sendable {
         package var recording: SessionRecording
         var mirror: Mirror.Memory?
         var hasLearnersSeed = false
+        var hasBrokenStamps = false
+        var seal: Seal?
+        /// What it has written in the home; nil if that was not saved.
+        var files: [String: HomeRecord.File]?
+    }
+
+    /// A file of the home, as `N.files` has it under its name.
+    private struct SavedFile: Codable {
+        let contents: Data
+        let isExecutable: Bool
     }
 
     /// A saved proof. `steps` and `points` are the prompt's; nil for a proof of release 1 or 2.
@@ -111,10 +125,13 @@ package struct Attempts: Sendable {
             guard parts.count == 3, let summary = summary(of: number), summary.kubarium == 1 else {
                 throw ProgressStore.Failure(description: "this release cannot read it")
             }
+            let text = String(decoding: parts[2], as: UTF8.self)
             return Kept(
-                recording: try RecordingText.parse(String(decoding: parts[2], as: UTF8.self)),
+                recording: try RecordingText.parse(text),
                 mirror: try? JSONDecoder().decode(Mirror.Memory.self, from: Data(parts[1])),
-                hasLearnersSeed: summary.hasLearnersSeed)
+                hasLearnersSeed: summary.hasLearnersSeed,
+                hasBrokenStamps: summary.hasBrokenStamps == true, seal: Seal(in: text),
+                files: files(of: number))
         } catch { throw ProgressStore.Failure(description: "\(path): \(error)") }
     }
 
@@ -134,6 +151,27 @@ package struct Attempts: Sendable {
             try folder.write(bytes, to: "\(number).session")
             return number
         } catch { throw store.failure(error) }
+    }
+
+    /// Keeps the home's files of an attempt, for the day when its replay no longer makes them.
+    func save(_ files: [String: HomeRecord.File], of number: Int) throws(ProgressStore.Failure) {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        let saved = files.mapValues {
+            SavedFile(contents: Data($0.contents), isExecutable: $0.isExecutable)
+        }
+        do {
+            try folder.write(Array((try? encoder.encode(saved)) ?? Data()), to: "\(number).files")
+        } catch { throw store.failure(error) }
+    }
+
+    private func files(of number: Int) -> [String: HomeRecord.File]? {
+        guard let bytes = try? folder.read("\(number).files"),
+            let saved = try? JSONDecoder().decode([String: SavedFile].self, from: Data(bytes))
+        else { return nil }
+        return saved.filter { SafeFolder.isInside($0.key) }.mapValues {
+            HomeRecord.File(contents: Array($0.contents), isExecutable: $0.isExecutable)
+        }
     }
 
     // MARK: - Proofs

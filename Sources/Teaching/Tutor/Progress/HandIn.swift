@@ -1,3 +1,4 @@
+package import Evidence
 package import Labs
 import Session
 
@@ -37,14 +38,6 @@ extension HandIn {
         self.init(
             lab: lab, text: text, seed: seed, points: verdict.points,
             steps: steps ?? verdict.steps.count(where: \.isDone))
-    }
-}
-
-extension Lab {
-    func with(seed: UInt64) -> Lab {
-        var lab = self
-        lab.seed = seed
-        return lab
     }
 }
 

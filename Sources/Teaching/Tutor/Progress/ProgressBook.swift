@@ -6,7 +6,8 @@ import API
 /// As a file it is JSON, the same on every machine:
 /// ```
 /// {"kubarium": 1, "labs": {"03-downward-env": {"create": "done", "source": "shown"}},
-///  "understood": {"03-downward-env": ["divisor"]}, "seen": {"03-downward-env": ["source"]}}
+///  "understood": {"03-downward-env": ["divisor"]}, "seen": {"03-downward-env": ["source"]},
+///  "points": {"03-downward-env": 3}}
 /// ```
 package struct ProgressBook: Sendable, Hashable {
     /// How a step was done.
@@ -25,7 +26,14 @@ package struct ProgressBook: Sendable, Hashable {
     /// The steps whose solution was seen before they were done, by the lab's name.
     private var seen: [String: Set<String>] = [:]
 
+    /// The most that one attempt has earned, by the lab's name. It stays if the lab's steps change.
+    private var earned: [String: Int] = [:]
+
     package init() {}
+
+    mutating func noteEarned(_ points: Int, in lab: String) {
+        if points > earned[lab] ?? 0 { earned[lab] = points }
+    }
 
     package var isEmpty: Bool { labs.isEmpty && understood.isEmpty && seen.isEmpty }
 
@@ -55,6 +63,7 @@ package struct ProgressBook: Sendable, Hashable {
     package mutating func merge(_ other: ProgressBook) {
         understood.merge(other.understood) { $0.union($1) }
         seen.merge(other.seen) { $0.union($1) }
+        earned.merge(other.earned, uniquingKeysWith: max)
         for (lab, steps) in other.labs {
             for (step, mark) in steps { note(mark, step, of: lab) }
         }
@@ -64,6 +73,7 @@ package struct ProgressBook: Sendable, Hashable {
     func without(_ lab: Lab) -> ProgressBook {
         var book = self
         (book.labs[lab.name], book.understood[lab.name], book.seen[lab.name]) = (nil, nil, nil)
+        book.earned[lab.name] = nil
         return book
     }
 
@@ -73,11 +83,12 @@ package struct ProgressBook: Sendable, Hashable {
         lab.steps.count { mark($0, of: lab) != nil }
     }
 
-    /// What the steps that were done without their solution are worth.
+    /// What the steps that were done without their solution are worth, or were in an earlier version of `lab`.
     package func points(of lab: Lab) -> Int {
-        zip(lab.steps, lab.pointsOfSteps).reduce(0) { sum, pair in
+        let today = zip(lab.steps, lab.pointsOfSteps).reduce(0) { sum, pair in
             mark(pair.0, of: lab) == .done ? sum + pair.1 : sum
         }
+        return max(today, min(earned[lab.name] ?? 0, lab.points))
     }
 
     package func isDone(_ lab: Lab) -> Bool { doneSteps(of: lab) == lab.steps.count }
@@ -102,6 +113,10 @@ package struct ProgressBook: Sendable, Hashable {
             book[key] = .object(
                 Object(sets.sorted { $0.key < $1.key }.map { ($0, Value(texts: $1.sorted())) }))
         }
+        if !earned.isEmpty {
+            book["points"] = .object(
+                Object(earned.sorted { $0.key < $1.key }.map { ($0, Value(count: $1)) }))
+        }
         return .object(book)
     }
 
@@ -122,6 +137,9 @@ package struct ProgressBook: Sendable, Hashable {
             return Dictionary(pairs) { $0.union($1) }
         }
         (understood, seen) = (sets("understood"), sets("seen"))
+        for (lab, points) in value["points"].object ?? Object() {
+            noteEarned(points.int ?? 0, in: lab)
+        }
         for (lab, steps) in all {
             guard case .object(let marks) = steps else {
                 throw Damage(description: "labs.\(lab) is not an object")

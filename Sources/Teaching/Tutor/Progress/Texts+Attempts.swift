@@ -177,6 +177,29 @@ extension Texts {
             "attempt \(number) got further (\(done)): \(command)",
             "第 \(number) 次尝试进度更多（\(done)）：\(command)")
     }
+    var replayedAfterUpdate: String {
+        pick(
+            "Kubarium or this lab has changed since you saved. Your commands were typed again, and your points stay; names in the cluster may differ",
+            "保存之后，Kubarium 或本实验有过更新。你的命令已重新执行，得分不变；集群中的名称可能有所不同")
+    }
+    func rebuilt(keeping points: Int, history: String) -> String {
+        pick(
+            "Kubarium or this lab has changed since you saved, and your commands no longer give the same result. "
+                + "You keep your \(counted(points, "point")) and your files. This is a new cluster, on which Kubarium has done your finished steps; "
+                + "the open step begins again. Your commands are in ~/\(history)",
+            "保存之后，Kubarium 或本实验有过更新，你的命令不再得到相同的结果。你的 \(points) 分和文件都已保留。"
+                + "这是一个新集群，Kubarium 已在其中代做了你完成的步骤；当前步骤从头开始。你的命令保存在 ~/\(history)")
+    }
+    func movedAside(_ names: String, to folder: String) -> String {
+        pick(
+            "this cluster needs its own version of these files, so yours are in ~/\(folder): \(names)",
+            "此集群需要这些文件自己的版本，你的版本已放入 ~/\(folder)：\(names)")
+    }
+    func noStampAfterChange(_ lab: Lab) -> String {
+        pick(
+            "this attempt gets no more stamps, because it began before an update; hand in the file that `kubarium submit \(lab.label)` writes",
+            "这次尝试始于更新之前，不再生成 stamp；请提交 `kubarium submit \(lab.label)` 生成的文件")
+    }
     package var attemptsHeading: [String] {
         language == .chinese
             ? ["尝试", "命令", "步骤", "最高分"] : ["ATTEMPT", "COMMANDS", "STEPS", "BEST"]
@@ -242,6 +265,14 @@ extension Texts {
         pick(
             "\(name) was the unchanged file of lab \(other.number); it is now this lab's",
             "\(name) 原为实验 \(other.number) 未经修改的文件，现已换成本实验的")
+    }
+    func labFileRenewed(_ name: String) -> String {
+        pick("the lab has a new \(name); it is in your home now", "实验的 \(name) 有了新版本，已放入你的主目录")
+    }
+    func labFileChanged(_ name: String, new copy: String) -> String {
+        pick(
+            "the lab has a new \(name); yours stays, and the new one is ~/\(copy)",
+            "实验的 \(name) 有了新版本；你的文件保持不变，新版本在 ~/\(copy)")
     }
     func ownFileStays(_ name: String, labs copy: String) -> String {
         pick(

@@ -13,12 +13,11 @@ final class HiddenOutput: Sendable {
         }
     }
 
-    /// Removes and returns a terminal's output. Its lines are marked as Kubarium's own, so that a
+    /// Removes and returns a terminal's output. Its lines are shown as Kubarium's own, so that a
     /// judge does not take them for the output of the last command.
-    func take(at terminal: String) -> String {
+    func take(at terminal: String) -> [String] {
         let bytes = kept.withLock { $0.removeValue(forKey: terminal) } ?? []
-        return String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline).map {
-            "## \($0)\n"
-        }.joined()
+        return String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline).map(
+            String.init)
     }
 }

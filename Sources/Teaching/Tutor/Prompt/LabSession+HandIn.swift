@@ -1,4 +1,5 @@
 import Cluster
+import Evidence
 import Labs
 import Session
 
@@ -13,7 +14,7 @@ extension LabSession {
         guard let lab = progress.lab else { return nil }
         if isOnRealCluster { return texts.realHasNoProof }
         if state.storage.isKept { return texts.keptClusterHasNoProof }
-        var start = state.plan
+        var start = core.plan
         start.entries = lab.prelude?.entries ?? []
         if let refusal = workbench.refusal(of: start, in: lab.with(seed: start.seed)) {
             return texts.otherClusterHasNoProof(refusal.message)
@@ -45,7 +46,7 @@ extension LabSession {
 
     /// Follows each line that says again that the lab is done.
     func sayHandInIfDone() {
-        guard !isReplaying, let lab = progress.lab, lab.drill == nil, progress.step == nil,
+        guard let lab = progress.lab, lab.drill == nil, progress.step == nil,
             progress.active === progress
         else { return }
         say(lines: handInLines(lab))
@@ -58,7 +59,7 @@ extension LabSession {
         if isOpen { save() }
         let reason = isOpen ? whyNoProof : nil
         let lines = reason.map { [$0] } ?? (isOpen ? troubles : [])
-        let seed = isOpen ? state.plan.seed : seed(for: lab)
+        let seed = isOpen ? core.plan.seed : seed(for: lab)
         if isOpen, reason == nil, let file = ownFile(of: lab), kept.fileProblem == nil {
             return lines + [texts.handIn(file.path)]
                 + pointLines(of: lab, seed: seed) { judge in

@@ -15,14 +15,12 @@ extension LabSession {
     /// Opens the lab that `word` names. An unfinished attempt at it goes on if the learner says so, or
     /// without a question if the teacher has opened it for all.
     package func open(_ word: String, isForAll: Bool = false) {
-        guard let library = workbench.library else { return say("## \(texts.noLabsFound)\n") }
+        guard let library = workbench.library else { return say(texts.noLabsFound) }
         let lab: Lab
         do throws(LabError) { lab = try library.lab(word) } catch {
-            return say("## lab: \(error)\n")
+            return say("lab: \(error)")
         }
-        // In the first release a lab was opened in the cluster at hand.
-        if isReplaying { return state.plan.release == 1 ? begin(lab) : () }
-        if let refusal = examDesk?.refusal(toOpen: lab) { return say("## \(refusal)\n") }
+        if let refusal = examDesk?.refusal(toOpen: lab) { return say(refusal) }
         switchTo(lab, asks: !isForAll)
     }
 
@@ -48,14 +46,14 @@ extension LabSession {
         } else if switchSession(to: start) {
             if start.seed == learnersSeed { noteLearnersSeed() }
             attachWorkspace(remembering: nil)
-            say(open(lab))
+            show(own: open(lab))
         }
         notePlace()
     }
 
     /// The add-ons and admission plugins of the command line, unless `lab` makes a cluster of its own.
     private func options(for lab: Lab) -> ClusterOptions {
-        lab.isStaged ? ClusterOptions() : (aside ?? state).plan.options
+        lab.isStaged ? ClusterOptions() : (aside ?? state).core.plan.options
     }
 
     /// The seed of this learner's cluster for `lab`.
@@ -67,32 +65,15 @@ extension LabSession {
         guard let store else { return false }
         var attempt: Attempts.Kept
         do { attempt = try store.attempts(at: lab).session(number) } catch {
-            say("## \(error)\n")
+            say(error.description)
             return false
         }
         if let lab { attempt.recording.assume(options(for: lab)) }
+        known = lab
         guard switchSession(to: attempt.recording, isOwn: lab == nil) else { return false }
-        if lab != nil { say("## \(texts.wentOn(commands.count))\n") }
+        if lab != nil { say(texts.wentOn(commands.count)) }
         resume(attempt)
         return true
-    }
-
-    /// Carries on `attempt`, whose recording this session has just replayed, as a new attempt.
-    package func resume(_ attempt: Attempts.Kept) {
-        state.plan.continueInThisRelease()
-        if attempt.hasLearnersSeed { noteLearnersSeed() }
-        session.endOutsideCalls()
-        resumeWorkspace(remembering: attempt.mirror)
-        announceIfWithoutProof()
-        guard let lab = progress.lab, let attempts = store?.attempts(at: lab) else { return }
-        let others = attempts.numbers.compactMap { number in
-            attempts.summary(of: number).flatMap { $0.isFinished ? nil : (number, $0.steps) }
-        }
-        if let (number, steps) = others.max(by: { ($0.1, $0.0) < ($1.1, $1.0) }),
-            steps > progress.book.doneSteps(of: lab), seat == nil
-        {
-            say("## \(texts.furtherAttempt(number, steps: steps, of: lab, workbench.library))\n")
-        }
     }
 
     /// Makes a new session in memory the open one. The learner's own cluster is set aside unless the
@@ -100,13 +81,13 @@ extension LabSession {
     private func switchSession(to recording: SessionRecording, isOwn: Bool = false) -> Bool {
         let previous = state
         do { state = try makeState(for: recording) } catch {
-            say("## \(texts.cannotRebuild(error.description))\n")
+            say(texts.cannotRebuild(error.description))
             return false
         }
-        if !isOwn, aside == nil, previous.progress.lab == nil {
+        if !isOwn, aside == nil, previous.core.progress.lab == nil {
             aside = previous
         } else {
-            dropped.append(previous.session)
+            dropped.append(previous.core.session)
         }
         replay(recording.entries, until: nil)
         return true
@@ -119,7 +100,7 @@ extension LabSession {
         state = own
         attach()
         notePlace()
-        say("## \(texts.ownClusterAgain)\n")
+        say(texts.ownClusterAgain)
     }
 
     /// Leaves the open lab for the learner's own cluster, or for a fresh one.
@@ -132,17 +113,18 @@ extension LabSession {
 
     /// What to do now: title, place in the lab, the text of the open step.
     package func showTask() {
-        guard progress.lab != nil else { return say("## \(texts.noLab)\n") }
-        say(progress.active.taskText(texts, in: SessionConsole(session)))
-        sayHandInIfDone()
+        // The recording has no entry for this look, so it must leave no trace in the cluster.
+        let events = core.task(in: SessionConsole(session, isPeeking: true))
+        show(events)
+        events.duties.forEach(perform)
     }
 
     /// The same, unless a page shows it.
     func remindOfTask() { if !texts.isBesideLesson { showTask() } }
 
-    /// If the lab has just been finished, says what it earns, how to hand it in, and where to go from here.
+    /// Says what the finished lab earns, how to hand it in, and where to go from here.
     func sayEndOfLab() {
-        guard progress.hasJustEnded, !isReplaying, let lab = progress.lab else { return }
+        guard let lab = progress.lab else { return }
         let lines: [String?]
         if lab.isExam {
             save()
@@ -186,7 +168,7 @@ extension LabSession {
             ?? workbench.library?.siblings(of: nil).first { lab in
                 lab.steps.contains { book.mark($0, of: lab) == nil }
             }
-        guard let next else { return say("## \(texts.noNextLab)\n") }
+        guard let next else { return say(texts.noNextLab) }
         open(next.name)
     }
 }

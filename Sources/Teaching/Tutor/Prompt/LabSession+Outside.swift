@@ -14,7 +14,7 @@ extension LabSession {
     /// Lets clients in through `door`, to whichever cluster is open.
     package func open(_ door: any Door, saying line: String) {
         doorway = Doorway(door)
-        say("## \(line)\n")
+        say(line)
     }
 
     package var hasDoor: Bool { doorway != nil }
@@ -27,12 +27,12 @@ extension LabSession {
 
     /// Whether the lab should be told of requests from outside now.
     package var hasUntoldRequests: Bool {
-        session.calls.knocks > state.toldKnocks && isAtRest
+        session.calls.knocks > core.toldKnocks && isAtRest
     }
 
     /// The change from outside at which `undo` begins; nil if that is the typed command at entry `typed`.
     func outsideChange(after typed: Int?) -> OutsideCalls.Change? {
-        let first = typed ?? state.labStart?.index ?? 0
+        let first = typed ?? firstUndoable
         var changes = session.calls.changes.filter { $0.entry >= first }.sorted {
             $0.entry < $1.entry
         }
@@ -49,20 +49,6 @@ extension LabSession {
 
     package var isOnRealCluster: Bool { session.cluster.real != nil }
 
-    /// Why a word of Kubarium's cannot work on a real cluster; nil if it can, or the cluster is simulated.
-    func refusalOnRealCluster(of request: PromptRequest) -> String? {
-        guard isOnRealCluster else { return nil }
-        switch request.word {
-        case "undo", "reset": return texts.realCannotGoBack
-        case "save", PromptCommands.submit: return texts.realHasNoProof
-        case "images": return texts.realHasOwnImages
-        case "lab" where !request.arguments.isEmpty: return texts.realHasOneLab
-        case "next", "start", "tutorial", PromptCommands.drill, PromptCommands.exam:
-            return texts.realHasOneLab
-        default: return nil
-        }
-    }
-
     /// Says so if a command has gone for a real cluster's network, or for its own namespace `default`.
     func noteDetours(of record: CommandRecord) {
         guard let real = session.cluster.real?.cluster else { return }
@@ -75,17 +61,16 @@ extension LabSession {
             case .run, .etcd, .change: nil
             }
         }
-        if let note = notes.first { say("## \(note)\n") }
+        if let note = notes.first { say(note) }
     }
 
-    /// The line about what has changed since the last call: a lost or regained connection, a full recording.
+    /// The sentence about what has changed since the last call: a lost or regained connection, a full recording.
     package func takeOutsideNews() -> String? {
         var trouble = doorway?.hasRefused == true ? texts.doorIsFull : nil
         if let real = session.cluster.real, let reason = real.lostBecause {
             trouble = texts.lostConnection(to: real.cluster, because: reason)
         }
         guard exchange(&hasSaidTrouble, with: trouble != nil) != hasSaidTrouble else { return nil }
-        return (trouble ?? session.cluster.real.map { texts.connectedAgain(to: $0.cluster) })
-            .map { OwnLines.wrapped("## \($0)\n", to: columns()) }
+        return trouble ?? session.cluster.real.map { texts.connectedAgain(to: $0.cluster) }
     }
 }

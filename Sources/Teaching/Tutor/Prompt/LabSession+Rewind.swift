@@ -17,7 +17,7 @@ extension LabSession {
         let entries: [InputLogEntry]
         let spent: [String]
         let clues: ClueLog
-        let message: String
+        let message: [String]
         let files: Files
         let attempt: SessionState.Attempt
         let kept: Kept
@@ -37,13 +37,15 @@ extension LabSession {
     /// Whether the session can be taken back; one with a stored cluster cannot.
     package var canRewind: Bool { !state.storage.isKept }
 
+    /// The first entry that `undo` may take back.
+    var firstUndoable: Int { max(core.labStart?.index ?? 0, core.carriedEntries) }
+
     /// Takes back the last command that changed something.
     ///
     /// A stay in a container counts as one command once it is over, so that the learner stands at the
     /// master's prompt afterwards as before.
     func undo() {
-        let first = state.labStart?.index ?? 0
-        let commands = state.follower.marks.filter { !$0.isOwn && $0.index >= first }
+        let commands = core.follower.marks.filter { !$0.isOwn && $0.index >= firstUndoable }
         // Looks change nothing; they go with the command before them. But a look can make the proof too large.
         let typed = commands.last { $0.mayHaveChanged || $0.index == state.attempt.excessEntry }
         if let change = outsideChange(after: typed?.index) {
@@ -51,7 +53,7 @@ extension LabSession {
                 to: change.entry, change.instant, saying: texts.fromOutside(change.text),
                 isUndo: true)
         }
-        guard var last = typed else { return say("## \(texts.nothingToUndo)\n") }
+        guard var last = typed else { return say(texts.nothingToUndo) }
         let isOver = session.existingTerminal(last.terminal)?.reader != .shellElsewhere
         if !last.isAtHost, isOver, last.terminal == session.control.terminal,
             let opener = commands.last(where: { $0.isAtHost && $0.terminal == last.terminal })
@@ -66,8 +68,8 @@ extension LabSession {
     func reset(toLab: Bool) {
         // A finished lab has no open step to go back to.
         let toLab = toLab || progress.active.step == nil
-        guard let start = toLab ? state.labStart : state.stepStart, let lab = progress.lab else {
-            return say("## \(texts.noLab)\n")
+        guard let start = toLab ? core.labStart : core.stepStart, let lab = progress.lab else {
+            return say(texts.noLab)
         }
         let place = toLab ? texts.backAtLab(lab.name) : texts.backAtStep(start.step ?? "")
         rewind(to: start.index, start.instant, saying: place)
@@ -81,8 +83,10 @@ extension LabSession {
 
     /// Goes back to `instant`, at the earliest to the start of the open lab, and forgets what came after.
     package func rewind(to instant: SimulatedInstant) {
-        let instant = min(
-            max(instant, state.labStart?.instant ?? session.origin.instant), session.simulation.now)
+        let earliest =
+            core.carriedEntries > 0
+            ? session.inputLog[core.carriedEntries - 1].instant : core.labStart?.instant
+        let instant = min(max(instant, earliest ?? session.origin.instant), session.simulation.now)
         let time = CivilTime(instant, secondsFromUTC: session.cluster.topology.hostSecondsFromUTC)
             .rfc3339
         rewind(to: session.inputLog.prefix { $0.instant <= instant }.count, instant, saying: time)
@@ -95,12 +99,12 @@ extension LabSession {
     private func rewind(
         to index: Int, _ instant: SimulatedInstant, saying what: String, isUndo: Bool = false
     ) {
-        guard canRewind else { return say("## \(texts.keptOnDisk)\n") }
+        guard canRewind else { return say(texts.keptOnDisk) }
         save()
         takeFilesIn()
         let log = session.inputLog
         let outside = Self.filesFromOutside(log[index...], at: instant)
-        let count = state.follower.marks.count { $0.index >= index && !$0.isOwn && $0.isLine }
+        let count = core.follower.marks.count { $0.index >= index && !$0.isOwn && $0.isLine }
         var attempt = state.attempt
         if !isUndo { (attempt.number, attempt.goesOn) = (nil, true) }
         let trashed = isUndo ? keepEdits(since: index, cause: "undo: \(what)") : nil
@@ -108,8 +112,8 @@ extension LabSession {
             index: index, instant: instant,
             entries: Array(log[..<index]) + outside,
             spent: progress.spent, clues: progress.clues,
-            message: "## " + texts.tookBack(count, what) + "\n"
-                + (trashed.map { "## \(texts.editsInTrash($0))\n" } ?? ""),
+            message: [texts.tookBack(count, what), trashed.map(texts.editsInTrash)].compactMap(
+                \.self),
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
                 spared: Set(outside.compactMap { $0.input.outsidePath.flatMap(Workspace.name) }),
@@ -117,8 +121,8 @@ extension LabSession {
             attempt: attempt, kept: kept)
         returnToSnapshot?(rewind)
         let previous = session
-        do { state = try makeState(for: state.plan) } catch {
-            return say("## " + texts.cannotRebuild(error.description) + "\n")
+        do { state = try makeState(for: core.plan) } catch {
+            return say(texts.cannotRebuild(error.description))
         }
         dropped.append(previous)
         complete(rewind)
@@ -156,15 +160,13 @@ extension LabSession {
 
     /// Replays the entries of `rewind` that this session has not had yet, without showing them.
     package func complete(_ rewind: Rewind) {
-        (state.plan.spent, progress.spent) = (rewind.spent, rewind.spent)
+        (core.plan.spent, progress.spent) = (rewind.spent, rewind.spent)
         (state.attempt, kept) = (rewind.attempt, rewind.kept)
-        for terminal in session.openTerminals { terminal.onShown { _ in } }
-        session.onTerminal = nil
         replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
         progress.clues.remember(rewind.clues)
         state.attempt.provedSteps = progress.lab.map(progress.book.doneSteps) ?? 0
         state.attempt.provedAnswers = progress.understanding?.understood ?? 0
-        say(rewind.message)
+        say(lines: rewind.message)
         rewindWorkspace(rewind.files)
         save()
     }
@@ -188,20 +190,26 @@ extension LabSession {
         let lost = unknown.subtracting(files.spared).filter {
             Mirror.lineage(of: $0).contains(where: changed.contains)
         }
-        if !lost.isEmpty { say("## \(texts.onlyInTrash(Mirror.list(lost.sorted())))\n") }
-        if !left.isEmpty { say("## \(texts.workspaceKeeps(Mirror.list(left)))\n") }
+        if !lost.isEmpty { say(texts.onlyInTrash(Mirror.list(lost.sorted()))) }
+        if !left.isEmpty { say(texts.workspaceKeeps(Mirror.list(left))) }
         takeFilesIn()
         if files.undone == nil, progress.stepIndex == 0 { layOutLabFiles(missingToo: true) }
     }
 
     /// The last of the entries for each path that came from outside: no word of ours takes back what
-    /// the learner has done there.
+    /// the learner has done there, or a file that an update of the lab has brought.
     private static func filesFromOutside(
         _ entries: ArraySlice<InputLogEntry>, at instant: SimulatedInstant
     ) -> [InputLogEntry] {
         var paths: Set<String> = []
         return entries.reversed()
-            .filter { $0.input.outsidePath.map { paths.insert($0).inserted } ?? false }
+            .filter { entry in
+                let path: String? =
+                    if case .labFile(let path, _) = entry.input { path } else {
+                        entry.input.outsidePath
+                    }
+                return path.map { paths.insert($0).inserted } ?? false
+            }
             .reversed().map { InputLogEntry(instant: instant, input: $0.input) }
     }
 }

@@ -49,7 +49,7 @@ extension LabSession {
         do {
             if let draft { try saveAttempt(draft) }
             try savePractice()
-            if let warning = try store?.merge(progress.book) { say("## \(warning)\n") }
+            if let warning = try store?.merge(progress.book) { say(warning) }
         } catch { kept.storeProblem = error.description }
         kept.fileProblem = nil
         do { if draft?.excess == nil { try saveFile() } } catch {
@@ -77,19 +77,19 @@ extension LabSession {
         guard !state.storage.isKept, progress.lab != nil || seat != nil,
             store != nil || kept.file != nil || seat != nil || streamsProof
         else { return nil }
-        let recording = recording
-        let text = RecordingText(recording).rendered
-        return Draft(text: text, excess: Excess(of: recording, plainBytes: text.utf8.count))
+        let saved = core.saved
+        let text = saved.rendered
+        return Draft(text: text, excess: Excess(of: saved.recording, plainBytes: text.utf8.count))
     }
 
     /// Says so at the command that has made the session too large, and lets `undo` take that one back.
     private func noteExcess(_ excess: Excess?) {
         state.excess = progress.lab == nil ? nil : excess
-        let marks = state.follower.marks
+        let marks = core.follower.marks
         guard let excess = state.excess else { return state.attempt.excessEntry = nil }
         if marks.contains(where: { $0.index == state.attempt.excessEntry }) { return }
         state.attempt.excessEntry = (marks.last { !$0.isOwn } ?? marks.last)?.index
-        say("## \(texts.outgrown(excess))\n")
+        say(texts.outgrown(excess))
     }
 
     private func saveAttempt(_ draft: Draft) throws(ProgressStore.Failure) {
@@ -117,7 +117,7 @@ extension LabSession {
     private func saveProof(_ text: String, _ draft: Draft, of lab: Lab, to attempts: Attempts)
         throws(ProgressStore.Failure)
     {
-        let (steps, points) = (progress.book.doneSteps(of: lab), progress.book.points(of: lab))
+        let (steps, points) = (progress.book.doneSteps(of: lab), progress.points)
         do {
             let number =
                 if let number = state.attempt.number { number } else {
@@ -144,7 +144,7 @@ extension LabSession {
     {
         // A file that cannot be read back would cost the work before it, too.
         if draft.excess?.canBeRead == false, let number = state.attempt.number { return number }
-        let typed = state.follower.marks.filter { !$0.isOwn }
+        let typed = core.follower.marks.filter { !$0.isOwn }
         var summary = Attempts.Summary()
         summary.commands = commands.count
         summary.steps = progress.lab.map(progress.book.doneSteps) ?? 0
@@ -154,9 +154,17 @@ extension LabSession {
             summary.steps == 0 && !state.attempt.goesOn
             && typed.allSatisfy { !$0.isLine || $0.text == "exit" || !$0.mayHaveChanged }
         summary.hasLearnersSeed = state.attempt.hasLearnersSeed
+        summary.hasBrokenStamps = state.attempt.hasBrokenStamps ? true : nil
         let number = try attempts.save(
             draft.text, summary, mirror: state.mirror?.memory, as: state.attempt.number)
         state.attempt.number = number
+        // A workspace keeps the files itself.
+        if workspace == nil, progress.lab != nil, case let files = session.home.writtenFiles,
+            state.savedFiles?.number != number || state.savedFiles?.files != files
+        {
+            try attempts.save(files, of: number)
+            state.savedFiles = (number, files)
+        }
         return number
     }
 
@@ -164,12 +172,12 @@ extension LabSession {
         guard let file = kept.file else { return }
         if let lab = file.keptLab(during: progress.lab?.name) {
             let note = texts.proofFileKeeps(file.path, lab)
-            if kept.said.insert(note).inserted { say("## \(note)\n") }
+            if kept.said.insert(note).inserted { say(note) }
             return
         }
         let version = SessionFile.Version(
             identity: state.attempt.identity, lab: progress.lab?.name,
-            points: progress.lab.map(progress.book.points) ?? 0)
+            points: progress.points)
         let text = proof.rendered
         try kept.file?.save(text, as: version)
     }

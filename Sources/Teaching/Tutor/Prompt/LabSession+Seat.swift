@@ -35,7 +35,7 @@ extension LabSession {
         let wanted = earlier?.isExam == true ? nil : wanted
         // A replay that has used up the seat's time or memory would do so at every start.
         if place == Self.restoring {
-            say("## \(texts.notRestored)\n")
+            say(texts.notRestored)
         } else if let store {
             try? store.write(Self.restoring, to: Self.placeFile)
             if let last = store.attempts(at: nil).numbers.last { goOn(with: last, at: nil) }
@@ -61,8 +61,8 @@ extension LabSession {
         // The replay gives the prompt's points to every proof that it does not refuse unseen.
         let isRefused = workbench.refusal(of: recording, in: lab.with(seed: seed(for: lab))) != nil
         let handIn = HandIn(
-            lab: lab, text: text, seed: state.plan.seed,
-            points: isRefused ? 0 : progress.book.points(of: lab),
+            lab: lab, text: text, seed: core.plan.seed,
+            points: isRefused ? 0 : progress.points,
             steps: isRefused ? 0 : progress.book.doneSteps(of: lab))
         deliver(.proof(handIn, isAsked: false))
     }
@@ -71,7 +71,7 @@ extension LabSession {
     package func submit(_ word: String? = nil) {
         var lab = progress.lab
         if let word, let library = workbench.library {
-            do { lab = try library.lab(word) } catch { return say("## submit: \(error)\n") }
+            do { lab = try library.lab(word) } catch { return say("submit: \(error)") }
         }
         guard let deliver = seat?.deliver else {
             let lines = lab.map(handInLines) ?? [texts.noLab]
@@ -83,6 +83,6 @@ extension LabSession {
             }
         }
         deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))
-        if let loss = best?.loss { say("## \(texts.lost(loss))\n") }
+        if let loss = best?.loss { say(texts.lost(loss)) }
     }
 }

@@ -1,57 +1,33 @@
-import Labs
+package import Labs
 import Session
 import Simulation
 package import Transcript
 
-/// The open step's solution: shown, or typed for the learner.
+/// The open step's solution, typed for the learner.
 extension LabSession {
-    /// What to type in the open step, from its start.
-    func showSolution() {
-        let progress = progress.active
-        guard let lab = progress.lab else { return say("## \(texts.noLab)\n") }
-        guard let step = progress.step else { return say("## \(texts.nothingOpen)\n") }
-        let commands = Solution(lab).commands(of: step)
-        guard !commands.isEmpty || !step.solutionText.isEmpty else {
-            return say("## \(texts.noSolution)\n")
-        }
-        spendSolution()
-        var text = "## " + texts.solution(step.name, points: points(of: step, lab)) + "\n"
-        guard step.solutionText.isEmpty else {
-            return say(text + LabProgress.quoted(step.solutionText))
-        }
-        for var command in commands {
-            // The outputs have holes, and the learner gets them by typing the commands.
-            if !command.isEditor { (command.output, command.exitCode) = ([], nil) }
-            for line in command.rendered.split(separator: "\n", omittingEmptySubsequences: false)
-                .dropLast()
-            {
-                text += "##   \(line)\n"
-            }
-        }
-        say(text)
-    }
-
-    /// Types the open step's solution, and waits for what the step waits for.
     func skip() {
-        let progress = progress.active
-        guard let lab = progress.lab else { return say("## \(texts.noLab)\n") }
-        guard let step = progress.step else { return say("## \(texts.nothingOpen)\n") }
-        let index = progress.stepIndex
-        let solution = Solution(lab)
-        guard !solution.commands(of: step).isEmpty || step.checker == .reading else {
-            return say("## \(texts.noSolution)\n")
-        }
-        spendSolution()
-        if isReplaying { return }
-        say("## " + texts.skipping(step.name, points: points(of: step, lab)) + "\n")
-        let rest = solution.rest(of: step, from: progress.commandIndex) { terminal in
-            session.existingTerminal(terminal)?.prompt ?? ""
-        }
+        let (active, index) = (progress.active, progress.active.stepIndex)
+        guard let lab = active.lab, let step = active.step else { return }
         giveFilesOut()
         isSkipping = true
         defer {
             giveFilesOut()
             isSkipping = false
+        }
+        guard typeSolution() else { return say(texts.skipInterrupted) }
+        if active.stepIndex == index {
+            say(
+                lab.course?.kind == .scenario
+                    ? texts.solutionCannotBeTyped(step.name) : texts.skipFailed(step.name))
+        }
+    }
+
+    /// Types the rest of the open step's solution, and waits for what the step waits for. False after a Ctrl-C.
+    func typeSolution() -> Bool {
+        let (active, index) = (progress.active, progress.active.stepIndex)
+        guard let lab = active.lab, let step = active.step else { return true }
+        let rest = Solution(lab).rest(of: step, from: active.commandIndex) { terminal in
+            session.existingTerminal(terminal)?.prompt ?? ""
         }
         // What a course has Kubarium type is the course's work, and stays out of the workspace.
         if lab.course != nil { feed(.courseTypes(true), to: "") }
@@ -63,19 +39,19 @@ extension LabSession {
             if isWhole, step.isJudgedOnRequest { askForCheck(of: step, at: index) }
         }
         if lab.course != nil { feed(.courseTypes(false), to: "") }
-        guard isWhole else { return say("## \(texts.skipInterrupted)\n") }
+        if isWhole { wait(for: step) }
+        return isWhole
+    }
+
+    /// Lets the cluster run while `step` is open, at most for as long as the step waits for its states.
+    package func wait(for step: Lab.Step) {
         let limit = step.waits.map(\.limit).max() ?? Session.Defaults.conditionLimit
         let end = session.simulation.now.advanced(by: limit)
-        while progress.stepIndex == index, !step.isJudgedOnRequest, session.simulation.now < end {
+        while progress.active.step?.name == step.name, !step.isJudgedOnRequest,
+            session.simulation.now < end
+        {
             session.advance(until: { false }, limit: Session.Defaults.typingPause)
             feed(.told, to: "")
-        }
-        if progress.stepIndex == index {
-            say(
-                "## "
-                    + (lab.course?.kind == .scenario
-                        ? texts.solutionCannotBeTyped(step.name) : texts.skipFailed(step.name))
-                    + "\n")
         }
     }
 
@@ -88,34 +64,27 @@ extension LabSession {
         }
     }
 
-    /// The open step brings no points any more; nor in later attempts, unless the learner has done it before.
-    private func spendSolution() {
-        progress.active.spend()
-        guard !isReplaying, let lab = progress.lab, let step = progress.step else { return }
-        for name in [lab.name, lab.source].compactMap(\.self)
-        where book.labs[name]?[step.name] != .done {
-            progress.noteSolutionSeen(step.name, of: name)
+    /// The step brings no points in later attempts either, unless the learner has done it before.
+    func noteSolution(of step: String) {
+        for name in [progress.lab?.name, progress.lab?.source].compactMap(\.self)
+        where book.labs[name]?[step] != .done {
+            progress.noteSolutionSeen(step, of: name)
         }
     }
 
     /// Takes the points of the open and later steps whose solution was seen in another attempt or window.
     func spendSeenSolutions() {
-        guard !isReplaying, let lab = progress.lab, let kept = store?.book else { return }
+        guard let lab = progress.lab, let kept = store?.book else { return }
         for step in lab.steps.dropFirst(progress.stepIndex)
         where kept.hasSeenSolution(of: step, in: lab) {
             let key = Spent.solution(step.name).key(in: lab)
             if progress.spent.contains(key) { continue }
             // No entry of the recording tells of it, so its head must.
-            (state.plan.spent, progress.spent) = (
-                (state.plan.spent + [key]).sorted(), progress.spent + [key]
+            (core.plan.spent, progress.spent) = (
+                (core.plan.spent + [key]).sorted(), progress.spent + [key]
             )
-            say("## \(texts.solutionStaysSeen(step.name))\n")
+            say(texts.solutionStaysSeen(step.name))
         }
-    }
-
-    private func points(of step: Lab.Step, _ lab: Lab) -> Int? {
-        lab.isOptional || step.checker == .reading
-            ? nil : zip(lab.steps, lab.pointsOfSteps).first { $0.0.name == step.name }?.1
     }
 
     /// Types `command`; returns false if the learner's Ctrl-C has ended it.
@@ -129,7 +98,7 @@ extension LabSession {
         return command.input.allSatisfy { press(.line($0), at: name) }
     }
 
-    private func leaveNestedShells(at name: String) {
+    func leaveNestedShells(at name: String) {
         for _ in 0..<4 where session.terminal(name).reader == .shellElsewhere {
             _ = press(.endOfFile, at: name)
         }
@@ -140,19 +109,13 @@ extension LabSession {
         session.advance(until: { false }, limit: Session.Defaults.typingPause)
         feed(input, to: name)
         guard let terminal = session.existingTerminal(name) else { return true }
-        let isDone = { terminal.isWaiting || terminal.hasEnded }
         var isInterrupted = false
-        func isOver() -> Bool {
-            isInterrupted = isInterrupted || takeInterrupt?() == true
-            return isInterrupted || isDone()
-        }
-        session.advance(until: isOver, limit: Session.Defaults.commandLimit)
-        if !isDone() {
-            feed(.interrupt, to: name)
-            session.advance(until: isDone, limit: Session.Defaults.interruptLimit)
+        _ = awaitPrompt(of: terminal, in: session) {
+            isInterrupted = isInterrupted || session.takeInterrupt?() == true
+            return isInterrupted
         }
         let count = session.inputLog.count
-        if state.follower.isDue(at: terminal) { feed(.told, to: name) }
+        if core.follower.isDue(at: terminal) { feed(.told, to: name) }
         // A script that the command has set off may have taken the Ctrl-C.
         return !isInterrupted
             && !session.inputLog.dropFirst(count).contains { $0.input == .interrupt }

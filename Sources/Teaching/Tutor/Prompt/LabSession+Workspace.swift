@@ -45,12 +45,6 @@ extension LabSession {
         }
     }
 
-    /// Before a hidden script: gives out the learner's work, which the script might replace.
-    func shieldWorkspace() {
-        if isReplaying { return }
-        giveFilesOut()
-    }
-
     /// Brings what has changed in the folder to the master.
     func takeFilesIn() {
         giveFilesOut()
@@ -65,7 +59,7 @@ extension LabSession {
         guard var mirror = state.mirror.take() else { return }
         mirror.said = kept.said
         body(&mirror)
-        for note in mirror.takeNotes() { say("## \(note)\n") }
+        for note in mirror.takeNotes() { say(note) }
         (state.mirror, kept.said) = (mirror, mirror.said)
     }
 
@@ -75,7 +69,7 @@ extension LabSession {
     /// the same name does not.
     func layOutLabFiles(missingToo: Bool) {
         guard let lab = progress.lab else { return }
-        if lab.course != nil, workspace != nil, missingToo { say("## \(texts.filesStayInHome)\n") }
+        if lab.course != nil, workspace != nil, missingToo { say(texts.filesStayInHome) }
         for (name, contents) in lab.files.sorted(by: { $0.key < $1.key }) {
             let path = Workspace.path(of: name)
             guard let present = session.home.contents(of: name) else {
@@ -89,15 +83,44 @@ extension LabSession {
                 let other = readableLabs.first(where: { $0.files[name] == present })
             {
                 feed(.labFile(path: path, contents: contents), to: "")
-                say("## \(texts.labFileReplaced(name, of: other))\n")
+                say(texts.labFileReplaced(name, of: other))
             } else if missingToo {
-                let copy = "\(Self.labCopies)/\(name)"
-                if session.home.contents(of: copy) != contents {
-                    feed(.labFile(path: Workspace.path(of: copy), contents: contents), to: "")
-                }
-                say("## \(texts.ownFileStays(name, labs: copy))\n")
+                say(texts.ownFileStays(name, labs: layAside(contents, as: name)))
             }
         }
         giveFilesOut(cause: "lab \(lab.label)")
+    }
+
+    /// Gives the home the lab's files that are new or changed since `recording` got them. A file that the learner
+    /// has changed stays.
+    func renewLabFiles(since recording: SessionRecording) {
+        guard let lab = progress.lab else { return }
+        var earlier: [String: [UInt8]] = [:]
+        for case .labFile(let path, let contents) in recording.entries.map(\.input) {
+            earlier[path] = contents
+        }
+        for (name, contents) in lab.files.sorted(by: { $0.key < $1.key }) {
+            let (path, present) = (Workspace.path(of: name), session.home.contents(of: name))
+            let given = [path, Workspace.path(of: "\(Self.labCopies)/\(name)")].map { earlier[$0] }
+            if present == contents || given.contains(contents) { continue }
+            if present == earlier[path] {
+                feed(.labFile(path: path, contents: contents), to: "")
+                say(texts.labFileRenewed(name))
+            } else if earlier[path] == nil {
+                say(texts.ownFileStays(name, labs: layAside(contents, as: name)))
+            } else {
+                say(texts.labFileChanged(name, new: layAside(contents, as: name)))
+            }
+        }
+        giveFilesOut(cause: "lab \(lab.label)")
+    }
+
+    /// Puts a lab's file among `labCopies`, and returns its name there.
+    private func layAside(_ contents: [UInt8], as name: String) -> String {
+        let copy = "\(Self.labCopies)/\(name)"
+        if session.home.contents(of: copy) != contents {
+            feed(.labFile(path: Workspace.path(of: copy), contents: contents), to: "")
+        }
+        return copy
     }
 }

@@ -1,9 +1,14 @@
 import Phrases
 import Labs
 
-/// Wraps Kubarium's own lines, which begin with `## `, to the width of the screen.
-enum OwnLines {
-    private static let mark = "## "
+/// Kubarium's own lines. They begin with `## `, so that they are never taken for a program's output.
+package enum OwnLines {
+    private static let mark = Texts.mark
+
+    /// Each of `lines` with the mark and a line end.
+    package static func marked(_ lines: [String]) -> String {
+        lines.map { mark + $0 + "\n" }.joined()
+    }
 
     /// Whether a hint, or an item of a list, is a command: it stays one line, so that it can be copied.
     ///

@@ -1,45 +1,21 @@
-import Labs
 import Cluster
 import Session
 import Simulation
 
 /// Everything that belongs to one cluster at the prompt. A change of lab exchanges it as a whole.
 struct SessionState {
-    let session: LearnerSession
-    let progress: LabProgress
-    let workbench: LabWorkbench
+    let core: TutorCore
     let storage: ClusterStorage
     /// Tells this cluster from all others of the process.
     let generation: Int
-    /// What the session was made from; its entries are those of the session's own log.
-    var plan: SessionRecording
-    var follower = CommandFollower()
-    var stamper = Stamper()
-    /// What each `told` found shown.
-    var outputs: [[UInt8]] = []
-    /// How many entries of the recording the lab has been told about.
-    var toldEntries = 0
-    /// How many knocks of clients outside were among them.
-    var toldKnocks = 0
-    /// Where the open lab and the open step began.
-    var labStart: Start?
-    var stepStart: Start?
     /// Whether Kubarium types for the learner.
     let playing: Confined<Bool>
     var mirror: Mirror?
     var attempt: Attempt
     /// Set while the session, as it was last saved, is beyond what a judge takes.
     var excess: Excess?
-
-    /// A place in the recording.
-    struct Start {
-        /// How many entries were before it.
-        var index: Int
-        var instant: SimulatedInstant
-        var lab: String
-        /// The name of the open step; nil once all are done.
-        var step: String?
-    }
+    /// The home's files as they were last saved, and the number of that attempt.
+    var savedFiles: (number: Int, files: [String: HomeRecord.File])?
 
     /// How the session is saved. It is not part of the recording, so it outlives `undo`.
     struct Attempt: Codable {
@@ -58,19 +34,14 @@ struct SessionState {
         /// Whether it carries on an earlier attempt, and so is more than a look.
         var goesOn = false
         var hasLearnersSeed = false
+        /// Whether new stamps would not continue those that an earlier window has shown.
+        var hasBrokenStamps = false
     }
 
-    /// A state at whose prompt nothing of `recording` has been typed yet.
-    init(
-        _ made: LabWorkbench.FreshSession, _ workbench: LabWorkbench,
-        for recording: SessionRecording,
-        storage: ClusterStorage = .memory, generation: Int
-    ) {
-        (session, progress) = made
-        (self.workbench, self.storage, self.generation) = (workbench, storage, generation)
-        plan = recording
-        plan.entries = []
-        playing = Confined(session.simulation, false)
-        attempt = Attempt(identity: generation, goesOn: !recording.entries.isEmpty)
+    /// `goesOn` if the recording of `core` has entries that are still to be replayed.
+    init(_ core: TutorCore, storage: ClusterStorage = .memory, generation: Int, goesOn: Bool) {
+        (self.core, self.storage, self.generation) = (core, storage, generation)
+        playing = Confined(core.session.simulation, false)
+        attempt = Attempt(identity: generation, goesOn: goesOn)
     }
 }

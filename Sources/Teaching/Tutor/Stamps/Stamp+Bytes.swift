@@ -7,12 +7,15 @@ import Simulation
 /// A stamp as text.
 ///
 /// **Shape**: Base64 without padding, in groups, between `## stamp` and a full stop. The bytes are
-/// numbers of seven bits a byte, lowest first: the steps and the pace, the spent steps, then the
+/// numbers of seven bits a byte, lowest first: a zero and the `Result`, the steps and the pace, the spent steps, then the
 /// entries; three bytes of checksum end them. An entry begins with its kind and two flags: another
 /// terminal, and a time in nanoseconds instead of ticks.
+///
+/// A stamp of release 3 begins with the steps and the pace, which are never zero together.
 extension Stamp {
     /// How the line begins. It is the same in every language.
-    package static let mark = "## stamp "
+    package static let mark = Texts.mark + word
+    private static let word = "stamp "
     private static let groupLength = 16
 
     private enum Kind: Int {
@@ -20,9 +23,10 @@ extension Stamp {
             chinese
     }
 
-    /// The stamp's line, which continues the chain at `link`, and moves `link` behind itself.
+    /// The stamp's line without `Texts.mark`. It continues the chain at `link`, and moves `link` behind itself.
     func text(after link: inout Link) -> String {
         var writer = Writer()
+        if let result { writer.add(result) }
         writer.add(steps * Pace.allCases.count + (Pace.allCases.firstIndex(of: pace) ?? 0))
         writer.add(spent)
         let start = writer.bytes.count
@@ -57,7 +61,7 @@ extension Stamp {
         let groups = stride(from: 0, to: letters.count, by: Self.groupLength).map {
             String(letters[$0...].prefix(Self.groupLength))
         }
-        return Self.mark + groups.joined(separator: " ") + ".\n"
+        return Self.word + groups.joined(separator: " ") + "."
     }
 
     /// The bytes of a stamp's letters, without blanks and full stop; nil if they are not Base64.
@@ -76,10 +80,12 @@ extension Stamp {
         else { return nil }
         var reader = Reader(rest: body[...])
         do {
+            let result = body.first == 0 ? try reader.result() : nil
             let head = try reader.number().quotientAndRemainder(dividingBy: Pace.allCases.count)
             self.init(
                 steps: head.quotient, pace: Pace.allCases[head.remainder],
-                spent: try reader.numbers(), entries: [])
+                spent: try reader.numbers(), entries: [], result: result)
+            guard result?.points.count ?? steps == steps else { return nil }
             next.checksum = Self.checksum(after: link, of: reader.rest)
             while !reader.rest.isEmpty {
                 let entry = try reader.entry(after: next.instant, at: entries.last?.terminal ?? "")
@@ -131,6 +137,16 @@ extension Stamp {
             for number in [numbers.count] + numbers { add(number) }
         }
 
+        mutating func add(_ result: Result) {
+            let score = result.understanding
+            for number in [
+                0, result.release, Int(result.version.value), result.seed, result.stepCount,
+                score.understood, score.questions, score.hints,
+            ] { add(number) }
+            add(result.points)
+            add(result.shown)
+        }
+
         mutating func add(_ text: Text) {
             switch text {
             case .shown(let visible, let checksum):
@@ -162,6 +178,21 @@ extension Stamp {
             var numbers: [Int] = []
             for _ in 0..<(try number()) { numbers.append(try number()) }
             return numbers
+        }
+
+        mutating func result() throws(Damaged) -> Result {
+            var numbers: [Int] = []
+            for _ in 0..<8 { numbers.append(try number()) }
+            let (points, shown) = (try self.numbers(), try self.numbers())
+            guard numbers[1] >= Session.Defaults.firstSealedRelease,
+                let version = UInt32(exactly: numbers[2]),
+                (numbers.suffix(4) + points).allSatisfy({ $0 <= Session.Defaults.mostPoints })
+            else { throw Damaged() }
+            return Result(
+                release: numbers[1], version: LabVersion(version), seed: numbers[3],
+                stepCount: numbers[4], points: points, shown: shown,
+                understanding: Understanding(
+                    understood: numbers[5], questions: numbers[6], hints: numbers[7]))
         }
 
         mutating func bytes(_ count: Int) throws(Damaged) -> [UInt8] {

@@ -1,5 +1,5 @@
 package import Phrases
-import Labs
+package import Labs
 import Encoding
 package import Session
 package import Simulation
@@ -21,6 +21,23 @@ package struct Stamp: Equatable, Sendable {
     /// The places in `Lab.spendable` of what is spent.
     package var spent: [Int]
     package var entries: [Entry]
+    /// Nil in a stamp of release 3.
+    package var result: Result?
+
+    /// What a stamp has of a `Seal`. The screen has the steps' names.
+    package struct Result: Equatable, Sendable {
+        package var release: Int
+        package var version: LabVersion
+        /// `Stamp.checksum(seed:)` of the session's seed.
+        package var seed: Int
+        /// How many steps the lab has.
+        package var stepCount: Int
+        /// What each done step was worth.
+        package var points: [Int]
+        /// The places of those whose solution was shown.
+        package var shown: [Int]
+        package var understanding: Understanding
+    }
 
     /// An entry of the recording.
     package struct Entry: Equatable, Sendable {
@@ -69,7 +86,8 @@ package struct Stamp: Equatable, Sendable {
     /// The end of a chain of stamps: what the next one is read and checked against.
     package struct Link: Equatable, Sendable {
         var checksum: Int
-        var instant = SimulatedInstant(secondsSinceEpoch: 0)
+        /// That of the last entry.
+        package internal(set) var instant = SimulatedInstant(secondsSinceEpoch: 0)
 
         /// The beginning of every chain in the lab called `name`.
         package init(lab name: String) { checksum = Stamp.checksum(Array(name.utf8)) }
@@ -83,7 +101,7 @@ package struct Stamp: Equatable, Sendable {
         switch input {
         case .line, .word, .endOfFile, .interrupt, .suspend, .told: true
         case .open, .editor, .editorFile, .outside, .file, .lab, .labFile, .language, .knock,
-            .courseTypes:
+            .courseTypes, .carried:
             false
         }
     }
@@ -93,8 +111,12 @@ package struct Stamp: Equatable, Sendable {
         return rest == 0 ? instant : instant.advanced(by: .nanoseconds(tickLength - rest))
     }
 
-    /// 24 bits of FNV-1a. It finds slips of copying; a forger gains nothing from a stamp, because the
-    /// points come from the replay.
+    /// 14 bits, which take two bytes.
+    package static func checksum(seed: UInt64) -> Int {
+        checksum(Array(String(seed).utf8)) & 0x3FFF
+    }
+
+    /// 24 bits of FNV-1a. It finds slips of copying, and stops no forger.
     package static func checksum(_ bytes: [UInt8]) -> Int {
         var hash = FNV1a64()
         hash.combine(bytes)

@@ -1,3 +1,4 @@
+import Evidence
 import Labs
 import Session
 import Cluster
@@ -17,31 +18,55 @@ struct Stamper {
     /// Comparing longer files takes too long. **Unit**: lines.
     private static let longestFile = 3000
 
-    /// The line of the stamp for all that has come in since the last one. For the first stamp that
-    /// is too long it is a line that says so, and nil from then on.
+    /// What is shown at the end of a step.
+    enum Line {
+        case stamp(String)
+        /// Says why there are no more stamps.
+        case refusal(String)
+
+        var text: String {
+            switch self {
+            case .stamp(let text), .refusal(let text): text
+            }
+        }
+    }
+
+    /// The stamp for all that has come in since the last one. Nil once one has been refused.
     mutating func next(
-        _ lab: Lab, in session: LearnerSession, plan: SessionRecording, progress: LabProgress,
+        in session: LearnerSession, _ plan: SessionRecording, _ progress: LabProgress,
+        _ seal: Seal?,
         _ texts: Texts
-    ) -> String? {
+    ) -> Line? {
         steps = progress.stepIndex
-        if isBroken { return nil }
-        // A screen cannot tell that its cluster acts like an earlier release's.
-        if plan.hasEarlierCluster {
+        guard !isBroken, let lab = progress.lab, let seal else { return nil }
+        // A screen cannot tell any of this.
+        let refusal: String? =
+            if plan.hasEarlierCluster {
+                texts.noStampAfterUpdate(lab)
+            } else if seal.receipts.count != steps
+                || seal.receipts.contains(where: { $0.carriedFrom != nil })
+            {
+                texts.noStampAfterChange(lab)
+            } else if !plan.options.isEmpty {
+                texts.noStamp(lab, with: plan.options.asTyped)
+            } else {
+                session.calls.knocks > 0 ? texts.noStampWithClients(lab) : nil
+            }
+        if let refusal {
             isBroken = true
-            return "## \(texts.noStampAfterUpdate(lab))\n"
-        }
-        if !plan.options.isEmpty {
-            isBroken = true
-            return "## \(texts.noStamp(lab, with: plan.options.asTyped))\n"
-        }
-        if session.calls.knocks > 0 {
-            isBroken = true
-            return "## \(texts.noStampWithClients(lab))\n"
+            return .refusal(refusal)
         }
         let keys = Set(progress.spent)
         let spent = lab.spendable.enumerated().filter { keys.contains($1.key(in: lab)) }.map(
             \.offset)
         var stamp = Stamp(steps: steps, pace: plan.pace, spent: spent, entries: [])
+        stamp.result = Stamp.Result(
+            release: Session.Defaults.release, version: lab.version,
+            seed: Stamp.checksum(seed: plan.seed), stepCount: lab.steps.count,
+            points: seal.receipts.map(\.points),
+            shown: seal.receipts.indices.filter { seal.receipts[$0].isShown },
+            understanding: seal.understanding
+                ?? Understanding(understood: 0, questions: 0, hints: 0))
         for entry in session.inputLog[entries...] where !isBroken {
             guard let input = input(entry.input, session.editor) else { continue }
             stamp.entries.append(
@@ -52,7 +77,7 @@ struct Stamper {
         let text = stamp.text(after: &link)
         self.link = link
         isBroken = isBroken || text.utf8.count > Self.longest
-        return isBroken ? "## \(texts.noStamp(lab))\n" : text
+        return isBroken ? .refusal(texts.noStamp(lab)) : .stamp(text)
     }
 
     private mutating func input(_ input: SessionInput, _ editor: SessionEditor) -> Stamp.Input? {
@@ -67,9 +92,9 @@ struct Stamper {
         // Kubarium's words are spelled out: `lab 3` may stand on another screen, and `solution` must
         // count even if it is cut out.
         case .line(let line):
-            return .line(Stamp.Text(Array(line.utf8), isShown: !PromptCommands.isWord(line)))
+            return .line(Stamp.Text(Array(line.utf8), isShown: PromptWord(beginning: line) == nil))
         case .word(let line): return .word(Stamp.Text(Array(line.utf8), isShown: false))
-        case .outside, .file, .labFile, .editorFile, .knock, .courseTypes: return nil
+        case .outside, .file, .labFile, .editorFile, .knock, .courseTypes, .carried: return nil
         case .editor(let saved):
             edits += 1
             return .editor(saved.flatMap { edit(from: editor.openedFiles[edits - 1], to: $0) })

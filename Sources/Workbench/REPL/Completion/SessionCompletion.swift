@@ -26,9 +26,7 @@ package struct SessionCompletion: CompletionContext {
     }
 
     package var commands: [String] {
-        shell.commandNames + PromptCommands.withoutProgram + [
-            PromptCommands.drill, PromptCommands.exam,
-        ]
+        shell.commandNames + PromptWord.allCases.filter { !$0.isProgram }.map(\.rawValue)
     }
     package var variables: [String] { shell.variableNames }
     package var home: String { shell.value("HOME") ?? shell.process.machine.user.home }

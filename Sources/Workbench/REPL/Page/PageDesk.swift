@@ -22,7 +22,7 @@ struct PageDesk {
 
     /// Whether a line may replace the session or ask a question, which must wait until no line is being read.
     func needsQuiet(_ input: SessionInput?) -> Bool {
-        if case .line(let line)? = input { PromptCommands.isWord(line) } else { false }
+        if case .line(let line)? = input { PromptWord(beginning: line) != nil } else { false }
     }
 
     func type(_ input: SessionInput?, at name: String) {
@@ -50,14 +50,11 @@ struct PageDesk {
 
     /// Tells the lab about the command that is over, and a tool about its result.
     func finish(at name: String) {
-        var told: LabSession.Told?
-        let before = exchange(&labSession.onTold, with: { told = told ?? $0 })
-        labSession.finished(at: name)
-        labSession.onTold = before
-        guard let told, let tool = Tool(rawValue: name) else { return }
+        guard let told = labSession.finished(at: name).endedCommand, let tool = Tool(rawValue: name)
+        else { return }
         let problems = tool == .editor ? labSession.problems(in: told) : []
         page.reply(
-            "result",
+            .result,
             [
                 "tool": .string(name), "command": .string(told.command?.input.first ?? ""),
                 "output": .string(
@@ -107,6 +104,6 @@ struct PageDesk {
                     "\(name) was not saved. Name a file in the home directory, such as web.yaml.",
                     "\(name) 没有保存。请使用主目录中的文件名，例如 web.yaml。"))
         }
-        page.reply("saved", ["name": .string(name), "text": .string(text)])
+        page.reply(.saved, ["name": .string(name), "text": .string(text)])
     }
 }

@@ -25,13 +25,15 @@ package final class PageFeed {
     /// Set while a demonstration plays: the lab and its step, which the session itself does not follow.
     package var demonstration: (lab: Lab, step: Int)?
     private let link: any PageChannel
-    private var sent: [String: Value] = [:]
+    private var sent: [ToPage: Value] = [:]
     private let printed = Locked<[LabSession.Printed]>([])
     private weak var session: LearnerSession?
     private var lab: String?
     /// The scene that the page has chosen in place of the lab's.
     private var chosen: SceneName?
     private var last = (wall: ContinuousClock.now, historyID: -1)
+    /// Whether the lesson has changed since it was sent.
+    private var hasNews = false
     /// The commands that failed in the open step.
     private var failures = (step: 0, count: 0, commands: 0)
 
@@ -43,14 +45,7 @@ package final class PageFeed {
     /// From now on the page gets what the terminals show.
     func listen(to labSession: LabSession) {
         labSession.hasPanes = isSeat
-        if isSeat, !isAlone {
-            labSession.onStumble = { [link] in
-                link.send([
-                    "type": "stumble", "lab": $0.lab.pageKey, "step": Value(count: $0.step),
-                    "kind": .string($0.kind.rawValue), "value": .string($0.text),
-                ])
-            }
-        }
+        labSession.onEvents = { [weak self] in self?.take($0) }
         labSession.onPrinted = { [printed] piece in
             printed.withLock { all in
                 guard let last = all.last, !last.isEcho, !piece.isEcho,
@@ -62,6 +57,23 @@ package final class PageFeed {
                     all[all.count - 1].bytes.removeFirst(
                         all[all.count - 1].bytes.count - Defaults.pagePrintedBytes)
                 }
+            }
+        }
+    }
+
+    private func take(_ events: [TutorEvent]) {
+        for event in events {
+            switch event {
+            case .stepDone, .goalsReached, .hint, .question: hasNews = true
+            case .stumble(let stumble) where isSeat && !isAlone:
+                link.send(
+                    ToClass.stumble.message(
+                        .string(stumble.text),
+                        [
+                            "lab": stumble.lab.pageKey, "step": Value(count: stumble.step),
+                            "kind": .string(stumble.kind.rawValue),
+                        ]))
+            default: break
             }
         }
     }
@@ -91,7 +103,7 @@ package final class PageFeed {
             guard let found = Inspection(id, in: ClusterReader(labSession.session.cluster)) else {
                 return tell(texts.pick("That is no object of the cluster now.", "它现在不是集群中的对象。"))
             }
-            reply("inspection", found.value(in: texts.language))
+            reply(.inspection, found.value(in: texts.language))
         case .read(let name):
             guard let bytes = labSession.session.home.contents(of: name) else { return }
             guard bytes.count <= Defaults.pageTextBytes,
@@ -103,16 +115,16 @@ package final class PageFeed {
                         "The editor opens UTF-8 text up to \(limit) kB. Use vi for \(name).",
                         "编辑器只能打开不超过 \(limit) kB 的 UTF-8 文本。请用 vi 编辑 \(name)。"))
             }
-            reply("file", ["name": .string(name), "text": .string(text)])
+            reply(.file, ["name": .string(name), "text": .string(text)])
         }
     }
 
     /// A message that is not kept for a browser that connects later.
-    package func reply(_ type: String, _ value: Value) {
-        link.send(["type": .string(type), "value": value, "isReply": true])
+    package func reply(_ type: ToPage, _ value: Value) {
+        link.send(type.message(value, ["isReply": true]))
     }
 
-    func tell(_ text: String) { reply("notice", .string(text)) }
+    func tell(_ text: String) { reply(.notice, .string(text)) }
 
     /// Makes the next `publish` send everything, as after a return to a snapshot.
     func startOver() { session = nil }
@@ -125,13 +137,13 @@ package final class PageFeed {
         publishTerminals(labSession)
         let (historyID, now) = (current.simulation.history.nextID, current.simulation.now)
         guard
-            isUrgent || isNew
+            exchange(&hasNews, with: false) || isUrgent || isNew
                 || last.wall.duration(to: .now)
                     > .milliseconds(historyID == last.historyID ? 950 : 240)
         else { return }
         last = (.now, historyID)
         send(
-            "clock",
+            .clock,
             [
                 "start": current.origin.instant.milliseconds, "now": now.milliseconds,
                 "zone": Value(count: current.cluster.topology.hostSecondsFromUTC),
@@ -140,26 +152,26 @@ package final class PageFeed {
             ])
         let lesson =
             demonstration.map { Lesson($0.lab, step: $0.step) } ?? Lesson(labSession.progress)
-        send("pictures", lesson?.pictures ?? [:])
-        send("lesson", lesson?.value ?? .null)
+        send(.pictures, lesson?.pictures ?? [:])
+        send(.lesson, lesson?.value ?? .null)
         publishScene(labSession)
         guard isSeat else { return }
         // A session that was ended in an editor has left this true.
-        send("held", false)
-        if send("task", task(labSession)) {
+        send(.held, false)
+        if send(.task, task(labSession)) {
             send(
-                "progress",
+                .progress,
                 .object(
                     Object(
                         labSession.doneSteps.sorted { $0.key < $1.key }.map {
                             ($0, Value(count: $1))
                         })))
         }
-        send("sites", Value(texts: Site.all(in: ClusterReader(current.cluster)).map(\.label)))
+        send(.sites, Value(texts: Site.all(in: ClusterReader(current.cluster)).map(\.label)))
         if isUrgent || isNew {
             let files = current.master.files
             send(
-                "files",
+                .files,
                 Value(
                     texts: current.home.topNames.filter {
                         !$0.hasPrefix(".") && !files.isDirectory(Workspace.path(of: $0))
@@ -173,10 +185,9 @@ package final class PageFeed {
         let (current, name) = (labSession.session, labSession.progress.lab?.name)
         guard session !== current else { return false }
         let goesOn = lab == name && demonstration == nil
-        link.send([
-            "type": "forget",
-            "at": goesOn ? current.simulation.now.advanced(by: .milliseconds(-1)).milliseconds : 0,
-        ])
+        let instant =
+            goesOn ? current.simulation.now.advanced(by: .milliseconds(-1)).milliseconds : 0
+        link.send(["type": .string(ToPage.forget.rawValue), "at": instant])
         if lab != name { chosen = nil }
         (session, lab, sent, failures) = (current, name, [:], (0, 0, 0))
         return true
@@ -206,7 +217,7 @@ package final class PageFeed {
             } catch { value = refusal(error.reason.text(in: language)) }
         }
         (value["name"], value["isChosen"]) = (.string(name.description), .bool(chosen != nil))
-        send("scene", value, at: current.simulation.now.milliseconds)
+        send(.scene, value, at: current.simulation.now.milliseconds)
     }
 
     /// What a demonstration shows in a terminal.
@@ -218,13 +229,11 @@ package final class PageFeed {
 
     private func print(_ text: String, at terminal: String, isEcho: Bool, _ instant: Value) {
         let line = isEcho && !text.hasSuffix("\n") ? text + "\n" : text
-        link.send([
-            "type": "printed", "at": instant,
-            "value": [
-                "terminal": .string(terminal), "text": .string(line.withoutTerminalCodes),
-                "isEcho": .bool(isEcho),
-            ],
-        ])
+        let value: Value = [
+            "terminal": .string(terminal), "text": .string(line.withoutTerminalCodes),
+            "isEcho": .bool(isEcho),
+        ]
+        link.send(ToPage.printed.message(value, ["at": instant]))
     }
 
     private func publishTerminals(_ labSession: LabSession) {
@@ -239,7 +248,7 @@ package final class PageFeed {
             !$0.hasEnded && PageDesk.Tool(rawValue: $0.name) == nil
         }
         send(
-            "terminals",
+            .terminals,
             .array(
                 open.map {
                     [
@@ -260,7 +269,7 @@ package final class PageFeed {
         if commands.count > failures.commands, status != 0 { failures.count += 1 }
         failures.commands = commands.count
         send(
-            "typed",
+            .typed,
             [
                 "command": .string(String(commands.last?.prefix(200) ?? "")),
                 "failures": Value(count: failures.count),
@@ -274,17 +283,15 @@ package final class PageFeed {
         return ClassSeat { [link] delivery in
             switch delivery {
             case .proof(let handIn, let isAsked):
-                link.send([
-                    "type": "proof", "lab": handIn.lab.pageKey,
-                    "value": .string(handIn.text), "points": Value(count: handIn.points),
+                let members: Value = [
+                    "lab": handIn.lab.pageKey, "points": Value(count: handIn.points),
                     "of": Value(count: handIn.lab.points), "steps": Value(count: handIn.steps),
                     "isAsked": .bool(isAsked),
-                ])
+                ]
+                link.send(ToClass.proof.message(.string(handIn.text), members))
             case .nothing(let lab):
-                link.send([
-                    "type": "proof", "lab": lab?.pageKey ?? .null,
-                    "value": .null, "isAsked": true,
-                ])
+                link.send(
+                    ToClass.proof.message(.null, ["lab": lab?.pageKey ?? .null, "isAsked": true]))
             }
         }
     }
@@ -301,9 +308,9 @@ package final class PageFeed {
 
     /// Returns whether the value is new.
     @discardableResult
-    private func send(_ type: String, _ value: Value, at instant: Value? = nil) -> Bool {
+    private func send(_ type: ToPage, _ value: Value, at instant: Value? = nil) -> Bool {
         guard sent.updateValue(value, forKey: type) != value else { return false }
-        var message: Value = ["type": .string(type), "value": value]
+        var message = type.message(value)
         message["at"] = instant
         link.send(message)
         return true

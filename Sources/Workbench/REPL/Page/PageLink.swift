@@ -46,8 +46,8 @@ package final class PageLink: PageChannel {
     static func holding<Result>(if isSeat: Bool, _ body: () -> Result) -> Result {
         guard isSeat else { return body() }
         let link = PageLink(descriptor: inherited)
-        link.send(["type": "held", "value": true])
-        defer { link.send(["type": "held", "value": false]) }
+        link.send(ToPage.held.message(true))
+        defer { link.send(ToPage.held.message(false)) }
         return body()
     }
 

@@ -4,7 +4,7 @@ import Encoding
 package import Session
 package import Simulation
 
-/// What a page asks of its session. `page/messages.d.ts` has the same list.
+/// What a page asks of its session.
 package enum PageRequest {
     /// Requests that change nothing in the session.
     package enum Look {
@@ -32,27 +32,27 @@ package enum PageRequest {
     case exam(ExamDesk.Order)
 
     /// The types of messages that a server passes on to a session.
-    package static let types: Set = [
-        "show", "inspect", "read", "speed", "step", "submit", "rewind", "line", "interrupt", "end",
-        "open", "write",
-        "check", "visit", "demo",
+    package static let types: Set<FromPage> = [
+        .show, .inspect, .read, .speed, .step, .submit, .rewind, .line, .interrupt, .end, .open,
+        .write,
+        .check, .visit, .demo,
     ]
 
     init?(_ message: Value) {
         let (value, text) = (message["value"], message.text("value"))
         let terminal = value["terminal"].string ?? ""
         guard terminal.wholeMatch(of: /[\w.-]{0,40}/) != nil else { return nil }
-        switch message.text("type") {
-        case "show": self = .look(.show(text))
-        case "inspect": self = .look(.inspect(text))
-        case "read": self = .look(.read(text))
-        case "speed": self = .speed(min(max(value?.real ?? 1, 0), 1))
-        case "step": self = .step
-        case "submit": self = .submit
-        case "lab":
+        switch FromPage(of: message) {
+        case .show: self = .look(.show(text))
+        case .inspect: self = .look(.inspect(text))
+        case .read: self = .look(.read(text))
+        case .speed: self = .speed(min(max(value?.real ?? 1, 0), 1))
+        case .step: self = .step
+        case .submit: self = .submit
+        case .lab:
             self = .lab(
                 value.string ?? String(value.int ?? 0), isForAll: message["isForAll"] == true)
-        case "exam":
+        case .exam:
             var order = ExamDesk.Order()
             (order.tasks, order.minutes, order.level) = (
                 value["tasks"].int, value["minutes"].int, value["level"].int
@@ -60,21 +60,21 @@ package enum PageRequest {
             (order.word, order.end) = (value["word"].string, value["end"].int)
             order.seed = value["seed"].string.flatMap { UInt64($0) }
             self = .exam(order)
-        case "rewind":
+        case .rewind:
             let milliseconds = Int64(min(max(value.int ?? 0, 0), 1 << 43))
             self = .rewind(SimulatedInstant(nanosecondsSinceEpoch: milliseconds * 1_000_000))
-        case "line": self = .type(.line(Self.oneLine(value["text"])), terminal: terminal)
-        case "interrupt": self = .type(.interrupt, terminal: terminal)
-        case "end": self = .type(.endOfFile, terminal: terminal)
-        case "open": self = .type(nil, terminal: terminal)
-        case "write":
+        case .line: self = .type(.line(Self.oneLine(value["text"])), terminal: terminal)
+        case .interrupt: self = .type(.interrupt, terminal: terminal)
+        case .end: self = .type(.endOfFile, terminal: terminal)
+        case .open: self = .type(nil, terminal: terminal)
+        case .write:
             self = .write(
                 name: Self.oneLine(value["name"]), text: value["text"].string ?? "",
                 replaces: value["replaces"].bool == true)
-        case "check": self = .check(Self.oneLine(value))
-        case "visit":
+        case .check: self = .check(Self.oneLine(value))
+        case .visit:
             self = .visit(site: Self.oneLine(value["site"]), path: Self.oneLine(value["path"]))
-        case "demo":
+        case .demo:
             guard let key = DemoKey(rawValue: text) else { return nil }
             self = .demo(key)
         default: return nil

@@ -19,11 +19,10 @@ data:
            ttl 30
         }
         forward . /etc/resolv.conf
-        cache 30 #-
-        cache 30 { #+
-           disable success %CLUSTER_DOMAIN% #+
-           disable denial %CLUSTER_DOMAIN% #+
-        } #+
+        cache 30 {
+           disable success %CLUSTER_DOMAIN%
+           disable denial %CLUSTER_DOMAIN%
+        }
         loop
         reload
         loadbalance
@@ -65,14 +64,13 @@ spec:
       - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
       containers:
       - name: coredns
-        image: registry.k8s.io/coredns/coredns:v1.12.1 #-
-        image: %IMAGE% #+
-        livenessProbe: #+
-          httpGet: {path: /health, port: liveness-probe} #+
-          initialDelaySeconds: 60 #+
-          timeoutSeconds: 5 #+
-          failureThreshold: 5 #+
-        readinessProbe: {httpGet: {path: /ready, port: readiness-probe}} #+
+        image: %IMAGE%
+        livenessProbe:
+          httpGet: {path: /health, port: liveness-probe}
+          initialDelaySeconds: 60
+          timeoutSeconds: 5
+          failureThreshold: 5
+        readinessProbe: {httpGet: {path: /ready, port: readiness-probe}}
         args: ["-conf", /etc/coredns/Corefile]
         imagePullPolicy: IfNotPresent
         resources: {limits: {memory: 170Mi}, requests: {cpu: 100m, memory: 70Mi}}
@@ -80,8 +78,8 @@ spec:
         - {containerPort: 53, name: dns, protocol: UDP}
         - {containerPort: 53, name: dns-tcp, protocol: TCP}
         - {containerPort: 9153, name: metrics, protocol: TCP}
-        - {containerPort: 8080, name: liveness-probe, protocol: TCP} #+
-        - {containerPort: 8181, name: readiness-probe, protocol: TCP} #+
+        - {containerPort: 8080, name: liveness-probe, protocol: TCP}
+        - {containerPort: 8181, name: readiness-probe, protocol: TCP}
         volumeMounts:
         - {name: config-volume, mountPath: /etc/coredns, readOnly: true}
       volumes:

@@ -5,14 +5,12 @@ import PodNetwork
 enum AddOnManifests {
     /// YAML of all objects, in the order in which they are created.
     static func yaml(_ topology: Topology) -> String {
-        AddOn.lines(
-            of: [Embedded.addOnAccess, dns(topology), proxy(topology), Embedded.calico].joined(
-                separator: "---\n"),
-            asOfRelease2: !topology.has(.addOnManifests))
+        [Embedded.addOnAccess, dns(topology), proxy(topology), Embedded.calico].joined(
+            separator: "---\n")
     }
 
     private static func dns(_ topology: Topology) -> String {
-        Embedded.coredns.filling([
+        (topology.earlierManifests["coredns"] ?? Embedded.coredns).filling([
             "CLUSTER_DOMAIN": topology.clusterDomain,
             "DNS_SERVICE": "\(topology.dnsService)",
             "IMAGE": SystemImages.dns,

@@ -67,6 +67,12 @@ package struct PageScripts: Hashable, Sendable {
 
     package var isEmpty: Bool { assets.isEmpty && background == nil && foreground == nil }
 
+    /// All that decides what they do, for a digest.
+    package var sources: [[UInt8]] {
+        assets.flatMap { [Array("\($0.host) \($0.path) \($0.isExecutable)".utf8), $0.contents] }
+            + [background, foreground].map { Array(($0?.text ?? "").utf8) }
+    }
+
     /// What the learner is to be told.
     package struct Outcome: Sendable {
         package var output: [String] = []

@@ -60,6 +60,28 @@ package final class HomeRecord {
     /// The content of the home's file `name`, without counting as a read; nil if it is no file.
     package func contents(of name: String) -> [UInt8]? { files.presence(name).contents }
 
+    /// A file of the home.
+    package struct File: Hashable, Sendable {
+        package let contents: [UInt8]
+        package let isExecutable: Bool
+
+        package init(contents: [UInt8], isExecutable: Bool) {
+            (self.contents, self.isExecutable) = (contents, isExecutable)
+        }
+    }
+
+    /// The files that typed commands and editors have written and not removed, by name.
+    package var writtenFiles: [String: File] {
+        var written: [String: File] = [:]
+        for name in names(changedSince: -1).flatMap({ [$0] + files.names(below: $0) }) {
+            guard case .file(let contents, let isExecutable) = files.presence(name) else {
+                continue
+            }
+            written[name] = File(contents: contents, isExecutable: isExecutable)
+        }
+        return written
+    }
+
     /// The names at the top of the home, without counting as a look.
     package var topNames: [String] {
         journal.unrecorded { (try? files.list(Workspace.home)) ?? [] }

@@ -1,3 +1,5 @@
+package import Labs
+
 /// What became of one step of a lab in a submission.
 package struct StepVerdict: Sendable, Hashable {
     package var name: String
@@ -7,6 +9,8 @@ package struct StepVerdict: Sendable, Hashable {
     package var reason: String?
     /// Where in the learner's file; nil if that cannot be said.
     package var line: Int?
+    /// False if only its receipt says that it was done, and the replay does not.
+    package var isConfirmed = true
 
     package init(name: String, points: Int, reason: String? = nil, line: Int? = nil) {
         (self.name, self.points, self.reason, self.line) = (name, points, reason, line)
@@ -34,6 +38,14 @@ package struct Verdict: Sendable, Hashable {
     package var marks: [CopyMark]
     /// Nil for a text that was not replayed exactly.
     package var understanding: Understanding?
+    /// The oldest release that has made a part of the hand-in; nil if it names none.
+    package var release: Int?
+    /// What the judge could not check, because the hand-in is of another release or version of the lab.
+    package var unchecked: String?
+    /// What the lab is worth today, if `steps` may be those of another version.
+    package var limit: Int?
+    /// The receipts that count.
+    package var receipts: [Receipt] = []
 
     package init(
         _ outcome: Outcome, steps: [StepVerdict] = [], reason: String? = nil, line: Int? = nil,
@@ -43,6 +55,17 @@ package struct Verdict: Sendable, Hashable {
         (self.line, self.marks) = (line, marks)
     }
 
-    package var points: Int { steps.filter(\.isDone).reduce(0) { $0 + $1.points } }
-    package var mostPoints: Int { steps.reduce(0) { $0 + $1.points } }
+    package var points: Int { min(mostPoints, steps.filter(\.isDone).reduce(0) { $0 + $1.points }) }
+    package var mostPoints: Int { limit ?? steps.reduce(0) { $0 + $1.points } }
+
+    /// The names of the steps that count by their receipts alone.
+    package var unconfirmed: [String] { steps.filter { !$0.isConfirmed }.map(\.name) }
+
+    /// Fails it for `reason`, and takes the points of the steps that `isRefused` chooses.
+    package mutating func refuse(_ reason: String, where isRefused: (StepVerdict) -> Bool) {
+        for index in steps.indices where isRefused(steps[index]) {
+            (steps[index].reason, steps[index].isConfirmed) = (reason, true)
+        }
+        (outcome, self.reason, line) = (.failed, reason, nil)
+    }
 }

@@ -12,6 +12,8 @@ package struct LabWorkbench: Sendable {
     package let library: LabLibrary?
     package let texts: Texts
     package var topology: Topology
+    /// The release whose proofs must replay exactly.
+    package var release = Session.Defaults.release
     /// Hears how far each cluster is that this workbench starts.
     package var onBoot: Cluster.BootProgress = { _, _ in }
 
@@ -25,7 +27,14 @@ package struct LabWorkbench: Sendable {
         workbench.topology = recording.options.applied(
             to: recording.profile?.topology
                 ?? Topology(nodeCount: recording.nodeCount, etcdMembers: recording.etcdMembers))
-        if recording.hasEarlierCluster { workbench.topology.behavior = recording.behavior }
+        return recording.hasEarlierCluster ? workbench.acting(like: recording.behavior) : workbench
+    }
+
+    /// The same for a cluster that acts as that of release 1 or 2 did.
+    package func acting(like release: Int) -> LabWorkbench {
+        var workbench = self
+        workbench.topology.behavior = release
+        workbench.topology.earlierManifests = library?.earlierManifests ?? [:]
         return workbench
     }
 
@@ -39,7 +48,7 @@ package struct LabWorkbench: Sendable {
         let progress = LabProgress(simulation, spent: spent)
         var configuration = LearnerSession.Configuration(
             simulation: simulation, topology: topology, storage: storage, pace: pace,
-            programs: PromptCommands.programs(progress))
+            programs: PromptWord.programs(progress))
         configuration.onBoot = onBoot
         return (try LearnerSession(configuration), progress)
     }

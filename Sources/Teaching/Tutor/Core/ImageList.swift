@@ -13,11 +13,12 @@ struct ImageList {
             .filter { part.map($0.repository.contains) ?? true }
     }
 
-    func text(_ texts: Texts) -> String {
-        if offers.isEmpty { return "## \(texts.noSuchImage(part ?? ""))\n" }
-        return offers.map { offer in
+    func events(_ texts: Texts) -> [TutorEvent] {
+        if offers.isEmpty { return .note(texts.noSuchImage(part ?? "")) }
+        let rows = offers.map { offer in
             guard part != nil else { return "  \(offer.repository)\n" }
             return "  \(offer.repository)  \(offer.tags.joined(separator: " "))\n"
-        }.joined()
+        }
+        return [.table(rows.joined())]
     }
 }

@@ -1,13 +1,13 @@
 import Encoding
+package import Evidence
 import Phrases
 package import Scenes
 package import Labs
 package import Session
 package import Simulation
-package import Transcript
+import Transcript
 
-/// The lab that is open in a session, and how far the learner is: shared by the prompt, which
-/// reports commands, and the commands `lab` and `check`, which show it.
+/// The lab that is open in a session, and how far the learner is. Its methods return the events that they cause.
 package final class LabProgress: Sendable {
     private struct State {
         var scorecard: Scorecard?
@@ -23,8 +23,9 @@ package final class LabProgress: Sendable {
         /// How many goals of the open step had been reached when that was last said; nil if it has
         /// just been opened.
         var reached: Int? = 0
-        /// Whether the last step was finished since somebody asked.
-        var hasJustEnded = false
+        /// By the lab's name, because a session of release 1 could have several labs.
+        var receipts: [String: [Receipt]] = [:]
+        var entryInstant = SimulatedInstant(secondsSinceEpoch: 0)
         /// The open step's goals when they were last looked at.
         var goals: OpenGoals?
         var clues = ClueLog(nil)
@@ -55,23 +56,35 @@ package final class LabProgress: Sendable {
         }
     }
 
-    /// Returns the lines to show about the lab's set-up.
+    /// The instant of the recording's entry that is being followed.
+    var entryInstant: SimulatedInstant {
+        get { state.value.entryInstant }
+        set { state.value.entryInstant = newValue }
+    }
+
+    /// **Order**: as the steps were finished.
+    package func receipts(of lab: Lab) -> [Receipt] { state.value.receipts[lab.name] ?? [] }
+
+    /// What the open lab has earned in this attempt.
+    package var points: Int { lab.map { receipts(of: $0).earned(of: $0.points) } ?? 0 }
+
+    /// Opens `lab`, and runs its first set-up.
     @discardableResult
     package func open(_ lab: Lab, _ texts: Texts = Texts(.english), in view: any ClusterView)
-        -> String
+        -> [TutorEvent]
     {
         var scorecard = Scorecard(lab)
         scorecard.setUp(in: view)
         let lines = scorecard.takeOpeningLines(texts)
         // What the prelude has done is somebody else's work.
-        if lab.prelude != nil { state.value.book = ProgressBook() }
+        if lab.prelude != nil { (state.value.book, state.value.receipts) = (ProgressBook(), [:]) }
         state.value.clues = ClueLog(lab.step(at: 0))
         (state.value.scorecard, state.value.goals) = (scorecard, nil)
         (state.value.quiz, state.value.optional) = (Quiz(lab.questions), nil)
         changeQuiz { $0.ask(before: 0, in: view) }
         state.value.givenHints = []
         state.value.reached = 0
-        return Self.marked(lines)
+        return .of(TutorEvent.notes, lines)
     }
 
     /// Which commands have shown the open step's clues.
@@ -104,18 +117,18 @@ package final class LabProgress: Sendable {
     /// What `task`, `check`, `hint` and the commands are about: the optional steps, once they are open.
     package var active: LabProgress { state.value.optional ?? self }
 
-    /// Opens the optional steps of a lab that is done; gives the lines to show.
-    func openOptional(_ texts: Texts, in view: any ClusterView) -> String {
-        guard let lab else { return "## \(texts.noLab)\n" }
-        guard let part = lab.optionalPart else { return "## \(texts.noOptional)\n" }
-        guard step == nil else { return "## \(texts.optionalLater)\n" }
-        var setUp = ""
+    /// Opens the optional steps of a lab that is done.
+    func openOptional(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
+        guard let lab else { return .note(texts.noLab) }
+        guard let part = lab.optionalPart else { return .note(texts.noOptional) }
+        guard step == nil else { return .note(texts.optionalLater) }
+        var setUp: [TutorEvent] = []
         if state.value.optional == nil {
             let optional = LabProgress(simulation)
             setUp = optional.open(part, texts, in: view)
             state.value.optional = optional
         }
-        return setUp + active.taskText(texts, in: view)
+        return setUp + active.task(texts, in: view)
     }
 
     /// What plain `draw` shows now.
@@ -134,13 +147,14 @@ package final class LabProgress: Sendable {
         }
     }
 
-    /// Takes what follows the word `answer`; gives the lines to show.
-    func answer(_ typed: String, _ texts: Texts, in view: any ClusterView) -> String {
-        guard let lab else { return "## \(texts.noLab)\n" }
+    /// Takes what follows the word `answer`.
+    func answer(_ typed: String, _ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
+        guard let lab else { return .note(texts.noLab) }
         let before = book.understood(in: lab)
         let lines = changeQuiz { $0.take(typed, texts, in: view) }
         let now = book.understood(in: lab)
-        return Self.marked(
+        return .of(
+            TutorEvent.question,
             lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
     }
 
@@ -169,43 +183,31 @@ package final class LabProgress: Sendable {
         return result
     }
 
-    private static func marked(_ lines: [String]) -> String { lines.map { "## \($0)\n" }.joined() }
-
     // MARK: - Steps
 
     /// What is expected next in the open step, counted in its section of the transcript.
     var commandIndex: Int { state.value.scorecard?.commandIndex ?? 0 }
 
     /// What is shown when a lab is opened: its title and what stands before its first step.
-    package func introduction(_ texts: Texts) -> String {
-        guard let lab else { return "" }
-        if texts.isBesideLesson { return Self.quoted(texts.title(lab)) }
-        return Self.quoted(texts.title(lab) + "\n\n" + lab.prose(before: 0))
-            + task(texts)
+    func introduction(_ texts: Texts) -> [TutorEvent] {
+        lab.map { [.stepOpened(card(before: 0, title: texts.title($0), texts))] } ?? []
     }
 
-    /// Our own words on a console are marked, so that they are never taken for a program's output.
-    static func quoted(_ text: String) -> String {
-        if text.isEmpty { return "" }
-        return PlainMarkdown.lines(text).map { "## \($0)\n" }.joined()
-    }
-
-    /// Takes a command that is over, with what was written into files meanwhile; gives the lines to
-    /// show, each with its newline. Without a command, `result` has what jobs have done.
-    package func take(
-        _ command: Transcript.Command?, _ result: ConsoleResult, _ texts: Texts,
-        files: @escaping (String) -> String? = { _ in nil }, written: [String] = [],
+    /// Takes a command that is over. `files` gives the learner's files by their names as typed.
+    func take(
+        _ ended: EndedCommand, _ texts: Texts, files: @escaping (String) -> String?,
         in view: any ClusterView
-    ) -> String {
-        guard var scorecard = state.value.scorecard else {
-            let attempt = command.map { Attempt(expected: $0, typed: $0, output: result.output) }
-            return attempt.flatMap { ErrorReader($0).aboutPrompt }
-                .map { Self.sentences([$0], texts) } ?? ""
-        }
+    ) -> [TutorEvent] {
+        let (command, result) = (ended.command, ended.result)
         var attempt = command.map {
             Attempt(
-                expected: scorecard.nextCommand ?? $0, typed: $0, output: result.output,
-                labFiles: scorecard.lab.textFiles, file: files)
+                expected: state.value.scorecard?.nextCommand ?? $0, typed: $0,
+                output: result.output,
+                record: result.record, labFiles: lab?.textFiles ?? [:], file: files)
+        }
+        guard var scorecard = state.value.scorecard else {
+            return Self.advice(
+                [attempt.flatMap { ErrorReader($0).aboutPrompt }].compactMap(\.self), texts)
         }
         if !result.record.writes.isEmpty {
             changeQuiz { $0.closePrediction(before: scorecard.stepIndex) }
@@ -217,69 +219,109 @@ package final class LabProgress: Sendable {
         let counted = Spent.Insight.allCases.filter {
             programs.contains($0.rawValue) && spend($0) != nil
         }
-        let event = scorecard.take(command, result, written: written, in: view)
+        let event = scorecard.take(command, result, written: ended.written, in: view)
         state.value.scorecard = scorecard
         switch event {
         case .differs(let difference):
             attempt?.difference = difference
-            return "## \(texts.labDiffers)\n" + (attempt.map { explanation(of: $0, texts) } ?? "")
+            return .note(texts.labDiffers) + (attempt.map { explanation(of: $0, texts) } ?? [])
         case .other:
-            let typed = Self.marked(
-                (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint))
+            let notes =
+                (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint)
             // After a set-up, it need not be the learner who has stopped the API server.
             let reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
                 $0 != .unreachable
                     || scorecard.step?.setUp == nil && scorecard.step?.checker == nil
                         && scorecard.lab.prelude == nil && !scorecard.lab.isOnRealCluster
             }
-            return Self.sentences(reasons, texts) + typed
+            return Self.advice(reasons, texts) + .of(TutorEvent.notes, notes)
                 + settle(texts, in: view)
         case .matched, .stepTyped: return settle(texts, in: view)
         }
     }
 
-    /// Finishes the steps whose goals are reached; gives the lines to show. `isAsked` after `check`.
-    package func settle(_ texts: Texts, in view: any ClusterView, isAsked: Bool = false) -> String {
-        guard var scorecard = state.value.scorecard else { return "" }
+    /// Finishes the steps whose goals are reached. `isAsked` after `check`.
+    package func settle(_ texts: Texts, in view: any ClusterView, isAsked: Bool = false)
+        -> [TutorEvent]
+    {
+        guard var scorecard = state.value.scorecard else { return [] }
         let (lab, first) = (scorecard.lab, scorecard.stepIndex)
         let goals = scorecard.settle(texts, in: view, isAsked: isAsked)
         let setUp = scorecard.takeOpeningLines(texts)
         (state.value.scorecard, state.value.goals) = (scorecard, goals)
-        var text = ""
-        for (index, step) in zip(first..., lab.steps[first..<scorecard.stepIndex]) {
-            let isSpent = state.value.spent.contains(Spent.solution(step.name).key(in: lab))
-            state.value.book.note(isSpent ? .shown : .done, step.name, of: lab.name)
-            (state.value.givenHints, state.value.reached) = ([], nil)
-            text +=
-                (lab.isOptional
-                    ? texts.optionalStepDone(step.name)
-                    : texts.stepDone(step.name, index + 1, of: lab.steps.count)) + "\n"
-            text += Self.marked(changeQuiz { $0.reveal(after: index, texts, in: view) })
-            changeQuiz { $0.ask(before: index + 1, in: view) }
-            let finds = Self.marked(
-                texts.finds(
-                    in: exchange(&state.value.clues, with: ClueLog(lab.step(at: index + 1)))))
-            let next =
-                texts.isBesideLesson
-                ? "" : Self.quoted(lab.prose(before: index + 1)) + task(at: index + 1, texts)
-            // The text behind a last step explains the cause, and the finds go on from there.
-            text += index + 1 == lab.steps.count ? next + finds : finds + next
-            if index + 1 == lab.steps.count {
-                text += doneText(lab, texts)
-                state.value.hasJustEnded = true
-            }
+        var events: [TutorEvent] = []
+        for place in first..<scorecard.stepIndex {
+            let name = lab.steps[place].name
+            let isShown = state.value.spent.contains(Spent.solution(name).key(in: lab))
+            enter(
+                Receipt(
+                    step: name, points: lab.pointsOfSteps[place], isShown: isShown,
+                    instant: entryInstant), of: lab)
+            events += leave(place, of: lab, texts, in: view)
         }
-        text += Self.marked(setUp)
-        guard let goals, lab.format > 1 else { return text }
-        return text + news(of: goals, texts)
+        events += .of(TutorEvent.notes, setUp)
+        guard let goals, lab.format > 1 else { return events }
+        return events + news(of: goals)
+    }
+
+    /// Adds `receipt`. It replaces one for the same step if it is carried, or worth as much.
+    private func enter(_ receipt: Receipt, of lab: Lab) {
+        var receipts = receipts(of: lab)
+        if let place = receipts.firstIndex(where: { $0.step == receipt.step }) {
+            guard receipt.carriedFrom != nil || receipt.earned >= receipts[place].earned else {
+                return
+            }
+            receipts[place] = receipt
+        } else {
+            receipts.append(receipt)
+        }
+        state.value.receipts[lab.name] = receipts
+        state.value.book.note(receipt.isShown ? .shown : .done, receipt.step, of: lab.name)
+        state.value.book.noteEarned(receipts.earned(of: lab.points), in: lab.name)
+    }
+
+    /// Goes from the step at `place`, which the scorecard has finished, to the next one.
+    private func leave(_ place: Int, of lab: Lab, _ texts: Texts, in view: any ClusterView)
+        -> [TutorEvent]
+    {
+        (state.value.givenHints, state.value.reached) = ([], nil)
+        let done: [TutorEvent] =
+            [.stepDone(place, of: lab)]
+            + .of(TutorEvent.question, changeQuiz { $0.reveal(after: place, texts, in: view) })
+        changeQuiz { $0.ask(before: place + 1, in: view) }
+        let clues = exchange(&state.value.clues, with: ClueLog(lab.step(at: place + 1)))
+        let finds: [TutorEvent] = .of(TutorEvent.notes, texts.finds(in: clues))
+        let next = [TutorEvent.stepOpened(card(before: place + 1, texts))]
+        // The text behind a last step explains the cause, and the finds go on from there.
+        return place + 1 == lab.steps.count
+            ? done + next + finds + [ending(of: lab)] : done + finds + next
+    }
+
+    /// Leaves the open step without a receipt. Returns the scorecard as it stood, to which later commands can be given.
+    @discardableResult
+    package func passStep(_ texts: Texts, in view: any ClusterView) -> Scorecard? {
+        guard let before = state.value.scorecard, before.step != nil else { return nil }
+        var scorecard = before
+        scorecard.finishStep(in: view)
+        _ = scorecard.takeOpeningLines(texts)
+        (state.value.scorecard, state.value.goals) = (scorecard, nil)
+        _ = leave(before.stepIndex, of: before.lab, texts, in: view)
+        return before
+    }
+
+    /// Gives `carried` its receipt, and leaves that step if it is the open one.
+    func carry(_ carried: CarriedStep, _ texts: Texts, in view: any ClusterView) {
+        guard let lab else { return }
+        enter(Receipt(carried, at: entryInstant), of: lab)
+        if step?.name == carried.name { passStep(texts, in: view) }
     }
 
     /// How many goals of the open step are reached, if there are more than when it was last said.
-    private func news(of goals: OpenGoals, _ texts: Texts) -> String {
+    private func news(of goals: OpenGoals) -> [TutorEvent] {
         defer { state.value.reached = goals.reached }
-        guard let before = state.value.reached, goals.reached > before else { return "" }
+        guard let before = state.value.reached, goals.reached > before else { return [] }
         changeQuiz { [stepIndex] in $0.closePrediction(before: stepIndex) }
-        return "## \(texts.goalsReached(goals.reached, of: goals.count))\n"
+        return [.goalsReached(goals.reached, of: goals.count)]
     }
 
     /// How far the open step's goals are; nil if no step is open.
@@ -287,20 +329,10 @@ package final class LabProgress: Sendable {
         state.value.scorecard?.openGoals(texts, in: view)
     }
 
-    private func doneText(_ lab: Lab, _ texts: Texts) -> String {
-        if lab.isOptional { return "## \(texts.optionalDone)\n" }
-        let open = state.value.quiz.counting.map { $0 + 1 }
-        let score = [
-            understanding.map(texts.summary) ?? "", open.isEmpty ? "" : texts.stillOpen(open),
-        ]
-        return texts.labDone(lab, points: book.points(of: lab)) + "\n"
-            + Self.marked(score.filter { !$0.isEmpty })
-    }
-
-    /// Whether the lab has been finished since this was asked last.
-    var hasJustEnded: Bool {
-        defer { state.value.hasJustEnded = false }
-        return state.value.hasJustEnded
+    private func ending(of lab: Lab) -> TutorEvent {
+        .labDone(
+            lab, points: points, understanding,
+            openQuestions: state.value.quiz.counting.map { $0 + 1 })
     }
 
     /// Whether only states of the cluster are missing from the open step of a lab with goals.
@@ -323,7 +355,7 @@ package final class LabProgress: Sendable {
             hasSeenSolution: lab.flatMap { lab in
                 step.map { state.value.spent.contains(Spent.solution($0.name).key(in: lab)) }
             } ?? false,
-            points: lab.map(book.points(of:)) ?? 0, understood: understanding?.understood ?? 0)
+            points: points, understood: understanding?.understood ?? 0)
     }
 
     /// Whether those states have come true.
@@ -332,65 +364,54 @@ package final class LabProgress: Sendable {
     }
 
     /// What to do now: title, place in the lab, the text of the open step, and how much is done.
-    func taskText(_ texts: Texts, in view: any ClusterView) -> String {
-        guard let scorecard = state.value.scorecard else { return "" }
-        let (lab, index) = (scorecard.lab, scorecard.stepIndex)
-        guard scorecard.step != nil else { return doneText(lab, texts) }
-        var text = Self.quoted(
-            texts.title(lab, step: index + 1) + "\n\n" + lab.prose(before: index))
-        text += task(texts)
-        guard lab.format > 1, let goals = openGoals(texts, in: view) else { return text }
-        let reached = goals.reached
-        return reached == 0
-            ? text : text + "## \(texts.goalsReached(reached, of: goals.count))\n"
+    func task(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
+        guard let lab else { return [] }
+        guard step != nil else { return [ending(of: lab)] }
+        let card = card(before: stepIndex, title: texts.title(lab, step: stepIndex + 1), texts)
+        guard lab.format > 1, let goals = openGoals(texts, in: view), goals.reached > 0 else {
+            return [.task(card)]
+        }
+        return [.task(card), .goalsReached(goals.reached, of: goals.count)]
     }
 
-    /// The open step's question and picture, and the line that says what to do.
-    func task(_ texts: Texts) -> String { task(at: stepIndex, texts) }
-
-    private func task(at index: Int, _ texts: Texts) -> String {
-        let step = lab?.step(at: index)
-        let picture = step?.scene.map { [texts.picture($0.description)] } ?? []
-        let task = step.flatMap { $0.task.isEmpty ? nil : Self.quoted(texts.task($0.task)) } ?? ""
-        return Self.marked(picture + state.value.quiz.text(before: index, texts)) + task
+    private func card(before place: Int, title: String? = nil, _ texts: Texts) -> StepCard {
+        let step = lab?.step(at: place)
+        return StepCard(
+            title: title, prose: lab?.prose(before: place) ?? "", scene: step?.scene,
+            question: state.value.quiz.text(before: place, texts), task: step?.task ?? "")
     }
 
-    /// What `check` shows: what is done, what differs, what to type next; `news` has just been said.
+    /// What `check` shows: what is done, what differs, what to type next. It runs the open step's trial, if that has one.
     ///
-    /// It runs the open step's trial, if that has one.
-    package func report(
-        _ texts: Texts, after news: String = "", files: (String) -> String? = { _ in nil },
-        in view: any ClusterView
-    ) -> String {
+    /// `hasNews` if the lab has just said something about the same command.
+    func report(
+        _ texts: Texts, hasNews: Bool, files: (String) -> String?, in view: any ClusterView
+    ) -> [TutorEvent] {
         let (before, isTrial) = (stepIndex, step?.isJudgedOnRequest == true)
         let settled = settle(texts, in: view, isAsked: true)
         if isTrial, stepIndex > before { return settled }
-        guard let scorecard = state.value.scorecard else { return "## \(texts.noLab)\n" }
+        guard let scorecard = state.value.scorecard else { return .note(texts.noLab) }
         guard let step = scorecard.step else {
             // What has just been finished says so already.
-            return (news + settled).isEmpty ? doneText(scorecard.lab, texts) : settled
+            return hasNews || !settled.isEmpty ? settled : [ending(of: scorecard.lab)]
         }
-        var text = settled + texts.stepOpen(step.name) + "\n"
-        if let difference = scorecard.lastDifference {
-            text += "## \(texts.expected) \(difference.expected ?? texts.nothing)\n"
-            text += "## \(texts.found) \(difference.found ?? texts.nothing)\n"
-        }
+        let lines =
+            [texts.stepOpen(step.name)] + (scorecard.lastDifference.map(texts.lines(of:)) ?? [])
         if let command = scorecard.nextCommand {
-            text += "## " + texts.next(command.input.joined(separator: "\n")) + "\n"
-        } else if let goals = openGoals(texts, in: view) {
-            text += goals.sentences.map { "## \($0)\n" }.joined()
-            if goals.hasUnmetState { text += manifestExplanation(texts, files: files) }
+            return settled + [.notes(lines + [texts.next(command.input.joined(separator: "\n"))])]
         }
-        return text
+        let goals = openGoals(texts, in: view)
+        return settled + [.notes(lines + (goals?.sentences ?? []))]
+            + (goals?.hasUnmetState == true ? manifestExplanation(texts, files: files) : [])
     }
 
     /// The open step's next hint that fits the current state; repeats the last hint at the end.
     ///
     /// Hints follow the order of the goals. If half of the goals are reached, the first half of the
     /// hints comes last, unless a hint's own condition says that it fits.
-    package func nextHint(_ texts: Texts, in view: any ClusterView) -> String {
-        guard let lab else { return "## \(texts.noLab)\n" }
-        guard let step else { return "## \(texts.noHint)\n" }
+    package func nextHint(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
+        guard let lab else { return .note(texts.noLab) }
+        guard let step else { return .note(texts.noHint) }
         let hints = step.hints
         let goalCount = max(1, lab.facts(of: step).count + step.states.count)
         let share = (hints.count * (state.value.reached ?? 0) + goalCount - 1) / goalCount
@@ -400,11 +421,10 @@ package final class LabProgress: Sendable {
         let next =
             fresh.first { $0 >= firstOpen || hints[$0].condition != nil } ?? fresh.first
             ?? fitting.last
-        guard let next else { return "## \(texts.noHint)\n" }
+        guard let next else { return .note(texts.noHint) }
         state.value.givenHints.insert(next)
         state.value.spent.insert(Spent.hint(step: step.name, next).key(in: lab))
-        guard step.checker != nil else { return "## " + texts.hint(hints[next].text) + "\n" }
-        return Self.quoted(texts.hint("").trimmed + "\n" + hints[next].text)
+        return [.hint(hints[next].text, isMarkdown: step.checker != nil)]
     }
 
     /// Asks something of the prompt, to be done when the command has ended.

@@ -2,22 +2,24 @@ import Labs
 import Machine
 import Simulation
 
-extension PromptCommands {
+extension PromptWord {
     /// By name, for a session's master.
     static func programs(_ progress: LabProgress) -> [String: any Program] {
         var programs: [String: any Program] = [:]
-        for name in names { programs[name] = OwnWord(name: name, progress: progress) }
+        for word in allCases where word.isProgram {
+            programs[word.rawValue] = OwnWord(word: word, progress: progress)
+        }
         return programs
     }
 }
 
 private struct OwnWord: Program {
-    let name: String
+    let word: PromptWord
     let progress: LabProgress
 
     func run(_ process: Process) async -> Int32 {
-        let arguments = Array(process.arguments.dropFirst())
-        guard arguments.count <= 1 || name == "images" else {
+        let (name, arguments) = (word.rawValue, Array(process.arguments.dropFirst()))
+        guard arguments.count <= 1 || word == .images else {
             try? await process.error.write("\(name): one word at most; see: help\n")
             return 2
         }
@@ -26,7 +28,7 @@ private struct OwnWord: Program {
                 "\(name): writes to the screen; a pipe or a file for it is not supported by Kubarium\n"
             )
         }
-        progress.request(PromptRequest(word: name, arguments: arguments))
+        progress.request(PromptRequest(word, arguments: arguments))
         return 0
     }
 }

@@ -58,7 +58,7 @@ struct CommandFollower {
         }
         // A running program reads this line, so it is not a command.
         if prompt.isEmpty { return }
-        let isWord = terminal.reader == .shellOnMaster && PromptCommands.isWord(line)
+        let isWord = terminal.reader == .shellOnMaster && PromptWord(beginning: line) != nil
         let standing = Prompt.split(prompt)?.prompt ?? Prompt(terminal: terminal.name, text: prompt)
         begin(
             Transcript.Command(prompt: standing, input: [line]), text: line,

@@ -1,0 +1,124 @@
+import Cluster
+import Evidence
+import Labs
+import Session
+import Simulation
+import Tutor
+
+/// A proof or a screen with stamps: what it claims, and how to replay it.
+struct ReplayedWork {
+    enum Source {
+        case proof(String)
+        case screen(StampedScreen)
+    }
+
+    /// The first place at which the replay shows something else than the hand-in.
+    struct Departure {
+        var finding: Finding
+        /// On a screen, the place of the step that this costs; a proof loses all.
+        var step: Int?
+    }
+
+    let source: Source
+    var recording: SessionRecording
+    /// Nil for a release without seals, and for a proof that was changed.
+    let seal: Seal?
+    /// Whether all of it claims to be of this release and this version of the lab.
+    let isCurrent: Bool
+    /// The line at which it ends.
+    let end: Int
+
+    /// **Throws** if `text` cannot be parsed.
+    init(proof text: String, of lab: Lab, release: Int) throws(RecordingText.SyntaxError) {
+        (source, recording, seal) = (.proof(text), try RecordingText.parse(text), Seal(in: text))
+        // The exact replay says where a proof with a wrong checksum was changed.
+        isCurrent = seal?.isOf(lab, release: release) ?? (recording.release == release)
+        end = text.utf8.count { $0 == 10 }
+    }
+
+    init(_ screen: StampedScreen, of lab: Lab, _ workbench: LabWorkbench) {
+        (source, recording, end) = (.screen(screen), screen.recording, screen.end + 1)
+        (recording.seed, recording.profile) = (lab.seed, lab.profile)
+        recording.nodeCount = (lab.profile?.topology ?? workbench.topology).nodes.count
+        seal = screen.seal
+        let isOwn =
+            !lab.hasLearnersSeed || screen.results.last??.seed == Stamp.checksum(seed: lab.seed)
+        // The receipts on a classmate's screen count for nothing.
+        isCurrent =
+            seal != nil && !isOwn
+            || screen.results.allSatisfy {
+                $0?.release == workbench.release && $0?.version == lab.version
+            }
+    }
+
+    /// The release that made it; of a screen, that of its oldest stamp.
+    var release: Int {
+        guard case .screen(let screen) = source else { return recording.release }
+        return screen.results.map { $0?.release ?? StampedScreen.releaseWithoutResult }.min()
+            ?? recording.release
+    }
+
+    /// Replays it in `lab`. `follower` makes what hears each entry.
+    ///
+    /// **Throws** if no cluster can be made.
+    func replay(
+        in lab: Lab, _ workbench: LabWorkbench, fresh: LabWorkbench.FreshSession?,
+        follower: (TutorCore) -> (InputLogEntry, [TutorEvent]) -> Void = { _ in { _, _ in } }
+    ) throws(ClusterError) -> (core: TutorCore, departure: Departure?) {
+        let texts = workbench.texts
+        switch source {
+        case .proof(let text):
+            let core = try TutorCore(workbench, for: recording, fresh: fresh, known: lab)
+            core.replay(recording.entries, onEntry: follower(core))
+            return (core, Self.departure(of: text, from: core, texts))
+        case .screen(let screen):
+            let replay = try ScreenReplay(screen, recording, of: lab, workbench, in: fresh)
+            replay.run(onEntry: follower(replay.core))
+            let mismatch = ScreenComparison(screen.rows, above: screen.end)
+                .firstMismatch(in: replay.exchanges)
+            let departure = mismatch.map {
+                Departure(
+                    finding: Finding(
+                        line: $0.row + 1, message: texts.replayDiffers + texts.proofIsExact(lab),
+                        difference: $0.difference, next: $0.exchange.typed),
+                    step: min($0.exchange.steps, lab.steps.count - 1))
+            }
+            return (replay.core, departure)
+        }
+    }
+
+    /// The first line at which the replay's own proof is another.
+    private static func departure(of text: String, from core: TutorCore, _ texts: Texts)
+        -> Departure?
+    {
+        func lines(_ text: String) -> [ArraySlice<UInt8>] {
+            Array(text.utf8).split(separator: 10, omittingEmptySubsequences: false)
+        }
+        let proof = core.replayedProof
+        let (claimed, replayed) = (lines(text), lines(proof.rendered))
+        let common = zip(claimed, replayed).prefix { $0 == $1 }.count
+        if common == claimed.count, common == replayed.count { return nil }
+        let entry = common - proof.head.count
+        let command = entry < proof.recording.entries.count ? core.command(atEntry: entry) : nil
+        return Departure(
+            finding: Finding(
+                line: common + 1, message: command.map(texts.departs) ?? texts.headDeparts,
+                next: nil))
+    }
+
+    /// What `CopyFinder` compares. A proof and the screen of one session share their instants: nobody else types a
+    /// line at the same instant. A pipe does, so its lines are no marks.
+    func marks(in lab: Lab) -> [CopyMark] {
+        let whole =
+            switch source {
+            case .proof(let text): CopyMark(.proof, text)
+            case .screen(let screen): CopyMark(.proof, screen.stamps.joined())
+            }
+        guard recording.pace == .real else { return [whole] }
+        return [whole]
+            + recording.entries.dropFirst(lab.prelude?.entries.count ?? 0).compactMap { entry in
+                guard case .line(let line) = entry.input else { return nil }
+                return CopyMark(.instant, "\(entry.instant.nanosecondsSinceEpoch) \(line)")
+            }
+    }
+}

@@ -1,0 +1,97 @@
+import Encoding
+package import Session
+package import Transcript
+
+/// Kubarium's own words at the prompt. They concern the session and do not change the cluster.
+///
+/// Such a word only queues a request, which the tutor carries out after the command has ended.
+/// Its output therefore cannot be confused with a program's.
+package enum PromptWord: String, CaseIterable, Sendable {
+    case answer, check, drill, exam, help, hint, images, lab, labs, next, optional, progress, reset
+    case save, skip, solution, start, submit, task, tutorial, undo
+
+    /// Whether it is a program of the master. The shell never sees the others, so they must stand alone in their line.
+    package var isProgram: Bool {
+        switch self {
+        case .answer, .drill, .exam, .optional, .submit: false
+        default: true
+        }
+    }
+
+    /// Whether it is a word in a container's shell, too. There, `drill` is a DNS client.
+    package var worksInContainers: Bool {
+        switch self {
+        case .drill, .exam, .start, .tutorial: false
+        default: true
+        }
+    }
+
+    /// Whether it leaves an entry in the recording.
+    package var isRecorded: Bool { ![.drill, .exam, .submit].contains(self) }
+
+    package var usage: String {
+        switch self {
+        case .check: "check [hint]"
+        case .reset: "reset [lab | cluster]"
+        case .save: "save FILE"
+        default: rawValue
+        }
+    }
+
+    /// The word with which `line` begins.
+    package init?(beginning line: String) {
+        self.init(rawValue: Self.firstWord(of: line))
+    }
+
+    package static func firstWord(of line: String) -> String {
+        String(line.split(separator: " ").first ?? "")
+    }
+}
+
+/// One of Kubarium's own words with its arguments.
+package struct PromptRequest: Sendable, Hashable {
+    package var word: PromptWord
+    package var arguments: [String]
+
+    package init(_ word: PromptWord, arguments: [String] = []) {
+        (self.word, self.arguments) = (word, arguments)
+    }
+
+    /// The request that `line` is, if the shell that `reader` names is not to see it. Nil for other lines.
+    package init?(line: String, for reader: SessionTerminal.Reader) {
+        guard let word = PromptWord(beginning: line), reader != .program else { return nil }
+        let arguments = line.split(separator: " ").dropFirst().map(String.init)
+        let isTaken = reader == .shellOnMaster ? !word.isProgram : word.worksInContainers
+        switch word {
+        case _ where !isTaken: return nil
+        // No quote or `$` in an answer means anything.
+        case .answer:
+            self.init(
+                word, arguments: [String(line.trimmed.dropFirst(word.rawValue.count)).trimmed])
+        case .drill, .exam: self.init(word, arguments: arguments)
+        case _ where arguments.count > 1: return nil
+        default: self.init(word, arguments: arguments)
+        }
+    }
+}
+
+extension Transcript.Command {
+    /// Whether it is one of Kubarium's own, which only show progress and prove nothing.
+    package var isOwn: Bool {
+        // An earlier release let the container's shell look for such a program.
+        let isOwnInShell =
+            PromptRequest(
+                line: input.first ?? "", for: prompt.isHost ? .shellOnMaster : .shellElsewhere)
+            != nil && output.allSatisfy { $0.hasPrefix("##") || $0.isEmpty }
+        return isOwnInShell
+            || prompt.readsWord(in: input.first, besides: ["clock", "draw", "timeline"])
+    }
+}
+
+extension Prompt {
+    /// Whether `line`, which a text shows behind this prompt, is a `PromptWord` or one of `others`.
+    package func readsWord(in line: String?, besides others: [String] = []) -> Bool {
+        guard isHost, let line else { return false }
+        return PromptWord(beginning: line) != nil || others.contains(PromptWord.firstWord(of: line))
+    }
+}

@@ -1,0 +1,27 @@
+import Digests
+import Cluster
+
+/// A digest of all that a lab is made from. Any edit gives another version; line ends and the language do not.
+package struct LabVersion: Hashable, Sendable, CustomStringConvertible {
+    /// A stamp has room for no more bits.
+    package let value: UInt32
+
+    package init(_ value: UInt32) { self.value = value }
+
+    /// The version of a lab that is made from `sources`.
+    init(of sources: [[UInt8]]) {
+        let digests = sources.flatMap { Digest.sha256.bytes(of: $0.filter { $0 != 13 }) }
+        value = Digest.sha256.bytes(of: digests).prefix(4).reduce(0) { $0 << 8 | UInt32($1) }
+    }
+
+    package var description: String { String(value, radix: 16) }
+}
+
+extension Lab {
+    /// Sets the version from `texts`, which the lab was parsed from, and from its files and its profile.
+    mutating func setVersion(texts: [String], scripts: [[UInt8]] = []) {
+        let own = files.sorted { $0.key < $1.key }.flatMap { [Array($0.key.utf8), $0.value] }
+        version = LabVersion(
+            of: (texts + [profile?.text ?? ""]).map { Array($0.utf8) } + own + scripts)
+    }
+}

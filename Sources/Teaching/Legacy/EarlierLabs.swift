@@ -1,0 +1,78 @@
+import Drills
+import Encoding
+import Foundation
+package import Labs
+
+/// Kubarium's labs and drills as the releases without seals had them. The data is in `labs/legacy`.
+package struct EarlierLabs {
+    private let folder: String
+    private let release3: LabLibrary
+
+    package init(_ library: LabLibrary) {
+        folder = library.shared("legacy")
+        var frozen = LabLibrary(root: folder + "/release-3", language: library.language)
+        frozen.ownFaults = library.ownFaults
+        release3 = frozen
+    }
+
+    /// The first release that had `lab`, as far as that is known. A teacher's own lab may be of any.
+    package func firstRelease(of lab: Lab) -> Int {
+        if lab.course != nil { return 3 }
+        let names = lab.drill?.faults.map(\.name) ?? [lab.name]
+        let listed = lines(of: "first-releases.txt").compactMap { line -> Int? in
+            guard let (name, release) = line.splitOnce(" "), names.contains(name) else {
+                return nil
+            }
+            return Int(release.trimmed)
+        }
+        return max(listed.max() ?? 1, lab.drill == nil ? 1 : 3)
+    }
+
+    /// The lab or drill of this name as release 3 had it; nil if that release had none.
+    package func lab(named name: String) -> Lab? {
+        release3.names.contains(name) || DrillName(name) != nil ? try? release3.lab(name) : nil
+    }
+
+    /// The same for the learner who has today's `lab`.
+    package func lab(like lab: Lab) -> Lab? {
+        guard lab.course == nil, let earlier = self.lab(named: lab.name) else { return nil }
+        return lab.hasLearnersSeed ? earlier.with(seed: lab.seed) : earlier
+    }
+
+    /// `lab` of release 3 with the goals that it had in release 2, and the places of the steps whose goals differ.
+    ///
+    /// **Throws** if the file of those goals is damaged.
+    package func release2(of lab: Lab) throws(LabError) -> (lab: Lab, changed: [Int]) {
+        let file = "release-2/goals.txt"
+        var parsers: [StepParser] = []
+        var isOwn = false
+        for (index, line) in lines(of: file).enumerated() {
+            if line.hasPrefix("== ") {
+                isOwn = line.hasPrefix("== \(lab.name)/")
+                guard isOwn, let name = line.split(separator: "/").last else { continue }
+                parsers.append(
+                    StepParser(name: String(name), line: 0, file: "\(folder)/\(file)", format: 2))
+            } else if isOwn {
+                try parsers[parsers.count - 1].take(line, index + 1)
+            }
+        }
+        let earlier = parsers.map(\.step)
+        let changed = lab.steps.indices.filter { earlier.map(\.name).contains(lab.steps[$0].name) }
+        if changed.isEmpty { return (lab, []) }
+        var result = lab
+        result.format = 2
+        result.blocks = lab.blocks.map { block in
+            guard case .step(var step) = block,
+                let old = earlier.first(where: { $0.name == step.name })
+            else { return block }
+            (step.waits, step.checks, step.facts) = (old.waits, old.checks, old.facts)
+            return .step(step)
+        }
+        return (result, changed)
+    }
+
+    private func lines(of file: String) -> [String] {
+        let data = FileManager.default.contents(atPath: "\(folder)/\(file)") ?? Data()
+        return SavedText.lines(SavedText.text(Array(data))).map(String.init)
+    }
+}

@@ -1,0 +1,146 @@
+import Cluster
+import ContainerRuntime
+import Labs
+import Session
+import Transcript
+
+/// The words of Kubarium's that change what a replay rebuilds. The others become duties of the prompt.
+extension TutorCore {
+    /// Carries out a request. `hasNews` if the lab has just said something about the same command.
+    func grant(_ request: PromptRequest, hasNews: Bool = false) -> [TutorEvent] {
+        let argument = request.arguments.first
+        let wish = argument.map(PromptWord.init(rawValue:)) ?? request.word
+        if progress.lab?.isExam == true, wish == .hint || wish == .solution {
+            return .note(texts.noHelpInExam)
+        }
+        if let refusal = refusalOnRealCluster(of: request) { return .note(refusal) }
+        switch (request.word, argument) {
+        case (.images, "add"): return .note(addImage(request.arguments))
+        case (.images, let part): return ImageList(session.cluster.images, part: part).events(texts)
+        case (.next, nil) where progress.step?.checker != nil && progress.lab?.prelude == nil,
+            (.check, nil):
+            return check(hasNews: hasNews)
+        case (.lab, nil), (.task, nil): return task(in: console)
+        case (.hint, nil), (.check, "hint"): return progress.active.nextHint(texts, in: console)
+        case (.answer, let typed?): return answer(typed)
+        case (.optional, nil):
+            defer { noteStart() }
+            return progress.openOptional(texts, in: console)
+        case (.solution, nil): return solution()
+        case (.skip, nil) where progress.lab?.isExam == true:
+            return [.duty(.grant(PromptRequest(.next)))]
+        case (.skip, nil): return skip()
+        default: return [.duty(.grant(request))]
+        }
+    }
+
+    /// Why a word of Kubarium's cannot work on a real cluster; nil if it can, or the cluster is simulated.
+    func refusalOnRealCluster(of request: PromptRequest) -> String? {
+        guard session.cluster.real != nil else { return nil }
+        switch request.word {
+        case .undo, .reset: return texts.realCannotGoBack
+        case .save, .submit: return texts.realHasNoProof
+        case .images: return texts.realHasOwnImages
+        case .lab where !request.arguments.isEmpty: return texts.realHasOneLab
+        case .next, .start, .tutorial, .drill, .exam: return texts.realHasOneLab
+        default: return nil
+        }
+    }
+
+    /// What to do now: title, place in the lab, the text of the open step.
+    func task(in view: any ClusterView) -> [TutorEvent] {
+        guard progress.lab != nil else { return .note(texts.noLab) }
+        return progress.active.task(texts, in: view) + [.duty(.repeatHandIn)]
+    }
+
+    private func check(hasNews: Bool) -> [TutorEvent] {
+        let (terminal, step) = (session.terminal(session.control.terminal), progress.stepIndex)
+        var events = stamping(
+            progress.active.report(
+                texts, hasNews: hasNews, files: { terminal.text(ofFile: $0) }, in: console))
+        noteStart()
+        guard progress.stepIndex == step else { return events + end(after: step) }
+        if progress.step?.isJudgedOnRequest == true {
+            events += stumble(.error, over: progress.standing.goals?.sentences ?? [], at: step)
+        }
+        return events + (hasNews ? [] : [.duty(.repeatHandIn)])
+    }
+
+    /// After the lab's last stamp, a right answer needs one more.
+    private func answer(_ typed: String) -> [TutorEvent] {
+        let before = progress.understanding
+        let events = progress.answer(typed, texts, in: console)
+        guard progress.lab != nil, progress.step == nil, progress.understanding != before,
+            case .stamp(let line)? = nextStamp()
+        else { return events }
+        return events + [.stamp(line)]
+    }
+
+    /// `images add NAME --like IMAGE`: offers a known image under another name.
+    private func addImage(_ arguments: [String]) -> String {
+        let words = arguments.flatMap { $0.split(separator: "=").map(String.init) }
+        guard words.count == 4, words[2] == "--like", let name = ImageReference(words[1]) else {
+            return texts.usage("images add NAME --like nginx")
+        }
+        guard let model = ImageReference(words[3]).flatMap(session.cluster.images.image) else {
+            return texts.noSuchImage(words[3])
+        }
+        session.cluster.images.add(name, like: model)
+        return texts.addedImage(words[1], like: words[3])
+    }
+
+    // MARK: - The solution
+
+    /// What to type in the open step, from its start.
+    private func solution() -> [TutorEvent] {
+        withSolution { step, commands, points in
+            guard !commands.isEmpty || !step.solutionText.isEmpty else { return nil }
+            let heading = texts.solution(step.name, points: points)
+            guard step.solutionText.isEmpty else {
+                return [.notes([heading]), .markdown(step.solutionText)]
+            }
+            let lines = commands.flatMap { command in
+                var command = command
+                // The outputs have holes, and the learner gets them by typing the commands.
+                if !command.isEditor { (command.output, command.exitCode) = ([], nil) }
+                return command.rendered.split(separator: "\n", omittingEmptySubsequences: false)
+                    .dropLast().map { "  " + $0 }
+            }
+            return [.notes([heading] + lines)]
+        }
+    }
+
+    private func skip() -> [TutorEvent] {
+        withSolution { step, commands, points in
+            commands.isEmpty && step.checker != .reading
+                ? nil : [.notes([texts.skipping(step.name, points: points)]), .duty(.skip)]
+        }
+    }
+
+    /// Takes the open step's points, unless `body` has no solution to give. It gets the points that are lost.
+    private func withSolution(_ body: (Lab.Step, [Transcript.Command], Int?) -> [TutorEvent]?)
+        -> [TutorEvent]
+    {
+        let active = progress.active
+        guard let lab = active.lab else { return .note(texts.noLab) }
+        guard let step = active.step else { return .note(texts.nothingOpen) }
+        let hasPoints = !lab.isOptional && step.checker != .reading
+        let points = hasPoints ? lab.pointsOfSteps[active.stepIndex] : nil
+        guard let events = body(step, Solution(lab).commands(of: step), points) else {
+            return .note(texts.noSolution)
+        }
+        active.spend()
+        return (lab.isOptional ? [] : [.duty(.noteSolution(step.name))]) + events
+    }
+}
+
+extension PromptRequest {
+    /// The lab that it asks to open.
+    var wantedLab: String? {
+        switch word {
+        case .lab: arguments.first
+        case .start, .tutorial: arguments.isEmpty ? "0" : nil
+        default: nil
+        }
+    }
+}

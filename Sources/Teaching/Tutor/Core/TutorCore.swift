@@ -1,0 +1,315 @@
+package import Cluster
+import ContainerRuntime
+import Encoding
+package import Evidence
+package import Labs
+import Machine
+package import Session
+import Settings
+package import Simulation
+import Transcript
+
+/// A session, its open lab and the learner's progress: everything that a replay rebuilds.
+///
+/// ```
+///   input ──▶ LearnerSession ──▶ CommandFollower ──▶ LabProgress ──▶ events
+///                  │ recording                            │ receipts
+///                  └───────────────▶ proof ◀──────────────┘
+/// ```
+/// **Invariants**
+/// 1. It is a function of the recording: a replay gives the same events as the prompt did.
+/// 2. It prints nothing, saves nothing, and reads no file but the lab's. `LabSession` does that for a live prompt.
+package final class TutorCore {
+    package let session: LearnerSession
+    package let progress: LabProgress
+    package let workbench: LabWorkbench
+    /// What the session was made from; its entries are those of the session's own log.
+    var plan: SessionRecording
+    /// A lab that need not be read again when the recording opens it.
+    var known: Lab?
+    private(set) var follower = CommandFollower()
+    private(set) var stamper = Stamper()
+    /// Where the open lab and the open step began.
+    private(set) var labStart: Start?
+    private(set) var stepStart: Start?
+    /// How many entries `undo` leaves at least, because Kubarium has typed them for an earlier attempt.
+    private(set) var carriedEntries = 0
+    /// How many knocks of clients outside the lab has been told about.
+    private(set) var toldKnocks = 0
+    /// How many entries of the recording it has been told about.
+    private var toldEntries = 0
+    /// What each `told` found shown.
+    private var outputs: [[UInt8]] = []
+    /// Images that no registry has, as the learner was told.
+    private var missedImages: Set<String> = []
+
+    var texts: Texts { workbench.texts }
+    var console: SessionConsole { SessionConsole(session) }
+
+    /// A place in the recording.
+    struct Start {
+        /// How many entries were before it.
+        var index: Int
+        var instant: SimulatedInstant
+        var lab: String
+        /// The name of the open step; nil once all are done.
+        var step: String?
+    }
+
+    /// Boots the cluster of `recording`, whose entries are left to `replay`.
+    ///
+    /// `fresh` saves the boot, unless the recording has options or an earlier release's cluster; it must have
+    /// the recording's seed and cluster.
+    ///
+    /// **Throws** a sentence if the cluster cannot be made.
+    package init(
+        _ workbench: LabWorkbench, for recording: SessionRecording,
+        storage: ClusterStorage = .memory, fresh: LabWorkbench.FreshSession? = nil,
+        known: Lab? = nil
+    ) throws(ClusterError) {
+        let workbench = workbench.fitting(recording)
+        if let fresh, recording.options.isEmpty,
+            fresh.session.cluster.topology.behavior == workbench.topology.behavior
+        {
+            fresh.session.control.pace = recording.pace
+            fresh.progress.spent = recording.spent
+            (session, progress) = fresh
+        } else {
+            (session, progress) = try workbench.session(
+                seed: recording.seed, pace: recording.pace, storage: storage, spent: recording.spent
+            )
+        }
+        (self.workbench, self.known, plan) = (workbench, known, recording)
+        plan.entries = []
+        session.control.holdsReconciles = plan.release > 1
+        session.control.hasContainerWords = plan.release > 2
+    }
+
+    // MARK: - The session as data
+
+    /// The session so far, without the workspace's files that it has not read.
+    package var recording: SessionRecording { recording(of: session.neededInput) }
+
+    /// What the open lab has earned so far.
+    package var seal: Seal? {
+        progress.lab.map { lab in
+            Seal(
+                release: plan.release, lab: lab.name, version: lab.version,
+                receipts: progress.receipts(of: lab),
+                openSteps: lab.steps.dropFirst(progress.stepIndex).map(\.name),
+                understanding: progress.understanding)
+        }
+    }
+
+    /// The session so far as it is saved: sealed, and without digests.
+    var saved: RecordingText { text(of: recording, outputs: nil) }
+
+    /// The same with a digest over all that it showed.
+    package var proof: RecordingText { text(of: recording, outputs: outputs) }
+
+    /// The same with every entry that was given to the session, to be compared with a replayed proof.
+    package var replayedProof: RecordingText {
+        text(of: recording(of: session.inputLog), outputs: outputs)
+    }
+
+    private func recording(of entries: [InputLogEntry]) -> SessionRecording {
+        var recording = plan
+        recording.entries = entries
+        return recording
+    }
+
+    private func text(of recording: SessionRecording, outputs: [[UInt8]]?) -> RecordingText {
+        let isSealed = plan.release >= Session.Defaults.firstSealedRelease
+        return RecordingText(recording, outputs: outputs, seal: isSealed ? seal?.lines ?? [] : [])
+    }
+
+    /// The first line of the command that the recording's entry `index` belongs to.
+    package func command(atEntry index: Int) -> String? {
+        follower.marks.last { $0.index <= index }?.text
+    }
+
+    // MARK: - What comes in
+
+    /// Gives the session an input now.
+    func take(_ input: SessionInput, at terminal: String) -> [TutorEvent] {
+        session.feed(input, to: terminal)
+        return follow(input, at: terminal)
+    }
+
+    /// Gives the session `entries`, each at its instant. `onEntry` gets the events of each.
+    package func replay(
+        _ entries: [InputLogEntry], until end: SimulatedInstant? = nil,
+        onEntry: (InputLogEntry, [TutorEvent]) -> Void = { _, _ in }
+    ) {
+        session.replay(entries, until: end) { entry in
+            let events = follow(entry.input, at: entry.terminal)
+            if plan.release == 1 { openInPlace(after: events) }
+            onEntry(entry, events)
+        }
+    }
+
+    /// In release 1, `lab N` opened the lab in the cluster at hand, and left no entry of its own.
+    private func openInPlace(after events: [TutorEvent]) {
+        for case .grant(let request) in events.duties {
+            if let word = request.wantedLab, let lab = try? workbench.library?.lab(word) {
+                _ = begin(lab)
+            }
+        }
+    }
+
+    /// Does what the newest entry means for the lab.
+    private func follow(_ input: SessionInput, at name: String) -> [TutorEvent] {
+        var events: [TutorEvent] = []
+        progress.entryInstant = session.inputLog.last?.instant ?? session.simulation.now
+        switch input {
+        case .line, .endOfFile:
+            guard let terminal = session.existingTerminal(name) else { return [] }
+            follower.typed(input, at: terminal, index: session.inputLog.count - 1)
+        case .lab(let name):
+            if let lab = known?.name == name ? known : try? workbench.library?.lab(name) {
+                events = begin(lab)
+            }
+        case .labFile:
+            // The lab's start comes after its files.
+            let count = session.inputLog.count
+            if labStart?.index == count - 1 { labStart?.index = count }
+            if stepStart?.index == count - 1 { stepStart?.index = count }
+        case .told: events = endCommand(at: name)
+        case .word(let line):
+            events = PromptRequest(line: line, for: .shellElsewhere).map { grant($0) } ?? []
+        case .carried(let step):
+            progress.carry(step, texts, in: console)
+            (carriedEntries, stepStart) = (session.inputLog.count, nil)
+            passOverSetUp()
+            noteStart()
+        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language, .knock,
+            .courseTypes:
+            break
+        }
+        return events
+            + progress.takeMisses().flatMap { stumble(.answer, over: [$0.text], at: $0.place) }
+    }
+
+    private func begin(_ lab: Lab) -> [TutorEvent] {
+        session.control.isInExam = lab.isExam
+        session.mayInterruptScripts = lab.course != nil
+        if lab.course != nil { session.home.trustOnlyTypedWork() }
+        let events = progress.open(lab, texts, in: console)
+        (stamper, labStart) = (Stamper(), nil)
+        passOverSetUp()
+        noteStart()
+        return events
+    }
+
+    /// Keeps the remarks on images and settings from telling what the open step's set-up has done.
+    private func passOverSetUp() {
+        guard progress.active.step?.setUp != nil else { return }
+        missedImages.formUnion(session.cluster.images.takeMissed().map(\.familiar))
+        _ = session.cluster.settingNotes.take()
+    }
+
+    func noteStart() {
+        guard let lab = progress.lab else { return }
+        session.control.scene = progress.scene
+        let now = Start(
+            index: session.inputLog.count, instant: session.simulation.now, lab: lab.name,
+            step: progress.active.step?.name)
+        if labStart == nil { labStart = now }
+        if stepStart?.lab != now.lab || stepStart?.step != now.step || labStart?.index == now.index
+        {
+            stepStart = now
+        }
+    }
+
+    // MARK: - Commands that are over
+
+    private func endCommand(at name: String) -> [TutorEvent] {
+        guard let terminal = session.existingTerminal(name) else { return [] }
+        let (command, result, shown) = follower.take(at: terminal)
+        outputs.append(shown)
+        toldKnocks = session.calls.knocks
+        let ended = EndedCommand(
+            command: command, result: result, written: takeWritten(), step: progress.stepIndex)
+        let news = progress.active.take(
+            ended, texts, files: { terminal.text(ofFile: $0) }, in: console)
+        var events = [.commandEnded(ended)] + stamping(news)
+        if progress.stepIndex != ended.step { passOverSetUp() }
+        if command?.isOwn == false, result.exitCode ?? 0 != 0 {
+            events += stumble(.error, over: result.output, at: ended.step)
+        }
+        events += .of(TutorEvent.notes, remarks(on: ended, at: terminal))
+        noteStart()
+        if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }
+        events += end(after: ended.step)
+        for request in progress.takeRequests() { events += grant(request, hasNews: !news.isEmpty) }
+        return events
+    }
+
+    /// The duty at the lab's end, if the lab has been finished since the step at `place` was open.
+    func end(after place: Int) -> [TutorEvent] {
+        progress.step == nil && progress.stepIndex > place ? [.duty(.endLab)] : []
+    }
+
+    /// What the command has met that Kubarium does not have.
+    private func remarks(on ended: EndedCommand, at terminal: SessionTerminal) -> [String] {
+        let lacksKubectl =
+            ended.command != nil && terminal.reader == .shellElsewhere
+            && ended.result.output.contains {
+                $0.contains(" kubectl: ") && $0.hasSuffix("not found")
+            }
+        var remarks = lacksKubectl ? [texts.kubectlInContainer] : []
+        for name in session.cluster.images.takeMissed().map(\.familiar)
+        where missedImages.insert(name).inserted {
+            let isBuilt = session.cluster.machines.contains { $0.hasDockerImage(name) }
+            remarks.append(isBuilt ? texts.unpushedImage(name) : texts.noSuchImage(name))
+        }
+        return remarks + session.cluster.settingNotes.take().map { texts.notSimulated($1, of: $0) }
+    }
+
+    /// The first of `lines` that names an error, or else the last.
+    func stumble(_ kind: Stumble.Kind, over lines: [String], at step: Int) -> [TutorEvent] {
+        let lines = lines.map(\.trimmed).filter { !$0.isEmpty }
+        guard let lab = progress.lab,
+            let line = lines.first(where: { $0.lowercased().hasPrefix("error") }) ?? lines.last
+        else { return [] }
+        return [.stumble(Stumble(lab: lab, step: step, kind: kind, text: String(line.prefix(200))))]
+    }
+
+    /// What the learner has written since the last command was told: in an editor, in a request from
+    /// outside, or in a file of the workspace that a program has now read.
+    private func takeWritten() -> [String] {
+        let entries = session.inputLog[min(toldEntries, session.inputLog.count)...]
+        toldEntries = session.inputLog.count
+        var edits: [FileEdit] = []
+        var opened = session.editor.openedFiles[...]
+        for entry in entries.reversed() {
+            switch entry.input {
+            case .editor(let saved):
+                edits.append(FileEdit(from: opened.popLast()?.contents ?? [], to: saved ?? []))
+            case .file(_, let bytes): edits.append(FileEdit(from: [], to: bytes ?? []))
+            // An update sends back what the client has read.
+            case .knock(let knock):
+                guard case .request(let asked) = knock.input,
+                    ["POST", "PATCH"].contains(asked.method)
+                else { break }
+                edits.append(FileEdit(from: [], to: asked.body))
+            default: break
+            }
+        }
+        return (edits + session.home.takeNewlyRead()).map(\.writtenText)
+    }
+
+    // MARK: - Stamps
+
+    /// `events`, with a stamp behind the last step that they finish.
+    func stamping(_ events: [TutorEvent]) -> [TutorEvent] {
+        guard progress.stepIndex > stamper.steps,
+            let last = events.lastIndex(where: { if case .stepDone = $0 { true } else { false } })
+        else { return events }
+        return events[...last] + (nextStamp().map { [.stamp($0.text)] } ?? [])
+            + events[(last + 1)...]
+    }
+
+    /// The stamp for all that has come in since the last one.
+    func nextStamp() -> Stamper.Line? { stamper.next(in: session, plan, progress, seal, texts) }
+}

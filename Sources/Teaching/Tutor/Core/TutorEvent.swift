@@ -1,0 +1,99 @@
+package import Labs
+import Scenes
+package import Session
+package import Transcript
+
+/// What the tutor makes of an input. The terminal prints these, the page passes some on, and a replay
+/// reads those that it needs.
+package enum TutorEvent {
+    /// A command is over, and the lab has judged it.
+    case commandEnded(EndedCommand)
+    /// The step at this place of the lab is done.
+    case stepDone(Int, of: Lab)
+    /// A step has just been opened. Behind the last one, the card has only the lab's closing words.
+    case stepOpened(StepCard)
+    /// The learner has asked what to do now.
+    case task(StepCard)
+    case goalsReached(Int, of: Int)
+    /// A scenario's hints are Markdown.
+    case hint(String, isMarkdown: Bool)
+    /// What was said to an answer or a prediction, with the questions that are still open.
+    case question([String])
+    /// Why a command has failed.
+    case advice([String])
+    /// The lab is done; also said again when the learner asks.
+    case labDone(Lab, points: Int, Understanding?, openQuestions: [Int])
+    case stamp(String)
+    /// Sentences that need no other handling.
+    case notes([String])
+    case markdown(String)
+    /// Rows that are shown without a mark.
+    case table(String)
+    case stumble(Stumble)
+    /// Something that only a live prompt does.
+    case duty(Duty)
+
+    /// What the tutor leaves to the prompt, because it needs more than the recording.
+    package enum Duty: Equatable {
+        /// Carry out this word.
+        case grant(PromptRequest)
+        /// Type the open step's solution.
+        case skip
+        /// Remember beyond this attempt that the solution of this step was shown.
+        case noteSolution(String)
+        /// The lab has just been finished: say how to hand it in, and where to go from here.
+        case endLab
+        /// Say again how to hand the lab in, if it is done.
+        case repeatHandIn
+    }
+}
+
+/// What the lab's scorecard was given.
+package struct EndedCommand {
+    /// Nil if only jobs in the background, or clients outside, have acted.
+    package let command: Transcript.Command?
+    package let result: ConsoleResult
+    /// What the learner has written into files since the command before.
+    package let written: [String]
+    /// The place of the step that was open.
+    package let step: Int
+}
+
+/// What stands before a step.
+package struct StepCard {
+    var title: String?
+    /// Markdown.
+    var prose: String
+    var scene: SceneName?
+    var question: [String] = []
+    /// Markdown.
+    var task = ""
+}
+
+/// What has gone wrong for a learner, for a teacher who wants to know what many get wrong.
+package struct Stumble: Sendable {
+    package enum Kind: String, Sendable { case error, answer }
+
+    package let lab: Lab
+    /// The step's place in the lab.
+    package let step: Int
+    package let kind: Kind
+    package let text: String
+}
+
+extension [TutorEvent] {
+    /// One event of `kind`, or none if there are no `lines`.
+    static func of(_ kind: ([String]) -> TutorEvent = TutorEvent.notes, _ lines: [String]) -> Self {
+        lines.isEmpty ? [] : [kind(lines)]
+    }
+
+    static func note(_ sentence: String) -> Self { [.notes([sentence])] }
+
+    package var endedCommand: EndedCommand? {
+        lazy.compactMap { if case .commandEnded(let ended) = $0 { ended } else { nil } }.first
+    }
+
+    var duties: [TutorEvent.Duty] {
+        compactMap { if case .duty(let duty) = $0 { duty } else { nil } }
+    }
+}

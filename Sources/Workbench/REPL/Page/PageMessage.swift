@@ -1,0 +1,38 @@
+package import API
+
+/// The type of a message `{type, value}` between a session, its server and the page.
+///
+/// `page/messages.d.ts` has the shapes of the values; a test compares its names with these.
+package protocol PageMessage: RawRepresentable<String>, CaseIterable {}
+
+extension PageMessage {
+    /// The type of `message`; nil if it is none of these.
+    package init?(of message: Value) { self.init(rawValue: message.text("type")) }
+
+    /// A message of this type, with further `members`.
+    package func message(_ value: Value, _ members: Value = [:]) -> Value {
+        var message: Value = ["type": .string(rawValue), "value": value]
+        for (name, member) in members.object ?? Object() { message[name] = member }
+        return message
+    }
+}
+
+/// What a page gets: `Incoming`.
+package enum ToPage: String, PageMessage {
+    case announcement, clock, exam, file, files, forget, given, gradebook, grades, grid, hand, held
+    case inspection, labs, learners, lesson, notice, pictures, points, pong, printed, progress
+    case refused, replaced, replay, result, saved, scene, seat, sites, size, task, terminals, typed
+    case welcome
+}
+
+/// What a page sends: `Outgoing`.
+package enum FromPage: String, PageMessage {
+    case announce, check, demo, end, exam, free, grade, gradebook, grid, hand, inspect, interrupt
+    case keys, lab, leave, line, moment, open, part, ping, read, remove, replay, rewind, show, size
+    case speed, step, submit, visit, watch, write
+    case endExam = "end-exam"
+    case freeAbsent = "free-absent"
+}
+
+/// What a session sends to its class's server, and no page gets.
+package enum ToClass: String, PageMessage { case proof, stumble }

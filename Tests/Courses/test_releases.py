@@ -1,0 +1,76 @@
+"""How `grade` and `verify` treat work of another release or version of a lab, and the forgeries that claim to be such."""
+
+import csv
+import io
+import json
+import re
+
+from teacher import FIRST, SECOND, InFolder
+
+LAB_0 = ["kubectl run hello --image=nginx", "sleep 5", "kubectl describe pod hello", "kubectl logs hello"]
+
+
+def as_release(proof, release):
+    """The proof without its seal, and with another first line."""
+    lines = [line for line in proof.splitlines(keepends=True)[1:] if not line.startswith("seal ")]
+    return f"kubarium-session {release}\n" + "".join(lines)
+
+
+class ReleaseTests(InFolder):
+    def proof(self, who, *words, typed=LAB_0):
+        self.kubarium(*words, "--proof", "made.proof", typed=typed, who=who, code=None)
+        return (self.folder / "made.proof").read_text()
+
+    def rows(self, *words):
+        shown = self.kubarium("grade", "in", "--format", "csv", *words, code=None)
+        return {row["learner"]: row for row in csv.DictReader(io.StringIO(shown))}
+
+    def test_a_copy_that_claims_an_earlier_release_is_refused_or_listed(self):
+        own = self.proof("a", "run", 0, "--learner", "a", "--class", "w")
+        seed = re.search(r"seed \d+", self.proof("b", "run", 0, "--learner", "b", "--class", "w"))[0]
+        copy = re.sub(r"seed \d+", seed, own, count=1)
+        word = ["--seed-per-learner", "w"]
+        self.write({"in/00-a.proof": own, "in/00-b.proof": copy.replace("session 4", "session 2")})
+        self.assertIn("release 2 wrote no seal", self.rows(*word)["b"]["reason"])
+        self.write({"in/00-b.proof": as_release(copy, 1)})
+        self.assertIn("release 1, which did not have 00-first-steps", self.rows(*word)["b"]["reason"])
+        self.write({"in/00-b.proof": as_release(copy, 4)})
+        self.assertEqual(self.rows(*word)["b"]["points"], "0")
+
+        self.write({"in/00-b.proof": as_release(copy, 2)})
+        listed = self.kubarium("grade", "in", *word, code=1).split("or name none:\n")[1]
+        self.assertRegex(listed, r"^  00-b.proof: made with release 2; its outputs differ")
+        self.assertNotIn("00-a", listed)
+        rows = self.rows(*word, "--since", 4)
+        self.assertEqual([row["points"] for row in rows.values()], [rows["a"]["points"], "0"])
+        self.assertNotEqual(rows["a"]["points"], "0")
+        self.assertIn("only work of release 4 or later counts", rows["b"]["reason"])
+        self.write({"in/.first-release": "4\n"})
+        self.assertEqual(self.rows(*word), rows)
+
+    def test_a_drill_of_release_2_and_a_text_without_stamps_are_refused(self):
+        drill = self.proof("a", "drill", "--fault", "selector", "--seed", 1, typed=["true"])
+        self.write({"in/a.proof": as_release(drill, 2), "in/00-b.txt": self.kubarium("demo", 0, "--plain")})
+        rows = self.rows()
+        self.assertIn("release 2, which did not have drill-", rows["a"]["reason"])
+        self.assertIn("no stamps", rows["b"]["unchecked"])
+        self.assertEqual((rows["b"]["points"], self.rows("--since", 3)["b"]["points"]), ("15", "0"))
+
+    def test_every_format_marks_a_step_that_is_not_confirmed(self):
+        self.kubarium("course", "new", "spring")
+        self.write({"in/ann.proof": self.proof("teacher", "run", "spring/labs/01-prices", typed=[FIRST, SECOND])})
+        lab = self.folder / "spring/labs/01-prices/lab.md"
+        lab.write_text(lab.read_text().replace("configmap/coffee", "configmap/cocoa"))
+        self.kubarium("course", "add", "spring")
+        row = self.rows()["ann"]
+        self.assertEqual((row["outcome"], row["points"], row["release"]), ("passed", "10", "4"))
+        step = row["not_confirmed"]
+        self.assertIn(step + "=", row["steps"])
+        [entry] = json.loads(self.kubarium("grade", "in", "--format", "json"))["submissions"]
+        self.assertEqual([one["name"] for one in entry["steps"] if not one["confirmed"]], [step])
+        self.write({"list.csv": "name\nann\n"})
+        for words in [[], ["--format", "junit"], ["--gradebook"], ["--gradebook", "--format", "json"]]:
+            self.assertIn(f"not confirmed: {step}", self.kubarium("grade", "in", *words))
+        self.assertRegex(self.kubarium("grade", "in", "--fill", "list.csv"), f"-> line 2.*not confirmed: {step}")
+        self.assertIn(f"not confirmed: {step}", self.kubarium("verify", "spring/1", "in/ann.proof"))
+        self.assertLess(int(self.rows("--confirmed-only")["ann"]["points"]), 10)

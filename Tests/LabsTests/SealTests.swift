@@ -1,0 +1,294 @@
+import Cluster
+import Drills
+import Evidence
+import Foundation
+import Phrases
+import Session
+import TestSupport
+import Testing
+import Transcript
+
+@testable import Grading
+@testable import Labs
+@testable import Tutor
+
+/// A learner works, the product changes, and the learner hands in or goes on.
+@Suite("Sealed work after a change of the product", .contained)
+struct SealTests {
+    private static let text = """
+        title: Shop
+        format: 3
+        seed: 3
+        points: 10
+
+        ```step create
+        do: Create web.
+        points: 2
+        goal: deployment/web is Available
+        solution: kubectl create deployment web --image=nginx
+        ```
+        ```step label
+        do: Label its pod.
+        points: 3
+        goal: `kubectl get pods -l tier=front -o name` shows pod/web
+        solution: kubectl label pods -l app=web tier=front owner=shop
+        ```
+        ```step prices
+        do: Apply the file.
+        points: 2
+        goal: configmap/prices is there
+        solution: kubectl apply -f prices.yaml; echo model > notes.txt
+        ```
+        ```step last
+        do: Copy the label of the pod.
+        points: 3
+        goal: configmap/last has {.data.app} = web
+        solution: kubectl create cm last --from-literal=app=$(kubectl get po -l tier=front -o jsonpath='{..labels.app}')
+        ```
+
+        """
+    private static let file = "kind: ConfigMap\napiVersion: v1\nmetadata: {name: prices}\n"
+
+    struct Change: CustomTestStringConvertible, Sendable {
+        let testDescription: String
+        var edits: KeyValuePairs<String, String> = [:]
+        var file = SealTests.file
+        /// Whether the next release draws its random numbers in another order.
+        var drawsOtherwise = false
+        var unconfirmed: [String] = []
+        var isRebuilt = false
+    }
+
+    static let changes = [
+        Change(
+            testDescription: "a stricter goal",
+            edits: ["-l tier=front -o name": "-l owner=shop -o name"],
+            unconfirmed: ["label"], isRebuilt: true),
+        Change(testDescription: "a step's name", edits: ["step label": "step tag"]),
+        Change(testDescription: "a lab's file", file: "# Today's prices.\n" + file),
+        Change(
+            testDescription: "the order of random draws", drawsOtherwise: true,
+            unconfirmed: ["label"],
+            isRebuilt: true),
+        Change(
+            testDescription: "fewer points for a done step",
+            edits: [
+                "its pod.\npoints: 3": "its pod.\npoints: 1",
+                "the pod.\npoints: 3": "the pod.\npoints: 5",
+            ],
+            unconfirmed: ["label"], isRebuilt: true),
+        Change(
+            testDescription: "a new step among the done ones",
+            edits: [
+                "```step label":
+                    "```step new\ndo: New.\npoints: 0\ngoal: secret/new is there\nsolution: kubectl create secret generic new\n```\n```step label"
+            ], isRebuilt: true),
+        Change(
+            testDescription: "a done step is removed",
+            edits: [
+                "```step prices": "",
+                "do: Apply the file.\npoints: 2\ngoal: configmap/prices is there": "",
+                "solution: kubectl apply -f prices.yaml; echo model > notes.txt\n```": "",
+                "the pod.\npoints: 3": "the pod.\npoints: 5",
+            ], unconfirmed: ["prices"], isRebuilt: true),
+    ]
+
+    private let desk: Desk
+
+    init() throws {
+        desk = try Desk()
+        try desk.write("", "transcripts/05-shop.txt")
+        try write(Change(testDescription: ""))
+    }
+
+    private func write(_ change: Change) throws {
+        var text = Self.text
+        for (old, new) in change.edits {
+            try #require(text.contains(old))
+            text = text.replacing(old, with: new)
+        }
+        try desk.write(text, "labs/05-shop/lab.md")
+        try desk.write(change.file, "labs/05-shop/prices.yaml")
+    }
+
+    /// Does three of the four steps, with a pod's name in a command and in a file.
+    private func work(drawingOtherwise: Bool = false) throws -> (
+        proof: String, screen: String, pod: String
+    ) {
+        let lab = try desk.library.lab("5")
+        let fresh = try desk.workbench.session(seed: drawingOtherwise ? 4 : 3, pace: .instant)
+        let window = Desk.Window(
+            try LabSession(desk.workbench, recording: lab.start, store: desk.store, fresh: fresh))
+        let screen = Locked("")
+        window.labSession.onPrinted = { piece in
+            screen.withLock { $0 += String(decoding: piece.bytes, as: UTF8.self) }
+        }
+        _ = window.labSession.open(lab)
+        window.type("kubectl create deployment web --image=nginx", "sleep 20")
+        let pod = String(
+            try #require(window.type("kubectl get pods -o name").firstMatch(of: /pod\/\S+/)).0)
+        window.type(
+            "kubectl label \(pod) tier=front", "cat prices.yaml", "kubectl apply -f prices.yaml")
+        window.type(
+            "kubectl get \(pod) -o name > notes.txt", "echo 'echo mine' > run.sh; chmod +x run.sh")
+        try #require(window.labSession.progress.points == 7)
+        return (window.labSession.proof.rendered, screen.withLock(\.self), pod)
+    }
+
+    private func resumed(_ workbench: LabWorkbench, at lab: Lab) throws -> Desk.Window {
+        let attempts = desk.store.attempts(at: lab)
+        let kept = try attempts.session(try #require(attempts.unfinished))
+        let window = Desk.Window(
+            try LabSession(workbench, recording: kept.recording, store: desk.store))
+        window.labSession.resume(kept)
+        return window
+    }
+
+    private func solve(in window: Desk.Window) throws {
+        let progress = window.labSession.progress
+        for command in Solution(try #require(progress.lab)).commands(
+            of: try #require(progress.step))
+        {
+            window.type(command.input.joined(separator: "\n"))
+        }
+    }
+
+    @Test("proof, screen and session keep all points and files", arguments: changes)
+    func changed(_ change: Change) throws {
+        let (proof, screen, pod) = try work(drawingOtherwise: change.drawsOtherwise)
+        try write(change)
+        var workbench = desk.workbench
+        if change.drawsOtherwise { workbench.release += 1 }
+        let lab = try desk.library.lab("5")
+        for text in [proof, screen] {
+            let verdict = verdict(ofProof: text, in: lab, workbench)
+            #expect(verdict.points == 7 && verdict.mostPoints == 10, "\(verdict)")
+            #expect(
+                verdict.unconfirmed == change.unconfirmed && verdict.unchecked != nil, "\(verdict)")
+        }
+        #expect(desk.store.book.points(of: lab) >= 7)
+
+        let window = try resumed(workbench, at: lab)
+        #expect(
+            window.type().contains(change.isRebuilt ? "You keep your 7 points" : "your points stay")
+        )
+        #expect(
+            window.labSession.progress.step?.name == "last"
+                && window.labSession.progress.points == 7)
+        #expect(window.type("cat notes.txt earlier-attempt/notes.txt").contains(pod + "\n"))
+        #expect(window.type("./run.sh").contains("mine\n"))
+        #expect(window.type("cat prices.yaml").contains(change.file))
+        if change.isRebuilt {
+            #expect(
+                window.type("cat earlier-attempt/commands.txt").contains("kubectl label \(pod)"))
+            window.type("kubectl delete deployment web", "undo", "undo", "undo", "undo", "reset")
+            #expect(window.labSession.progress.points == 7)
+            #expect(window.type("./run.sh").contains("mine\n"))
+        }
+
+        let again = try resumed(workbench, at: lab)
+        try solve(in: again)
+        #expect(again.type().contains("10/10") || again.labSession.progress.points == 10)
+        let final = verdict(ofProof: again.labSession.proof.rendered, in: lab, workbench)
+        #expect(final.outcome == .passed && final.points == 10, "\(final)")
+        #expect(final.unconfirmed.isEmpty != change.isRebuilt)
+    }
+
+    @Test(
+        "a drill keeps its points after its application has changed, and an open one can be repaired"
+    )
+    func drill() throws {
+        try FileManager.default.copyItem(
+            atPath: BuiltProgram.root + "/labs/drills", toPath: desk.folder + "/labs/drills")
+        let name = DrillName(faults: ["selector"], seed: 1, level: 1).description
+        let old = try desk.library.lab(name)
+        let solved = try desk.window(lab: old, hasWorkspace: false)
+        try solve(in: solved)
+        solved.type("check")
+        try desk.window(lab: old, hasWorkspace: false).type("kubectl get ns -o name > seen.txt")
+        let path = "labs/drills/application.txt"
+        let application = try String(contentsOfFile: desk.folder + "/" + path, encoding: .utf8)
+        try desk.write(
+            application.replacing("emporium grocer", with: "emporium grocer stall"), path)
+        let lab = try desk.library.lab(name)
+        try #require(lab.drill?.namespace != old.drill?.namespace)
+
+        let verdict = verdict(ofProof: solved.labSession.proof.rendered, in: lab, desk.workbench)
+        #expect(verdict.points == 10 && verdict.unconfirmed == ["repair"])
+        let window = try resumed(desk.workbench, at: lab)
+        #expect(window.type("cat seen.txt").contains("namespace/\(old.drill?.namespace ?? "-")\n"))
+        try solve(in: window)
+        #expect(window.type("check").contains("10/10"))
+    }
+
+    @Test("a step whose solution was shown earns nothing after a change either")
+    func shown() throws {
+        let window = try desk.window(lab: try desk.library.lab("5"), hasWorkspace: false)
+        window.type("skip", "kubectl label pods --all tier=front")
+        try write(
+            Change(
+                testDescription: "",
+                edits: ["step create": "step make", "tier=front -o": "owner=shop -o"]))
+        let lab = try desk.library.lab("5")
+        #expect(
+            verdict(ofProof: window.labSession.proof.rendered, in: lab, desk.workbench).points == 3)
+        let again = try resumed(desk.workbench, at: lab)
+        #expect(
+            again.labSession.progress.points == 3
+                && again.labSession.progress.step?.name == "prices")
+        again.labSession.save()
+        #expect(desk.store.book.points(of: lab) == 3)
+    }
+
+    @Test("an edit of any line of a sealed proof is refused, with or without a change of the lab")
+    func edited() throws {
+        let proof = try work().proof
+        let lines = proof.split(separator: "\n").map(String.init)
+        for change in [Change(testDescription: ""), Self.changes[1]] {
+            try write(change)
+            let lab = try desk.library.lab("5")
+            for place in lines.indices.dropLast()
+            where place < 4 || lines[place].hasPrefix("seal") || place == 7 {
+                var edited = lines
+                edited[place] = lines[place].replacing(/\d/, maxReplacements: 1) {
+                    $0.0 == "3" ? "2" : "3"
+                }
+                if edited == lines { edited.remove(at: place) }
+                let verdict = verdict(
+                    ofProof: edited.joined(separator: "\n"), in: lab, desk.workbench)
+                #expect(verdict.points == 0, "\(edited[place])")
+            }
+        }
+    }
+
+    @Test("forged receipts are not confirmed, and earn no more than the lab has")
+    func forged() throws {
+        let lab = try desk.library.lab("5")
+        let proof = try work().proof
+        var seal = try #require(Seal(in: proof))
+        seal.receipts[0].points = 1000
+        func judged() throws -> Verdict {
+            let text = RecordingText(try RecordingText.parse(proof), seal: seal.lines).rendered
+            return verdict(ofProof: text, in: lab, desk.workbench)
+        }
+        #expect(try judged().points == 0)
+        seal.version = LabVersion(1)
+        let forged = try judged()
+        #expect(forged.points == 10 && forged.unconfirmed == ["create"])
+    }
+
+    @Test("a lab has the same version in both languages and with other line ends")
+    func versions() throws {
+        let (english, chinese) = (
+            LabLibrary(root: BuiltProgram.root, language: .english),
+            LabLibrary(root: BuiltProgram.root, language: .chinese)
+        )
+        let names = english.names + [DrillName(faults: ["selector"], seed: 1, level: 2).description]
+        let versions = try names.map { try english.lab($0).version }
+        #expect(try names.map { try chinese.lab($0).version } == versions)
+        #expect(Set(versions).count == names.count)
+        let before = try desk.library.lab("5").version
+        try desk.write(Self.text.replacing("\n", with: "\r\n"), "labs/05-shop/lab.md")
+        #expect(try desk.library.lab("5").version == before)
+    }
+}

@@ -1,0 +1,106 @@
+apiVersion: v1
+kind: Namespace
+metadata: {name: metallb-system}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: ipaddresspools.metallb.io
+  annotations: {api-approved.kubernetes.io: unapproved}
+spec:
+  group: metallb.io
+  scope: Namespaced
+  names: {kind: IPAddressPool, plural: ipaddresspools, shortNames: []}
+  versions:
+  - name: v1beta1
+    served: true
+    storage: true
+    subresources: {status: {}}
+    schema:
+      openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
+    additionalPrinterColumns:
+    - {name: Addresses, type: string, jsonPath: .spec.addresses}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: l2advertisements.metallb.io
+  annotations: {api-approved.kubernetes.io: unapproved}
+spec:
+  group: metallb.io
+  scope: Namespaced
+  names: {kind: L2Advertisement, plural: l2advertisements, shortNames: []}
+  versions:
+  - name: v1beta1
+    served: true
+    storage: true
+    subresources: {status: {}}
+    schema:
+      openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
+    additionalPrinterColumns:
+    - {name: Pools, type: string, jsonPath: .spec.ipAddressPools}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: metallb, namespace: metallb-system}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: metallb}
+rules:
+- apiGroups: [""]
+  resources: [services, nodes]
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [services/status]
+  verbs: [patch]
+- apiGroups: ["discovery.k8s.io"]
+  resources: [endpointslices]
+  verbs: [list, watch]
+- apiGroups: ["metallb.io"]
+  resources: [ipaddresspools, l2advertisements]
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [events]
+  verbs: [create, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: metallb}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: metallb}
+subjects:
+- {kind: ServiceAccount, name: metallb, namespace: metallb-system}
+---
+# Gives Services an address from an IPAddressPool.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: controller, namespace: metallb-system}
+spec:
+  selector:
+    matchLabels: {app: controller}
+  template:
+    metadata:
+      labels: {app: controller}
+    spec:
+      serviceAccountName: metallb
+      containers:
+      - name: controller
+        image: quay.io/metallb/controller:v0.15.2
+---
+# Draws the packets for those addresses to one node, given an L2Advertisement.
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: speaker, namespace: metallb-system}
+spec:
+  selector:
+    matchLabels: {app: speaker}
+  template:
+    metadata:
+      labels: {app: speaker}
+    spec:
+      serviceAccountName: metallb
+      hostNetwork: true
+      tolerations: [{operator: Exists}]
+      containers:
+      - name: speaker
+        image: quay.io/metallb/speaker:v0.15.2
