@@ -113,7 +113,14 @@ export type Learner = {
   name: string;
   place: { lab: LabKey; step: number; steps: number } | null;
   presence: "here" | "away" | "ended" | "free" | "removed";
-  activity: { task?: string; command?: string; minutes?: number; failures?: number; isStuck?: boolean; hasHandUp?: boolean };
+  activity: {
+    task?: string;
+    command?: string;
+    minutes?: number;
+    failures?: number;
+    isStuck?: boolean;
+    hasHandUp?: boolean;
+  };
   points: HandIn[];
 };
 

@@ -1,4 +1,4 @@
-"""How `grade` and `verify` treat work of another release or version of a lab, and the forgeries that claim to be such."""
+"""How `grade` and `verify` treat work of another release or version of a lab, and forgeries of such work."""
 
 import csv
 import io
