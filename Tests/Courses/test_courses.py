@@ -130,9 +130,15 @@ goal: gtw/g has {.status.listeners[*].conditions[?(@.type=="Conflicted")].status
         self.kubarium("run", "spring/1", typed=[FIRST, SECOND])
         before, lab = self.files(".teacher/courses"), self.folder / "spring/labs/01-prices/lab.md"
         lab.write_text(lab.read_text().replace("step exercise", "step own"))
-        shown = self.kubarium("course", "add", "--replace", "spring")
-        self.assertRegex(shown, r"(?s)  spring.01-prices, step exercise\n.*kubarium restore 1\n.*added")
+        self.assertNotIn("step exercise", self.kubarium("course", "add", "--replace", "spring"))
+        self.assertIn("10/10", self.kubarium("progress"))
         self.kubarium("restore", 1)
+        # The progress of release 3 has no points of its own.
+        progress = self.folder / ".teacher/progress.json"
+        progress.write_text(progress.read_text().replace('"points"', '"unknown"'))
+        shown = self.kubarium("course", "add", "--replace", "spring")
+        self.assertRegex(shown, r"(?s)  spring.01-prices, step exercise\n.*kubarium restore .*added")
+        self.kubarium("restore", shown.split("kubarium restore ")[1].split()[0])
         self.assertEqual(self.files(".teacher/courses"), before)
         shutil.rmtree(lab.parent)
         self.assertIn("  spring.01-prices\n", shown := self.kubarium("course", "add", "--replace", "spring"))

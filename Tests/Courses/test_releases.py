@@ -74,3 +74,20 @@ class ReleaseTests(InFolder):
         self.assertRegex(self.kubarium("grade", "in", "--fill", "list.csv"), f"-> line 2.*not confirmed: {step}")
         self.assertIn(f"not confirmed: {step}", self.kubarium("verify", "spring/1", "in/ann.proof"))
         self.assertLess(int(self.rows("--confirmed-only")["ann"]["points"]), 10)
+
+    def test_a_learner_keeps_the_points_of_release_3_in_a_course_that_has_changed(self):
+        self.kubarium("course", "new", "spring")
+        lab = ["run", "spring/labs/01-prices"]
+        self.kubarium(*lab, typed=[FIRST, SECOND])
+        for path in (self.folder / ".teacher/attempts").glob("*/*"):
+            path.write_text(re.sub(r"(?m)^seal .*\n", "", path.read_text()).replace("session 4", "session 3"))
+        text = self.folder / "spring/labs/01-prices/lab.md"
+        text.write_text(text.read_text().replace("configmap/coffee", "configmap/cocoa"))
+        self.kubarium("course", "add", "spring")
+        (self.folder / "in").mkdir()
+        submit = ["submit", "spring/1", "in/ann.proof"]
+        self.assertIn("kubarium run spring/1 --attempt 1", self.kubarium(*submit))
+        self.assertIn("grade it with the earlier version", self.rows()["ann"]["unchecked"])
+        self.assertIn("You keep your 10 points", self.kubarium("run", "spring/1", "--attempt", 1))
+        self.assertIn("will see: 10/10", self.kubarium(*submit))
+        self.assertEqual((self.rows()["ann"]["release"], self.rows("--since", 4)["ann"]["points"]), ("3", "0"))

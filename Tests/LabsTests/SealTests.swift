@@ -1,5 +1,6 @@
 import Cluster
 import Drills
+import Encoding
 import Evidence
 import Foundation
 import Phrases
@@ -57,6 +58,8 @@ struct SealTests {
         var drawsOtherwise = false
         var unconfirmed: [String] = []
         var isRebuilt = false
+        /// Whether the session goes on as it was, but some points are not today's.
+        var isCarried = false
     }
 
     static let changes = [
@@ -76,7 +79,7 @@ struct SealTests {
                 "its pod.\npoints: 3": "its pod.\npoints: 1",
                 "the pod.\npoints: 3": "the pod.\npoints: 5",
             ],
-            unconfirmed: ["label"], isRebuilt: true),
+            unconfirmed: ["label"], isCarried: true),
         Change(
             testDescription: "a new step among the done ones",
             edits: [
@@ -90,7 +93,7 @@ struct SealTests {
                 "do: Apply the file.\npoints: 2\ngoal: configmap/prices is there": "",
                 "solution: kubectl apply -f prices.yaml; echo model > notes.txt\n```": "",
                 "the pod.\npoints: 3": "the pod.\npoints: 5",
-            ], unconfirmed: ["prices"], isRebuilt: true),
+            ], unconfirmed: ["prices"], isCarried: true),
     ]
 
     private let desk: Desk
@@ -175,6 +178,8 @@ struct SealTests {
         #expect(
             window.labSession.progress.step?.name == "last"
                 && window.labSession.progress.points == 7)
+        #expect(
+            !window.labSession.proof.rendered.contains(Base64.encode(Array("echo mine\n".utf8))))
         #expect(window.type("cat notes.txt earlier-attempt/notes.txt").contains(pod + "\n"))
         #expect(window.type("./run.sh").contains("mine\n"))
         #expect(window.type("cat prices.yaml").contains(change.file))
@@ -187,11 +192,12 @@ struct SealTests {
         }
 
         let again = try resumed(workbench, at: lab)
+        #expect(again.type("cat earlier-attempt/commands.txt").contains(pod) == change.isRebuilt)
         try solve(in: again)
-        #expect(again.type().contains("10/10") || again.labSession.progress.points == 10)
+        #expect(again.labSession.progress.points == 10)
         let final = verdict(ofProof: again.labSession.proof.rendered, in: lab, workbench)
         #expect(final.outcome == .passed && final.points == 10, "\(final)")
-        #expect(final.unconfirmed.isEmpty != change.isRebuilt)
+        #expect(final.unconfirmed.isEmpty != (change.isRebuilt || change.isCarried))
     }
 
     @Test(
@@ -219,6 +225,55 @@ struct SealTests {
         #expect(window.type("cat seen.txt").contains("namespace/\(old.drill?.namespace ?? "-")\n"))
         try solve(in: window)
         #expect(window.type("check").contains("10/10"))
+    }
+
+    @Test("after the steps have changed places, each step counts once")
+    func reordered() throws {
+        func write(_ names: String) throws {
+            let steps = names.map {
+                "```step \($0)\ndo: Make it.\npoints: 2\ngoal: configmap/\($0) is there\nsolution: true\n```\n"
+            }
+            try desk.write(
+                "title: T\nformat: 3\npoints: \(2 * names.count)\n\n" + steps.joined(),
+                "labs/05-shop/lab.md")
+        }
+        try write("ab")
+        let short = try desk.window(lab: try desk.library.lab("5"), hasWorkspace: false)
+        short.type("kubectl create cm a", "kubectl create cm b")
+        try write("abcd")
+        try desk.window(lab: try desk.library.lab("5"), hasWorkspace: false).type(
+            "kubectl create cm a", "kubectl create cm b")
+        try write("dcba")
+        let lab = try desk.library.lab("5")
+        let lacking = verdict(ofProof: short.labSession.proof.rendered, in: lab, desk.workbench)
+        #expect(
+            lacking.outcome == .failed
+                && lacking.steps.filter { !$0.isDone }.map(\.name) == ["d", "c"])
+        let window = try resumed(desk.workbench, at: lab)
+        for (name, points) in [("d", 6), ("c", 8)] {
+            window.type("kubectl create cm \(name)")
+            #expect(desk.best(of: lab)?.points == points)
+        }
+    }
+
+    @Test(
+        "a rebuilt attempt keeps the learner's file beside the workspace's, and gets the lab's new one"
+    )
+    func files() throws {
+        try desk.window(lab: try desk.library.lab("5"), hasWorkspace: false).type(
+            "kubectl create deployment web --image=nginx", "sleep 20",
+            "kubectl label po --all tier=front",
+            "echo mine > notes.txt; echo '# mine' >> prices.yaml")
+        var change = Self.changes[0]
+        change.file = "# new\n" + Self.file
+        try write(change)
+        try desk.put("outside\n", "notes.txt")
+        let window = try desk.window(lab: try desk.library.lab("5"), attempt: 1)
+        #expect(window.type("cat .lab/prices.yaml").contains("# new"))
+        #expect(
+            desk.files["notes.txt"] == "outside\n"
+                && desk.files["earlier-attempt/notes.txt"] == "mine\n")
+        #expect(desk.files["prices.yaml"] == Self.file + "# mine\n")
     }
 
     @Test("a step whose solution was shown earns nothing after a change either")

@@ -71,10 +71,15 @@ extension Texts {
             "; its outputs differ from line \(line) on, so it is judged by what was typed, and an edit would not be noticed",
             "；从第 \(line) 行起输出不同，因此按输入的命令评判，无法发现文件是否被改动")
     }
+    var hasNoReceipts: String {
+        pick(
+            "; it has no receipts, so if you have changed this lab since, grade it with the earlier version",
+            "；它没有凭据，如果你此后修改过该实验，请用修改前的版本评分")
+    }
     var wasRebuilt: String {
         pick(
-            "begun before an update; its first steps count by the receipts of that attempt",
-            "始于更新之前；前面的步骤按那次尝试的凭据计分")
+            "begun before an update; some of its steps count by the receipts of that attempt",
+            "始于更新之前；部分步骤按那次尝试的凭据计分")
     }
     var hasNoStamps: String {
         pick(

@@ -123,9 +123,13 @@ package struct ProofJudge {
             check = own
             return own.take
         }
-        let points = Dictionary(zip(lab.steps.map(\.name), lab.pointsOfSteps)) { first, _ in first }
+        // A learner who has finished a version of fewer points has still not done today's other steps.
+        let isWhole =
+            seal.openSteps.isEmpty && seal.receipts.map(\.points).reduce(0, +) >= lab.points
+        let (places, points) = (seal.places(in: lab), lab.pointsOfSteps)
+        let open = lab.steps.indices.filter { !isWhole && !places.contains($0) }
         var judgement = judgement(
-            of: seal.receipts, open: seal.openSteps.map { ($0, points[$0] ?? 0) }, at: work.end)
+            of: seal.receipts, open: open.map { (lab.steps[$0].name, points[$0]) }, at: work.end)
         judgement.verdict.understanding = seal.understanding
         let origin = texts.madeWith(
             release: work.release == workbench.release ? nil : work.release, isOtherLab: isOtherLab)
@@ -143,7 +147,11 @@ package struct ProofJudge {
         if let finding = refusal(ofRelease: work.release) { return refused(finding) }
         guard let labs = workbench.library.map(EarlierLabs.init), let earlier = labs.lab(like: lab),
             let earlierWork = reading(earlier)
-        else { return try unsealed(work, in: lab, goals: (lab, []), fresh: fresh) }
+        else {
+            var judgement = try unsealed(work, in: lab, goals: (lab, []), fresh: fresh)
+            if judgement.finding != nil { judgement.verdict.unchecked? += texts.hasNoReceipts }
+            return judgement
+        }
         let goals: (lab: Lab, changed: [Int])
         do { goals = work.release > 2 ? (earlier, []) : try labs.release2(of: earlier) } catch {
             throw ClusterError(error.description)
@@ -206,7 +214,9 @@ package struct ProofJudge {
         let (progress, receipts) = (core.progress, core.progress.receipts(of: lab))
         let isOpen = progress.lab?.name == lab.name
         var goals = Dictionary(refused.map { (lab.steps[$0].name, $1) }) { first, _ in first }
-        if goals.isEmpty, isOpen, lab.format > 1, let step = progress.step {
+        if goals.isEmpty, isOpen, lab.format > 1, let step = progress.step,
+            !receipts.contains(where: { $0.step == step.name })
+        {
             goals[step.name] =
                 progress.openGoals(texts, in: SessionConsole(core.session))?.sentences.first
         }

@@ -1,5 +1,6 @@
 import Cluster
 import ContainerRuntime
+import Evidence
 import Labs
 import Session
 import Transcript
@@ -124,7 +125,8 @@ extension TutorCore {
         let active = progress.active
         guard let lab = active.lab else { return .note(texts.noLab) }
         guard let step = active.step else { return .note(texts.nothingOpen) }
-        let hasPoints = !lab.isOptional && step.checker != .reading
+        let isCarried = active.receipts(of: lab).contains { $0.step == step.name }
+        let hasPoints = !lab.isOptional && step.checker != .reading && !isCarried
         let points = hasPoints ? lab.pointsOfSteps[active.stepIndex] : nil
         guard let events = body(step, Solution(lab).commands(of: step), points) else {
             return .note(texts.noSolution)

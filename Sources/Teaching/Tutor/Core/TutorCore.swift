@@ -92,13 +92,13 @@ package final class TutorCore {
 
     /// What the open lab has earned so far.
     package var seal: Seal? {
-        progress.lab.map { lab in
-            Seal(
-                release: plan.release, lab: lab.name, version: lab.version,
-                receipts: progress.receipts(of: lab),
-                openSteps: lab.steps.dropFirst(progress.stepIndex).map(\.name),
-                understanding: progress.understanding)
-        }
+        guard let lab = progress.lab else { return nil }
+        let receipts = progress.receipts(of: lab)
+        return Seal(
+            release: plan.release, lab: lab.name, version: lab.version, receipts: receipts,
+            openSteps: lab.steps.map(\.name).filter { name in !receipts.contains { $0.step == name }
+            },
+            understanding: progress.understanding)
     }
 
     /// The session so far as it is saved: sealed, and without digests.

@@ -45,6 +45,8 @@ package struct Attempts: Sendable {
         var hasLearnersSeed = false
         var hasBrokenStamps = false
         var seal: Seal?
+        /// What the prompt has given it, by the name of its last proof.
+        var claim: (steps: Int, points: Int)?
         /// What it has written in the home; nil if that was not saved.
         var files: [String: HomeRecord.File]?
     }
@@ -131,6 +133,8 @@ package struct Attempts: Sendable {
                 mirror: try? JSONDecoder().decode(Mirror.Memory.self, from: Data(parts[1])),
                 hasLearnersSeed: summary.hasLearnersSeed,
                 hasBrokenStamps: summary.hasBrokenStamps == true, seal: Seal(in: text),
+                claim: proofs.last { $0.attempt == number && $0.steps == summary.steps }?.points.map
+                { (summary.steps, $0) },
                 files: files(of: number))
         } catch { throw ProgressStore.Failure(description: "\(path): \(error)") }
     }

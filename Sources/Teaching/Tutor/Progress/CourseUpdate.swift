@@ -4,7 +4,7 @@ package import Labs
 package struct CourseUpdate {
     /// What is wrong with the new version. Empty if each faulty lab was faulty before, too.
     package let faults: [String]
-    /// The labs, and the steps as `LAB, step NAME`, that have progress and that the new version lacks.
+    /// The labs, and the steps as `LAB, step NAME`, that the new version lacks and whose points would be lost.
     package let vanishing: [String]
 
     package init(from old: Course, to new: Course, in library: LabLibrary, book: ProgressBook) {
@@ -22,6 +22,9 @@ package struct CourseUpdate {
         vanishing = before.labs.filter { book.doneSteps(of: $0) > 0 }.flatMap { lab -> [String] in
             guard let successor = after.labs.first(where: { $0.name == lab.name }) else {
                 return [lab.name]
+            }
+            guard book.points(of: successor) < min(book.points(of: lab), successor.points) else {
+                return []
             }
             return lab.steps.filter { step in
                 book.mark(step, of: lab) != nil

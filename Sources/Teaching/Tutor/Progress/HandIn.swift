@@ -17,6 +17,8 @@ package struct HandIn: Sendable {
     package struct Loss: Sendable {
         package let claimed: Int
         package let reason: String
+        /// The command with which the attempt gets a seal, if it has none.
+        let remedy: String?
     }
 
     /// The names of the workspace's files whose content is in the proof.
@@ -86,7 +88,12 @@ extension Attempts {
             let verdict = judge(text, lab.with(seed: seed))
             let isBelieved = verdict.points >= proof.points ?? 0
             if !isBelieved, loss == nil {
-                loss = HandIn.Loss(claimed: claim(proof).0, reason: verdict.reason ?? "")
+                let isUnsealed =
+                    RecordingText.release(of: text) ?? .max < Session.Defaults.firstSealedRelease
+                loss = HandIn.Loss(
+                    claimed: claim(proof).0, reason: verdict.reason ?? "",
+                    remedy: isUnsealed
+                        ? "kubarium run \(lab.label) --attempt \(proof.attempt)" : nil)
             }
             let handIn = HandIn(text, lab, seed, verdict, steps: isBelieved ? proof.steps : nil)
             if handIn.isBetter(than: best) { best = handIn }

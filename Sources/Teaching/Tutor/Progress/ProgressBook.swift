@@ -1,5 +1,7 @@
+import Evidence
 package import Labs
 import API
+import Simulation
 
 /// Which steps of which labs a learner has done, and how.
 ///
@@ -89,6 +91,24 @@ package struct ProgressBook: Sendable, Hashable {
             mark(pair.0, of: lab) == .done ? sum + pair.1 : sum
         }
         return max(today, min(earned[lab.name] ?? 0, lab.points))
+    }
+
+    /// Receipts for an attempt of release 3 that had done so many `steps` for so many `points`, in what may have been
+    /// another version of `lab`. The last one that has earned anything gets the points that the others lack today.
+    func receipts(of lab: Lab, steps: Int, points: Int) -> [Receipt] {
+        let marks = labs[lab.name] ?? [:]
+        let worth = zip(lab.steps.map(\.name), lab.pointsOfSteps).filter { marks[$0.0] != nil }
+        let gone = marks.keys.sorted().filter { name in !worth.contains { $0.0 == name } }
+        var receipts = (worth + gone.map { ($0, 0) }).prefix(steps).map {
+            Receipt(
+                step: $0, points: $1, isShown: marks[$0] == .shown,
+                instant: SimulatedInstant(secondsSinceEpoch: 0))
+        }
+        if let last = receipts.lastIndex(where: { !$0.isShown }) {
+            receipts[last].points += max(
+                0, min(points, lab.points) - receipts.earned(of: lab.points))
+        }
+        return receipts
     }
 
     package func isDone(_ lab: Lab) -> Bool { doneSteps(of: lab) == lab.steps.count }

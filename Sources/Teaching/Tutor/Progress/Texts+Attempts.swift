@@ -140,7 +140,12 @@ extension Texts {
             "it holds these files of your workspace: \(list)", "其中包含你工作目录中的这些文件：\(list)")
     }
     package func lost(_ loss: HandIn.Loss) -> String {
-        pick(
+        if let remedy = loss.remedy {
+            return pick(
+                "an attempt of release 3 had \(counted(loss.claimed, "point")), and its proof earns fewer today. To keep them, open it once, and then submit again: \(remedy)",
+                "第 3 版中的一次尝试曾得 \(loss.claimed) 分，但它的证明现在得分较少。如需保留这些分数，请先打开它一次，再重新提交：\(remedy)")
+        }
+        return pick(
             "an attempt with \(counted(loss.claimed, "point")) does not count: \(loss.reason)",
             "一次得 \(loss.claimed) 分的尝试不计入成绩：\(loss.reason)")
     }
@@ -190,10 +195,17 @@ extension Texts {
             "保存之后，Kubarium 或本实验有过更新，你的命令不再得到相同的结果。你的 \(points) 分和文件都已保留。"
                 + "这是一个新集群，Kubarium 已在其中代做了你完成的步骤；当前步骤从头开始。你的命令保存在 ~/\(history)")
     }
+    func addedSteps(_ names: [String]) -> String {
+        pick(
+            "the lab has new steps before yours, which Kubarium has done without points: \(names.joined(separator: ", ")). "
+                + "To earn them, type `reset lab`; your best attempt counts",
+            "实验在你当前的步骤之前新增了步骤，Kubarium 已代做且不计分：\(names.joined(separator: "、"))。"
+                + "如需获得这些分数，请输入 `reset lab`；以最好的一次尝试为准")
+    }
     func movedAside(_ names: String, to folder: String) -> String {
         pick(
-            "this cluster needs its own version of these files, so yours are in ~/\(folder): \(names)",
-            "此集群需要这些文件自己的版本，你的版本已放入 ~/\(folder)：\(names)")
+            "other files have these names now, so those of your earlier attempt are in ~/\(folder): \(names)",
+            "这些文件名已被其他文件使用，你之前的版本已放入 ~/\(folder)：\(names)")
     }
     func noStampAfterChange(_ lab: Lab) -> String {
         pick(

@@ -34,57 +34,74 @@ extension LabSession {
             update(attempt, sealed: seal, to: lab)
         } else {
             resumeWorkspace(remembering: attempt.mirror)
+            // A recording has no content of a file that was put back, unless a command has read it.
+            putBack((attempt.files ?? [:]).filter { session.home.contents(of: $0.key) == nil })
         }
         if attempt.hasLearnersSeed { noteLearnersSeed() }
         announceIfWithoutProof()
         sayIfAnotherGotFurther()
     }
 
-    /// An attempt of a release without seals has the receipts that the teacher's judge gives it.
+    /// An attempt of a release without seals has the receipts that the teacher's judge gives it. If those are
+    /// worth less than its prompt had given, the progress of that time says which steps were done.
     private func seal(of attempt: Attempts.Kept, at lab: Lab) -> Seal? {
         let recording = attempt.recording
         guard recording.release < Session.Defaults.firstSealedRelease else { return attempt.seal }
         guard
             let verdict = judge?(RecordingText(recording).rendered, lab.with(seed: recording.seed))
         else { return nil }
-        let done = Set(verdict.receipts.map(\.step))
+        var (receipts, names) = (verdict.receipts, verdict.steps.map(\.name))
+        if let claim = attempt.claim, verdict.points < min(claim.points, lab.points),
+            let book = store?.book
+        {
+            (receipts, names) = (
+                book.receipts(of: lab, steps: claim.steps, points: claim.points),
+                lab.steps.map(\.name)
+            )
+        }
+        let done = Set(receipts.map(\.step))
+        // A step before a done one was not open then: it is new.
+        let open = names.reversed().prefix { !done.contains($0) }.reversed()
         return Seal(
-            release: recording.release, lab: lab.name, version: nil, receipts: verdict.receipts,
-            openSteps: verdict.steps.map(\.name).filter { !done.contains($0) }, understanding: nil)
+            release: recording.release, lab: lab.name, version: nil, receipts: receipts,
+            openSteps: Array(open), understanding: nil)
     }
 
     private func update(_ attempt: Attempts.Kept, sealed seal: Seal, to lab: Lab) {
         let place = seal.openPlace(in: lab)
         catchUp(to: place)
-        let receipts = progress.receipts(of: lab)
-        let hasDrifted =
-            progress.stepIndex < place
-            || receipts.earned(of: lab.points) < seal.receipts.earned(of: lab.points)
-        if hasDrifted, rebuild(lab, sealed: seal, with: files(of: attempt)) { return }
-        if receipts.map(\.instant) != seal.receipts.map(\.instant) {
+        if progress.stepIndex < place, rebuild(attempt, sealed: seal, in: lab) { return }
+        let replayed = progress.receipts(of: lab)
+        if replayed.map(\.instant) != seal.receipts.map(\.instant) {
             state.attempt.hasBrokenStamps = true
         }
-        if seal.version != nil { say(texts.replayedAfterUpdate) }
+        say(texts.replayedAfterUpdate)
         resumeWorkspace(remembering: attempt.mirror)
-        putBack(attempt.files ?? [:], sparing: [])
+        putBack(attempt.files ?? [:])
         renewLabFiles(since: attempt.recording)
+        guard progress.points < seal.receipts.earned(of: lab.points) else { return }
+        carry(
+            carriedSteps(of: seal, in: lab).filter { step in
+                !step.isShown && step.points > replayed.first { $0.step == step.name }?.earned ?? 0
+            })
+    }
+
+    /// `undo` and `reset` stop behind these entries, so they come last.
+    private func carry(_ steps: [CarriedStep]) {
+        silently { for step in steps { feed(.carried(step), to: "") } }
     }
 
     /// The files of `attempt` that a new cluster lacks, with one that lists its commands.
     private func files(of attempt: Attempts.Kept) -> [String: HomeRecord.File] {
         var files = attempt.files ?? session.home.writtenFiles
         if attempt.files == nil, attempt.mirror != nil {
-            files = files.filter { !isMirrored($0.key) }
+            files = files.filter { workspace?.name(of: Workspace.path(of: $0.key)) == nil }
         }
         let typed = core.follower.marks.filter { $0.index >= core.carriedEntries && $0.isLine }
         files[Self.historyFile] = HomeRecord.File(
             contents: (session.home.contents(of: Self.historyFile) ?? [])
                 + typed.map { $0.text + "\n" }.joined().utf8, isExecutable: false)
         return files
-    }
-
-    private func isMirrored(_ name: String) -> Bool {
-        workspace?.name(of: Workspace.path(of: name)) != nil
     }
 
     /// Gives the states of the last finished step time, since today's cluster may be a little slower.
@@ -95,10 +112,9 @@ extension LabSession {
     }
 
     /// Replaces the session by a new one that stands at the open step of `seal`. False if none can be made.
-    private func rebuild(_ lab: Lab, sealed seal: Seal, with files: [String: HomeRecord.File])
-        -> Bool
-    {
-        let (steps, before) = (carriedSteps(of: seal, in: lab), session)
+    private func rebuild(_ attempt: Attempts.Kept, sealed seal: Seal, in lab: Lab) -> Bool {
+        let (files, added) = (files(of: attempt), addedSteps(of: seal, in: lab))
+        let (steps, before) = (added + carriedSteps(of: seal, in: lab), session)
         var start = lab.start
         (start.seed, start.pace) = (core.plan.seed, core.plan.pace)
         if !lab.isStaged { start.options = core.plan.options }
@@ -118,29 +134,37 @@ extension LabSession {
         say(
             texts.rebuilt(
                 keeping: seal.receipts.earned(of: lab.points), history: Self.historyFile))
+        if case let missed = added.filter({ $0.points > 0 }).map(\.name), !missed.isEmpty {
+            say(texts.addedSteps(missed))
+        }
         attachWorkspace(remembering: nil)
         takeFilesIn()
         putBack(files, sparing: solved)
-        if workspace != nil { layOutLabFiles(missingToo: true) }
-        // These come last, so that `undo` and `reset` stop behind all that was put in.
-        silently { for step in steps { feed(.carried(step), to: "") } }
+        if lab.course == nil { offerToWorkspace(lab.files.keys.sorted()) }
+        renewLabFiles(since: attempt.recording)
+        carry(steps)
         return true
     }
 
-    /// The receipts of `seal` under today's names, and one without points for each new step among them.
+    /// The receipts of `seal` under today's names.
     private func carriedSteps(of seal: Seal, in lab: Lab) -> [CarriedStep] {
+        let points = lab.pointsOfSteps
+        return zip(seal.receipts, seal.places(in: lab)).map { receipt, place in
+            CarriedStep(
+                name: place.map { lab.steps[$0].name } ?? receipt.step,
+                points: max(receipt.points, place.map { points[$0] } ?? 0),
+                isShown: receipt.isShown,
+                release: receipt.carriedFrom ?? seal.release)
+        }
+    }
+
+    /// The new steps before the open one. They earn nothing, because Kubarium does them.
+    private func addedSteps(of seal: Seal, in lab: Lab) -> [CarriedStep] {
         let (places, points) = (seal.places(in: lab), lab.pointsOfSteps)
-        let added = (0..<seal.openPlace(in: lab)).filter { !places.contains($0) }.map {
+        return (0..<seal.openPlace(in: lab)).filter { !places.contains($0) }.map {
             CarriedStep(
                 name: lab.steps[$0].name, points: points[$0], isShown: true, release: seal.release)
         }
-        return added
-            + zip(seal.receipts, places).map { receipt, place in
-                CarriedStep(
-                    name: place.map { lab.steps[$0].name } ?? receipt.step,
-                    points: max(receipt.points, place.map { points[$0] } ?? 0),
-                    isShown: receipt.isShown, release: receipt.carriedFrom ?? seal.release)
-            }
     }
 
     /// Opens `lab`, and types the solutions of its steps before `place`. Returns the names that they have written.
@@ -160,27 +184,35 @@ extension LabSession {
         return Set(session.home.names(changedSince: first))
     }
 
-    /// Gives the home the learner's files as they were saved. Where the cluster needs its own file, such as one of
-    /// `solved` or a kubeconfig, the learner's goes into `earlierFolder`.
-    private func putBack(_ files: [String: HomeRecord.File], sparing solved: Set<String>) {
-        var (moved, programs): ([String], [String]) = ([], [])
+    /// Gives the home the learner's files as they were saved. They come in as a workspace's do, so a proof has only
+    /// those that a command reads.
+    ///
+    /// Where another file must stay, the learner's goes into `earlierFolder`: that is one of `solved`, one of the
+    /// workspace, or a hidden one such as the kubeconfig.
+    private func putBack(_ files: [String: HomeRecord.File], sparing solved: Set<String> = []) {
+        var (moved, placed): ([String], [String]) = ([], [])
         for (name, file) in files.sorted(by: { $0.key < $1.key }) {
             let present = session.home.contents(of: name)
-            // The workspace has the learner's own version, and that may be newer.
-            let isKept = isMirrored(name) && present != nil && name != Self.historyFile
-            if present == file.contents || isKept { continue }
-            let isTaken = present != nil && (solved.contains(name) || name.hasPrefix("."))
-            let path = Workspace.path(of: isTaken ? "\(Self.earlierFolder)/\(name)" : name)
-            feed(.file(path: path, contents: file.contents), to: "")
+            if present == file.contents { continue }
+            let isTaken =
+                present != nil && name != Self.historyFile
+                && (solved.contains(name) || name.hasPrefix(".")
+                    || workspace?.contents(of: name) != nil)
+            let place = isTaken ? "\(Self.earlierFolder)/\(name)" : name
+            for folder in Mirror.lineage(of: place).filter({ $0 != place }).sorted().map(
+                Workspace.path)
+            where !session.master.files.isDirectory(folder) {
+                feed(.outside(path: folder, .folder), to: "")
+            }
+            feed(
+                .outside(
+                    path: Workspace.path(of: place),
+                    .file(file.contents, isExecutable: file.isExecutable)), to: "")
+            placed.append(place)
             if isTaken { moved.append(name) }
-            if file.isExecutable, present == nil || isTaken { programs.append(path.asShellWord) }
-        }
-        if !programs.isEmpty, let step = progress.lab?.steps.first {
-            let line = "chmod +x " + programs.joined(separator: " ")
-            _ = silently { play(ConsoleCommand(input: [line]).asTyped(in: step)) }
         }
         if !moved.isEmpty { say(texts.movedAside(Mirror.list(moved), to: Self.earlierFolder)) }
-        giveFilesOut(cause: "--continue")
+        offerToWorkspace(placed)
     }
 
     private func sayIfAnotherGotFurther() {

@@ -24,10 +24,15 @@ extension LabSession {
         takeFilesIn()
         // Files that were made without this folder have never been removed from it.
         if state.mirror?.isOfSameFolder(as: memory) == false {
-            let (names, files) = (session.home.learnersTopNames, session.master.files)
-            withMirror { $0.offer(names, from: files) }
+            offerToWorkspace(session.home.learnersTopNames)
         }
         layOutLabFiles(missingToo: false)
+    }
+
+    /// Creates in the folder those of the home's `names` that it lacks.
+    func offerToWorkspace(_ names: [String]) {
+        let files = session.master.files
+        withMirror { $0.offer(names, from: files) }
     }
 
     /// Removes the files of which a saved session has only the size; the folder brings them again.

@@ -70,10 +70,12 @@ package final class HomeRecord {
         }
     }
 
-    /// The files that typed commands and editors have written and not removed, by name.
+    /// The files that typed commands and editors have written, or that came from outside with their content, by name.
     package var writtenFiles: [String: File] {
         var written: [String: File] = [:]
-        for name in names(changedSince: -1).flatMap({ [$0] + files.names(below: $0) }) {
+        let empty = Set(pathsWithoutContent.compactMap(Workspace.name))
+        let own = names(changedSince: -1).flatMap { [$0] + files.names(below: $0) }
+        for name in own + newest.keys.compactMap(Workspace.name) where !empty.contains(name) {
             guard case .file(let contents, let isExecutable) = files.presence(name) else {
                 continue
             }
