@@ -31,6 +31,24 @@ struct PromptTests {
         try body(terminal, folder)
     }
 
+    @Test("a typed line that fills its row exactly ends with a line break of its own")
+    func fullRow() throws {
+        try withTerminal([]) { terminal, _ in
+            terminal.resize(columns: 40)
+            func lineBreaks(width: Int) throws -> Int {
+                let command = "echo $((6*7))"
+                let blanks = String(
+                    repeating: " ", count: width - Self.prompt.count - command.count)
+                terminal.send(blanks + command + "\n")
+                let shown = try terminal.expect("42\n")
+                _ = try terminal.expect(Self.prompt)
+                return shown.count { $0 == "\n" }
+            }
+            let ordinary = try lineBreaks(width: 39)
+            #expect(try lineBreaks(width: 40) == ordinary + 1)
+        }
+    }
+
     @Test("completion, history, Ctrl-C, a shell in a container, an editor, Ctrl-D")
     func session() throws {
         try withTerminal([]) { terminal, folder in

@@ -1,3 +1,6 @@
+import Editors
+import Encoding
+import Phrases
 import Simulation
 import CReadline
 import Foundation
@@ -61,6 +64,10 @@ final class LineEditor {
         defer { free(text) }
         if Self.wasInterrupted { return .interrupt }
         let line = String(cString: text)
+        // Behind a line that fills its last row, readline relies on the terminal's own wrap. A copy of the screen
+        // would then join the line with its output.
+        let width = TextWidth.columns((prompt + line).parts(between: "\n").last ?? "")
+        if width > 0, width % ScreenSize.current.columns == 0 { Screen.show("\n") }
         // What a program reads without a prompt may be anything, a password too.
         if HistoryFile.keeps(line), !prompt.isEmpty { remember(line) }
         return .line(line)
