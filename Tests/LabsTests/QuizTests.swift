@@ -60,6 +60,32 @@ struct QuizTests {
                 ["node1 node2", "not node2", "second worker", "node2 or the master"]
             ),
             (
+                "answer: blue | 蓝\nwrong red | 红: x",
+                ["still blue", "the blue one", "蓝色", "还是蓝色的。"],
+                ["it is red now", "红色"],
+                ["blue or red", "blue red", "it isn't blue", "不是蓝色", "绿色", "蓝红"]
+            ),
+            (
+                "answer: 192.168.2.206\nwrong 10.244.1.3: x",
+                ["192.168.2.206。", "the address 192.168.2.206"],
+                ["10.244.1.3"], ["192.168.2.206 192.168.2.205"]
+            ),
+            (
+                "answer: /api/v1/pods\nwrong /api/v1: x", ["/api/v1/pods", "GET /api/v1/pods/"],
+                ["/api/v1"],
+                ["/api/v1/pods/web"]
+            ),
+            (
+                "answer: 403 | forbidden\nwrong 401 | unauthorized: x",
+                ["403 Forbidden", "it is forbidden"],
+                ["Unauthorized"], ["forbidden or unauthorized", "an error"]
+            ),
+            ("answer: 0\nwrong 1: x", ["neither", "都不能"], ["one side"], ["不知道"]),
+            (
+                "option: you\noption: a user without a name\nanswer: b | anonymous | 匿名\nwrong a: x",
+                ["b", "匿名用户", "an anonymous user"], ["you"], ["not anonymous"]
+            ),
+            (
                 "answer: v1.36.2\nwrong v1.36.4: x", ["1.36.2", "V1.36.2"], ["1.36.4"],
                 ["v1.36.2 v1.36.4"]
             ),
@@ -191,7 +217,7 @@ struct QuizTests {
         #expect(!learner.type("answer it's small").contains("Not so"))
         let reveal = learner.type("kubectl apply -f photos.yaml", "kubectl get pvc")
         #expect(
-            reveal.contains("You predicted: it's small. Not so. A volume must have")
+            reveal.contains("You predicted: it's small. That is not correct. A volume must have")
                 && reveal.contains("The answer: medium."))
         #expect(
             learner.type(

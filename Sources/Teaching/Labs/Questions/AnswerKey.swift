@@ -7,6 +7,8 @@ package import Session
 /// server6-node2  node2, on node/server6-node2, "SERVER6-NODE2"
 /// no             n, No. It stays, 不会
 /// b              B, b), or words that only this option has
+/// blue | 蓝      still blue, 还是蓝色
+/// 403 | forbidden   403, it is forbidden
 /// ```
 /// What names no answer of the right sort, or several, is `unclear` and costs nothing.
 package struct AnswerKey: Sendable {
@@ -50,27 +52,42 @@ package struct AnswerKey: Sendable {
     /// What `given` is worth.
     package func judge(_ given: String) -> Judgement {
         let words = AnswerWords(given)
-        let fits: (String) -> Bool
+        guard let fits = reading(of: words) else { return .unclear }
+        let meant = Set(groups.indices.filter { groups[$0].contains(where: fits) })
+        // The cluster may give the right answer and a mistake one value.
+        if meant.contains(0) { return .right }
+        return .wrong(mistake: meant.min().map { $0 - 1 })
+    }
+
+    /// The values of the right answer, and then those of each mistake.
+    private var groups: [[String]] { [right] + wrong }
+
+    /// Tells which values `words` mean; nil if they are no clear answer.
+    private func reading(of words: AnswerWords) -> ((String) -> Bool)? {
         switch form {
-        case .option:
-            guard let letter = option(named: words) else { return .unclear }
-            fits = { $0 == letter }
-        case .yesOrNo:
-            guard let isYes = words.isYes else { return .unclear }
-            fits = { $0 == (isYes ? "yes" : "no") }
+        case .option: if let letter = option(named: words) { return { $0 == letter } }
+        case .yesOrNo: if let isYes = words.isYes { return { $0 == (isYes ? "yes" : "no") } }
         case .number:
-            guard let amount = words.amount else { return .unclear }
-            fits = { Amount($0).map(amount.equals) ?? false }
-        case .words:
-            let named = (right + wrong.joined()).filter {
-                words.isOnly(AnswerWords($0), besides: AnswerWords(question.text))
-            }
-            let mentions = (right + wrong.joined()).contains { words.contains(AnswerWords($0)) }
-            if words.isEmpty || named.isEmpty && (mentions || words.isPhrase) { return .unclear }
-            fits = named.contains
+            if let amount = words.amount { return { Amount($0).map(amount.equals) ?? false } }
+        case .words: break
         }
-        return right.contains(where: fits)
-            ? .right : .wrong(mistake: wrong.firstIndex { $0.contains(where: fits) })
+        // In the other forms only synonyms are left, such as `forbidden` beside 403.
+        let known = groups.joined().filter { form == .words || !isOfForm($0) }
+        let mentioned = known.filter { words.contains(AnswerWords($0)) }
+        guard !mentioned.isEmpty else {
+            return form == .words && words.isOneValue ? { _ in false } : nil
+        }
+        let named = mentioned.filter { value in
+            let synonyms = groups.filter { $0.contains(value) }.joined()
+            let rivals = mentioned.filter { !synonyms.contains($0) }.map(AnswerWords.init)
+            return words.means(AnswerWords(value), among: rivals)
+        }
+        if named.isEmpty { return nil }
+        return { named.contains($0) }
+    }
+
+    private func isOfForm(_ value: String) -> Bool {
+        (LabQuestion.letters + ["yes", "no"]).contains(value) || Amount(value) != nil
     }
 
     private func option(named words: AnswerWords) -> String? {

@@ -1,17 +1,23 @@
 /// A typed answer as words, without case, quotes or punctuation. Each Chinese character is a word.
 struct AnswerWords {
     private let text: String
-    private let words: [String]
+    private var words: [String]
 
     /// Words that add nothing to an answer.
     private static let fillers = Set(
-        "a an the it its s ll is are will be gets get on in at to of i think option answer called named 是 在 的 个 选 我 觉 得 它 上 叫"
+        "a an the it its s ll is are will be gets get on in at to of i think option answer called named 是 在 的 个 选 我 觉 得 它 上 叫 都 也 还"
             .split(separator: " ").map(String.init))
     private static let yes: Set = [
         "y", "yes", "yeah", "yep", "true", "是", "会", "能", "对", "有", "可", "要",
     ]
-    private static let no: Set = ["n", "no", "nope", "not", "never", "false", "不", "否", "没", "无"]
-    private static let nothing: Set = ["no", "none", "nothing", "nobody", "没", "无"]
+    private static let no: Set = [
+        "n", "no", "nope", "not", "never", "neither", "false", "不", "否", "没", "无",
+    ]
+    private static let nothing: Set = ["no", "none", "nothing", "nobody", "neither", "没", "无"]
+    /// Beside a value, these make it a guess or its opposite. `t` is the end of "isn't".
+    private static let doubts: Set = no.union([
+        "or", "either", "maybe", "perhaps", "except", "but", "than", "t", "或", "非", "除",
+    ])
     private static let numerals = [
         ["zero", "零"], ["one", "once", "一"], ["two", "twice", "both", "二", "两"], ["three", "三"],
         ["four", "四"],
@@ -25,19 +31,17 @@ struct AnswerWords {
         }
         // A remark in brackets after the answer is no second answer.
         text = String(String.UnicodeScalarView(scalars)).replacing(/(\S)\s*\([^()]*\)\W*$/) { $0.1 }
-        words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Han}/).map {
+        words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Ideographic}/).map {
             String($0.output).replacing(/^v(?=\d+\.\d)/, with: "")
         }
     }
 
     private var meant: [String] { words.filter { !Self.fillers.contains($0) } }
 
-    var isEmpty: Bool { words.isEmpty }
-
-    /// Whether it has too many words to be one value.
-    var isPhrase: Bool {
-        let values = text.split(separator: " ").count { !AnswerWords(String($0)).meant.isEmpty }
-        return values > 1 || text.count { !$0.isASCII } > 8
+    /// Whether it is a single value as a cluster could have it, and neither a phrase nor a word of Chinese.
+    var isOneValue: Bool {
+        text.split(separator: " ").count { !AnswerWords(String($0)).meant.isEmpty } == 1
+            && meant.allSatisfy { $0.allSatisfy(\.isASCII) }
     }
 
     /// `b`, `option b`, or `b) the kubelet`.
@@ -65,7 +69,7 @@ struct AnswerWords {
             } ?? Amount(word)
         }
         // "Not one" is no number but 0.
-        if words.contains(where: Self.nothing.contains),
+        if words.contains(where: Self.nothing.contains) || text.contains("都不"),
             amounts.allSatisfy({ Amount("1").map($0.equals) == true })
         {
             return Amount("0")
@@ -81,22 +85,25 @@ struct AnswerWords {
 
     func contains(_ value: AnswerWords) -> Bool { range(of: value) != nil }
 
-    /// Whether it names `value`, and has no other words than fillers and those of the `question`.
-    func isOnly(_ value: AnswerWords, besides question: AnswerWords) -> Bool {
+    /// Whether it states `value`, in whichever sentence: without a doubt, a second name, or one of `rivals`.
+    func means(_ value: AnswerWords, among rivals: [AnswerWords]) -> Bool {
         guard let range = range(of: value) else { return false }
-        var rest = words
-        rest.removeSubrange(range)
-        // A name or a number of the question's would be a second answer.
-        return rest.allSatisfy { word in
-            Self.fillers.contains(word) || Self.kinds.contains(word)
-                || question.words.contains(word) && !word.contains(where: \.isNumber)
+        var rest = self
+        rest.words.removeSubrange(range)
+        // In `node/NAME` the slash leads to the value; behind a path, it makes another path.
+        let isLongerPath =
+            value.text.contains("/")
+            && text.count { $0 == "/" } > value.text.count { $0 == "/" }
+                + (text.hasSuffix("/") ? 1 : 0)
+        let isWithinRival = rivals.contains {
+            self.range(of: $0).map { $0.overlaps(range) && $0.count > range.count } == true
         }
+        return !isLongerPath && !isWithinRival && !rivals.contains(where: rest.contains)
+            && !rest.words.contains {
+                Self.doubts.contains($0)
+                    || $0.contains(where: \.isNumber) && $0.allSatisfy(\.isASCII)
+            }
     }
-
-    /// What stands before the slash in `node/NAME`.
-    private static let kinds: Set = [
-        "pod", "po", "node", "pv", "pvc", "service", "svc", "deployment", "deploy",
-    ]
 
     /// The end of a long name, such as `node2`, stands for all of it.
     private func range(of value: AnswerWords) -> Range<Int>? {

@@ -87,7 +87,9 @@ struct QuestionParser {
         if question.options.isEmpty { return question }
         let letters = LabQuestion.letters.prefix(question.options.count).map(LabQuestion.Value.text)
         guard (2...LabQuestion.letters.count).contains(question.options.count),
-            (question.answers + question.mistakes.flatMap(\.values)).allSatisfy(letters.contains)
+            ([question.answers] + question.mistakes.map(\.values)).allSatisfy({ values in
+                values.first.map(letters.contains) == true
+            })
         else {
             throw error(
                 question.line,

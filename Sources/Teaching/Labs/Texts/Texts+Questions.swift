@@ -22,7 +22,9 @@ extension Texts {
     }
 
     var unclear: String {
-        pick("That is not one clear answer, so it does not count. ", "这不是一个明确的答案，不作评判。")
+        pick(
+            "Kubarium cannot tell which answer you mean, so this try cost nothing. ",
+            "Kubarium 无法判断你指的是哪个答案，这次尝试不计入。")
     }
     var noOpenQuestion: String {
         pick(
@@ -35,7 +37,7 @@ extension Texts {
             "已记下：\(value)。完成这一步，集群会揭晓答案。")
     }
     var right: String { pick("Right. ", "正确。") }
-    var notRight: String { pick("Not so. ", "不对。") }
+    var notRight: String { pick("That is not correct. ", "不对。") }
     func tryAgain(number: Int?) -> String {
         let word = "answer" + (number.map { " #\($0)" } ?? "")
         return pick(
@@ -97,8 +99,8 @@ extension Texts {
 
     package func picture(_ scene: String) -> String {
         pick(
-            "For a picture, type: draw (here that is: draw \(scene))",
-            "看图请输入：draw（此处即 draw \(scene)）")
+            "For a picture, type: draw \(scene)",
+            "看图请输入：draw \(scene)")
     }
 
     package func offerOptional(_ count: Int) -> String {
