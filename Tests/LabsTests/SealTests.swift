@@ -60,6 +60,8 @@ struct SealTests {
         var isRebuilt = false
         /// Whether the session goes on as it was, but some points are not today's.
         var isCarried = false
+        /// A stamp has no seed, so the screen is replayed with today's.
+        var isScreenConfirmed = true
     }
 
     static let changes = [
@@ -67,6 +69,9 @@ struct SealTests {
             testDescription: "a stricter goal",
             edits: ["-l tier=front -o name": "-l owner=shop -o name"],
             unconfirmed: ["label"], isRebuilt: true),
+        Change(
+            testDescription: "the lab's seed", edits: ["seed: 3": "seed: 9"], isRebuilt: true,
+            isScreenConfirmed: false),
         Change(testDescription: "a step's name", edits: ["step label": "step tag"]),
         Change(testDescription: "a lab's file", file: "# Today's prices.\n" + file),
         Change(
@@ -167,7 +172,9 @@ struct SealTests {
             let verdict = verdict(ofProof: text, in: lab, workbench)
             #expect(verdict.points == 7 && verdict.mostPoints == 10, "\(verdict)")
             #expect(
-                verdict.unconfirmed == change.unconfirmed && verdict.unchecked != nil, "\(verdict)")
+                verdict.unconfirmed
+                    == (text == proof || change.isScreenConfirmed ? change.unconfirmed : ["label"])
+                    && verdict.unchecked != nil, "\(verdict)")
         }
         #expect(desk.store.book.points(of: lab) >= 7)
 
@@ -274,6 +281,40 @@ struct SealTests {
             desk.files["notes.txt"] == "outside\n"
                 && desk.files["earlier-attempt/notes.txt"] == "mine\n")
         #expect(desk.files["prices.yaml"] == Self.file + "# mine\n")
+    }
+
+    @Test(
+        "a second change rebuilds an attempt again, with its answers, its commands and the workspace's files"
+    )
+    func twice() throws {
+        func write(_ name: String) throws {
+            let question = "```question q\nask: A?\nanswer: no\nbecause: B.\n```\n```step label"
+            try desk.write(
+                Self.text.replacing("```step label", with: question).replacing("web", with: name),
+                "labs/05-shop/lab.md")
+        }
+        func goOn(hasWorkspace: Bool) throws -> Desk.Window {
+            let lab = try desk.library.lab("5")
+            return try desk.window(
+                lab: lab, attempt: desk.store.attempts(at: lab).unfinished,
+                hasWorkspace: hasWorkspace)
+        }
+        try write("web")
+        try desk.window(lab: try desk.library.lab("5")).type(
+            "kubectl create deployment web --image=nginx", "sleep 20", "answer no",
+            "echo mine > n.txt")
+        try write("site")
+        try goOn(hasWorkspace: true).type("echo second")
+        try write("shop")
+        let window = try goOn(hasWorkspace: false)
+        let shown = window.type("cat n.txt earlier-attempt/commands.txt", "skip")
+        #expect(
+            shown.contains(/(?s)\nmine\n.*deployment web.*echo second.*step label done/), "\(shown)"
+        )
+        let verdict = verdict(
+            ofProof: window.labSession.proof.rendered, in: try desk.library.lab("5"), desk.workbench
+        )
+        #expect(verdict.points == 2 && verdict.understanding?.understood == 1)
     }
 
     @Test("a step whose solution was shown earns nothing after a change either")

@@ -4,10 +4,11 @@ import Session
 /// The result of an attempt, as a proof, a saved session and a stamp carry it.
 ///
 /// ```
-/// seal lab 03-downward-env 3fa9c1d2            the lab and its version
+/// seal lab 03-downward-env 3fa9c1d2 3          the lab, its version and its own seed
 /// seal step create 3 done 1678918209120000000  a `Receipt`
 /// seal open source process self                the steps that are left
 /// seal understood 1 4 2                        questions understood, all questions, hints
+/// seal spent 03-downward-env/!permission       what no `undo` gives back
 /// ```
 /// The release and the cluster's options are in the recording's head. A checksum covers both, and all entries.
 /// It has no key, so it finds an edit, but stops no forger who computes it again.
@@ -20,6 +21,10 @@ package struct Seal: Hashable, Sendable {
     package var receipts: [Receipt]
     package var openSteps: [String]
     package var understanding: Understanding?
+    /// The seed in that version's file; nil if it is not known.
+    package var labSeed: UInt64?
+    /// The keys of what is `Spent`.
+    package var spent: [String] = []
 
     package init(
         release: Int, lab: String, version: LabVersion?, receipts: [Receipt], openSteps: [String],
@@ -61,14 +66,15 @@ package struct Seal: Hashable, Sendable {
 
     // MARK: - As text
 
-    private enum Line: String { case lab, step, open, understood }
+    private enum Line: String { case lab, step, open, understood, spent }
 
     /// For `RecordingText.seal`.
     package var lines: [[String]] {
         let counts = understanding.map { [$0.understood, $0.questions, $0.hints].map(String.init) }
         let all: [(Line, [String])] =
-            [(.lab, [lab, version?.description ?? ""])] + receipts.map { (.step, $0.words) }
-            + [(.open, openSteps), (.understood, counts ?? [])]
+            [(.lab, [lab, version?.description ?? "", labSeed?.description ?? ""])]
+            + receipts.map { (.step, $0.words) }
+            + [(.open, openSteps), (.understood, counts ?? []), (.spent, spent)]
         return all.filter { !$0.1.isEmpty }.map { [$0.0.rawValue] + $0.1 }
     }
 
@@ -81,7 +87,7 @@ package struct Seal: Hashable, Sendable {
             lines.filter { $0.first == kind.rawValue }.map { Array($0.dropFirst()) }
         }
         let receipts = all(.step).compactMap(Receipt.init(words:))
-        guard let head = all(.lab).first, head.count == 2, receipts.count == all(.step).count,
+        guard let head = all(.lab).first, head.count == 3, receipts.count == all(.step).count,
             let version = UInt32(head[1], radix: 16).map(LabVersion.init)
         else { return nil }
         let counts = all(.understood).joined().compactMap { UInt16($0) }.map(Int.init)
@@ -91,5 +97,6 @@ package struct Seal: Hashable, Sendable {
             understanding: counts.count == 3
                 ? Understanding(understood: counts[0], questions: counts[1], hints: counts[2]) : nil
         )
+        (labSeed, spent) = (UInt64(head[2]), Array(all(.spent).joined()))
     }
 }

@@ -261,6 +261,7 @@ package struct Grader {
         }
         if var verdict = judge.exact(text, workbench, in: fresh) {
             if let claimed, claimed != own.seed, !lab.hasFixedSeed, verdict.receipts.isEmpty,
+                RecordingText.lab(of: text) ?? lab.name == lab.name,
                 let advice = advice(onSeed: claimed, of: lab)
             {
                 verdict.reason = advice

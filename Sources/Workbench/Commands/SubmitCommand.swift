@@ -1,3 +1,4 @@
+import Evidence
 import Tutor
 import Grading
 import ArgumentParser
@@ -131,7 +132,10 @@ struct SubmitCommand: ParsableCommand {
         notes.append(texts.teacherSees(best.points, in: found))
         if let loss { notes.append(texts.lost(loss)) }
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
-        if best.seed != found.seed { notes.append(texts.gradedWithSeed(best.seed)) }
+        // An earlier version of the lab may have had another seed.
+        if best.seed != found.seed, best.seed != Seal(in: best.text)?.labSeed {
+            notes.append(texts.gradedWithSeed(best.seed))
+        }
         if case let others = seeds.filter({ $0 != best.seed }), !others.isEmpty {
             notes.append(texts.otherSeeds(others.map { ($0, attempts.claimedPoints(with: $0)) }))
         }

@@ -16,8 +16,8 @@ package struct Lab: Sendable {
     package var seed: UInt64
     package var points: Int
     package var version = LabVersion(0)
-    /// Whether `seed` is a learner's, and not the one in the lab's file.
-    package var hasLearnersSeed = false
+    /// The seed in the lab's file, if `seed` has taken its place.
+    var replacedSeed: UInt64?
     /// By which rules its steps are judged: 1, by the commands of the transcript; 2, by goals; 3, by
     /// goals that may name effects, and that are checked with the judge's own credentials.
     package var format = 1
@@ -173,9 +173,14 @@ package struct Lab: Sendable {
     /// The lab for a learner whose cluster has `seed`.
     package func with(seed: UInt64) -> Lab {
         var lab = self
-        (lab.seed, lab.hasLearnersSeed) = (seed, hasLearnersSeed || seed != self.seed)
+        (lab.seed, lab.replacedSeed) = (seed, ownSeed)
         return lab
     }
+
+    /// The seed in the lab's file.
+    package var ownSeed: UInt64 { replacedSeed ?? seed }
+
+    package var hasLearnersSeed: Bool { seed != ownSeed }
 
     /// Whether it makes its own cluster, or changes it unseen.
     package var isStaged: Bool {

@@ -250,7 +250,11 @@ package struct LabParser {
         }
         let sections = lab.transcript.sections.map(\.name).filter { !$0.contains("/") }
         guard sections == seen.filter({ sections.contains($0) }) else {
-            throw error(1, "the transcript's sections are not the steps in their order")
+            throw error(
+                1,
+                "the transcript's sections are not the steps in their order; it has "
+                    + "\(sections.joined(separator: ", ")), and the lab has \(seen.joined(separator: ", "))"
+            )
         }
     }
 

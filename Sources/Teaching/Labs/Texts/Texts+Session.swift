@@ -158,8 +158,8 @@ extension Texts {
     }
     package var earlierScreen: String {
         pick(
-            "it shows outputs of release 1 or 2 that have been corrected since, and is judged by those",
-            "其中有第 1 版或第 2 版的输出，此后已更正；现按当时的输出评判")
+            "it shows outputs of an earlier release or version of the lab, and is judged by those",
+            "其中有较早版本的 Kubarium 或实验的输出；现按当时的输出评判")
     }
     package func otherCluster(_ nodes: Int) -> String {
         pick("the lab's cluster has \(nodes) nodes", "该实验的集群有 \(nodes) 个节点")

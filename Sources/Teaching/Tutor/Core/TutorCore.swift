@@ -34,6 +34,8 @@ package final class TutorCore {
     private(set) var stepStart: Start?
     /// How many entries `undo` leaves at least, because Kubarium has typed them for an earlier attempt.
     private(set) var carriedEntries = 0
+    /// Whether a step was left only because it was carried, so that the cluster may lack what it makes.
+    private(set) var hasPassedStep = false
     /// How many knocks of clients outside the lab has been told about.
     private(set) var toldKnocks = 0
     /// How many entries of the recording it has been told about.
@@ -94,11 +96,13 @@ package final class TutorCore {
     package var seal: Seal? {
         guard let lab = progress.lab else { return nil }
         let receipts = progress.receipts(of: lab)
-        return Seal(
+        var seal = Seal(
             release: plan.release, lab: lab.name, version: lab.version, receipts: receipts,
             openSteps: lab.steps.map(\.name).filter { name in !receipts.contains { $0.step == name }
             },
             understanding: progress.understanding)
+        (seal.labSeed, seal.spent) = (lab.ownSeed, progress.spent)
+        return seal
     }
 
     /// The session so far as it is saved: sealed, and without digests.
@@ -178,6 +182,7 @@ package final class TutorCore {
         case .word(let line):
             events = PromptRequest(line: line, for: .shellElsewhere).map { grant($0) } ?? []
         case .carried(let step):
+            if progress.step?.name == step.name { hasPassedStep = true }
             progress.carry(step, texts, in: console)
             (carriedEntries, stepStart) = (session.inputLog.count, nil)
             passOverSetUp()

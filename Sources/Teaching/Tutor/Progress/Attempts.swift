@@ -9,7 +9,7 @@ import UserFiles
 ///
 /// ```
 /// 1.session                       attempt 1, after its last command
-/// 1.files                         the files that it has written in the home, unless it has a workspace
+/// 1.files                         the files that it has written in the home
 /// 1-1-steps-1-points-3.proof      its proof at the moment when step 1 was done
 /// 1-2-steps-2-points-6.proof
 /// 2.session                       `--continue`, `reset` or another window: a new attempt

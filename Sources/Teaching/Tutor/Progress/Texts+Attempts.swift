@@ -190,9 +190,9 @@ extension Texts {
     func rebuilt(keeping points: Int, history: String) -> String {
         pick(
             "Kubarium or this lab has changed since you saved, and your commands no longer give the same result. "
-                + "You keep your \(counted(points, "point")) and your files. This is a new cluster, on which Kubarium has done your finished steps; "
+                + "You keep your \(counted(points, "point")) and the files in your home directory. This is a new cluster, on which Kubarium has done your finished steps; "
                 + "the open step begins again. Your commands are in ~/\(history)",
-            "保存之后，Kubarium 或本实验有过更新，你的命令不再得到相同的结果。你的 \(points) 分和文件都已保留。"
+            "保存之后，Kubarium 或本实验有过更新，你的命令不再得到相同的结果。你的 \(points) 分和主目录中的文件都已保留。"
                 + "这是一个新集群，Kubarium 已在其中代做了你完成的步骤；当前步骤从头开始。你的命令保存在 ~/\(history)")
     }
     func addedSteps(_ names: [String]) -> String {
@@ -204,8 +204,8 @@ extension Texts {
     }
     func movedAside(_ names: String, to folder: String) -> String {
         pick(
-            "other files have these names now, so those of your earlier attempt are in ~/\(folder): \(names)",
-            "这些文件名已被其他文件使用，你之前的版本已放入 ~/\(folder)：\(names)")
+            "the cluster or the workspace has another version of \(names); the one from your earlier attempt is in ~/\(folder)",
+            "集群或工作目录中有 \(names) 的另一个版本；你之前那次尝试中的版本已放入 ~/\(folder)")
     }
     func noStampAfterChange(_ lab: Lab) -> String {
         pick(

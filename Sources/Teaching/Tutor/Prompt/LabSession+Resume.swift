@@ -35,8 +35,11 @@ extension LabSession {
         } else {
             resumeWorkspace(remembering: attempt.mirror)
             // A recording has no content of a file that was put back, unless a command has read it.
-            putBack((attempt.files ?? [:]).filter { session.home.contents(of: $0.key) == nil })
+            putBack(
+                (attempt.files ?? [:]).filter { session.home.contents(of: $0.key) == nil },
+                of: attempt)
         }
+        state.attempt.earlierFiles += (attempt.files ?? [:]).keys.sorted()
         if attempt.hasLearnersSeed { noteLearnersSeed() }
         announceIfWithoutProof()
         sayIfAnotherGotFurther()
@@ -62,22 +65,29 @@ extension LabSession {
         let done = Set(receipts.map(\.step))
         // A step before a done one was not open then: it is new.
         let open = names.reversed().prefix { !done.contains($0) }.reversed()
-        return Seal(
+        var seal = Seal(
             release: recording.release, lab: lab.name, version: nil, receipts: receipts,
             openSteps: Array(open), understanding: nil)
+        // A replay that has drifted may have taken `solution` for another step than the learner did.
+        let solutions = Set(lab.steps.map { Spent.solution($0.name).key(in: lab) })
+        seal.spent = progress.spent.filter { !solutions.contains($0) } + recording.spent
+        return seal
     }
 
     private func update(_ attempt: Attempts.Kept, sealed seal: Seal, to lab: Lab) {
         let place = seal.openPlace(in: lab)
         catchUp(to: place)
-        if progress.stepIndex < place, rebuild(attempt, sealed: seal, in: lab) { return }
+        // The teacher grades with the lab's seed of today.
+        let seed = seal.labSeed == core.plan.seed ? lab.seed : core.plan.seed
+        let hasDrifted = progress.stepIndex < place || core.hasPassedStep || seed != core.plan.seed
+        if hasDrifted, rebuild(attempt, sealed: seal, in: lab, seed: seed) { return }
         let replayed = progress.receipts(of: lab)
         if replayed.map(\.instant) != seal.receipts.map(\.instant) {
             state.attempt.hasBrokenStamps = true
         }
         say(texts.replayedAfterUpdate)
         resumeWorkspace(remembering: attempt.mirror)
-        putBack(attempt.files ?? [:])
+        putBack(attempt.files ?? [:], of: attempt)
         renewLabFiles(since: attempt.recording)
         guard progress.points < seal.receipts.earned(of: lab.points) else { return }
         carry(
@@ -93,14 +103,12 @@ extension LabSession {
 
     /// The files of `attempt` that a new cluster lacks, with one that lists its commands.
     private func files(of attempt: Attempts.Kept) -> [String: HomeRecord.File] {
-        var files = attempt.files ?? session.home.writtenFiles
-        if attempt.files == nil, attempt.mirror != nil {
-            files = files.filter { workspace?.name(of: Workspace.path(of: $0.key)) == nil }
+        var files = attempt.files ?? session.home.writtenFiles()
+        var history = files[Self.historyFile]?.contents ?? []
+        for case .line(let line) in session.inputLog.dropFirst(core.carriedEntries).map(\.input) {
+            history += (line + "\n").utf8
         }
-        let typed = core.follower.marks.filter { $0.index >= core.carriedEntries && $0.isLine }
-        files[Self.historyFile] = HomeRecord.File(
-            contents: (session.home.contents(of: Self.historyFile) ?? [])
-                + typed.map { $0.text + "\n" }.joined().utf8, isExecutable: false)
+        files[Self.historyFile] = HomeRecord.File(contents: history, isExecutable: false)
         return files
     }
 
@@ -112,17 +120,17 @@ extension LabSession {
     }
 
     /// Replaces the session by a new one that stands at the open step of `seal`. False if none can be made.
-    private func rebuild(_ attempt: Attempts.Kept, sealed seal: Seal, in lab: Lab) -> Bool {
+    private func rebuild(_ attempt: Attempts.Kept, sealed seal: Seal, in lab: Lab, seed: UInt64)
+        -> Bool
+    {
         let (files, added) = (files(of: attempt), addedSteps(of: seal, in: lab))
         let (steps, before) = (added + carriedSteps(of: seal, in: lab), session)
         var start = lab.start
-        (start.seed, start.pace) = (core.plan.seed, core.plan.pace)
+        (start.seed, start.pace) = (seed, core.plan.pace)
         if !lab.isStaged { start.options = core.plan.options }
         let shown = steps.filter(\.isShown).map { Spent.solution($0.name).key(in: lab) }
-        // The drifted replay may have taken `solution` for another step than the learner did.
-        let solutions = Set(lab.steps.map { Spent.solution($0.name).key(in: lab) })
-        let spent = progress.spent.filter { !solutions.contains($0) } + core.plan.spent + shown
-        start.spent = Set(spent).sorted()
+        start.spent = Set(seal.spent + shown).sorted()
+        let edits = keepEdits(since: 0, cause: "--continue") { Workspace.name(inHome: $0) != nil }
         do { state = try makeState(for: start) } catch {
             say(texts.cannotRebuild(error.description))
             return false
@@ -131,15 +139,18 @@ extension LabSession {
         replay(start.entries, until: nil)
         (state.attempt.goesOn, state.attempt.hasBrokenStamps) = (true, true)
         let solved = silently { solve(lab, upTo: seal.openPlace(in: lab), carrying: steps) }
-        say(
-            texts.rebuilt(
-                keeping: seal.receipts.earned(of: lab.points), history: Self.historyFile))
+        let points = steps.map { Receipt($0, at: session.simulation.now) }.earned(of: lab.points)
+        say(texts.rebuilt(keeping: points, history: Self.historyFile))
+        if let edits { say(texts.editsInTrash(edits)) }
         if case let missed = added.filter({ $0.points > 0 }).map(\.name), !missed.isEmpty {
             say(texts.addedSteps(missed))
         }
         attachWorkspace(remembering: nil)
-        takeFilesIn()
-        putBack(files, sparing: solved)
+        // The workspace's files replace the lab's and the solution's. That is no news for the learner.
+        let said = kept.said
+        silently(takeFilesIn)
+        kept.said = said
+        putBack(files, of: attempt, sparing: solved)
         if lab.course == nil { offerToWorkspace(lab.files.keys.sorted()) }
         renewLabFiles(since: attempt.recording)
         carry(steps)
@@ -189,9 +200,16 @@ extension LabSession {
     ///
     /// Where another file must stay, the learner's goes into `earlierFolder`: that is one of `solved`, one of the
     /// workspace, or a hidden one such as the kubeconfig.
-    private func putBack(_ files: [String: HomeRecord.File], sparing solved: Set<String> = []) {
+    private func putBack(
+        _ files: [String: HomeRecord.File], of attempt: Attempts.Kept,
+        sparing solved: Set<String> = []
+    ) {
         var (moved, placed): ([String], [String]) = ([], [])
+        let hasSameFolder = state.mirror?.isOfSameFolder(as: attempt.mirror) == true
         for (name, file) in files.sorted(by: { $0.key < $1.key }) {
+            // That folder has the newest version, or the learner has removed the file there.
+            let isMirrored = workspace?.name(of: Workspace.path(of: name)) != nil
+            if hasSameFolder, isMirrored, name != Self.historyFile { continue }
             let present = session.home.contents(of: name)
             if present == file.contents { continue }
             let isTaken =
@@ -213,6 +231,7 @@ extension LabSession {
         }
         if !moved.isEmpty { say(texts.movedAside(Mirror.list(moved), to: Self.earlierFolder)) }
         offerToWorkspace(placed)
+        state.attempt.earlierFiles = placed
     }
 
     private func sayIfAnotherGotFurther() {

@@ -107,7 +107,11 @@ extension LabSession {
         let count = core.follower.marks.count { $0.index >= index && !$0.isOwn && $0.isLine }
         var attempt = state.attempt
         if !isUndo { (attempt.number, attempt.goesOn) = (nil, true) }
-        let trashed = isUndo ? keepEdits(since: index, cause: "undo: \(what)") : nil
+        // `undo` removes the edits from the attempt. The mirror keeps those of the workspace's files.
+        let trashed =
+            isUndo
+            ? keepEdits(since: index, cause: "undo: \(what)") { workspace?.name(of: $0) != nil }
+            : nil
         let rewind = Rewind(
             index: index, instant: instant,
             entries: Array(log[..<index]) + outside,
@@ -128,9 +132,9 @@ extension LabSession {
         complete(rewind)
     }
 
-    /// Puts what editors have saved from entry `index` on into the trash, because `undo` removes it from the
-    /// attempt. The mirror does that for the workspace's files. Returns the entries of the trash.
-    private func keepEdits(since index: Int, cause: String) -> String? {
+    /// Puts what editors have saved from entry `index` on into the trash, except the master's files at whose paths
+    /// `isSafe` holds. Returns the entries of the trash.
+    func keepEdits(since index: Int, cause: String, isSafe: (String) -> Bool) -> String? {
         guard let trash else { return nil }
         var (keeper, opened) = (
             FileKeeper(cause: cause, trash: trash), session.editor.openedFiles[...]
@@ -148,7 +152,7 @@ extension LabSession {
             default: continue
             }
             guard place >= index, let saved,
-                file?.isOnMaster != true || workspace?.name(of: saved.path) == nil
+                file?.isOnMaster != true || !isSafe(saved.path)
             else { continue }
             do { try keeper.keep(saved.contents, ofSimulated: saved.path) } catch {
                 say(lines: [texts.editNotInTrash(saved.path)])

@@ -158,8 +158,8 @@ extension LabSession {
         let number = try attempts.save(
             draft.text, summary, mirror: state.mirror?.memory, as: state.attempt.number)
         state.attempt.number = number
-        // A workspace keeps the files itself.
-        if workspace == nil, progress.lab != nil, case let files = session.home.writtenFiles,
+        if progress.lab != nil,
+            case let files = session.home.writtenFiles(and: state.attempt.earlierFiles),
             state.savedFiles?.number != number || state.savedFiles?.files != files
         {
             try attempts.save(files, of: number)

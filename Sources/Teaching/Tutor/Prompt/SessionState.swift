@@ -36,6 +36,8 @@ struct SessionState {
         var hasLearnersSeed = false
         /// Whether new stamps would not continue those that an earlier window has shown.
         var hasBrokenStamps = false
+        /// The files of the attempt that it carries on. Its own recording may not make them.
+        var earlierFiles: [String] = []
     }
 
     /// `goesOn` if the recording of `core` has entries that are still to be replayed.

@@ -70,12 +70,12 @@ package final class HomeRecord {
         }
     }
 
-    /// The files that typed commands and editors have written, or that came from outside with their content, by name.
-    package var writtenFiles: [String: File] {
+    /// The files that typed commands and editors have written, and those called `others`, by name.
+    package func writtenFiles(and others: [String] = []) -> [String: File] {
         var written: [String: File] = [:]
         let empty = Set(pathsWithoutContent.compactMap(Workspace.name))
         let own = names(changedSince: -1).flatMap { [$0] + files.names(below: $0) }
-        for name in own + newest.keys.compactMap(Workspace.name) where !empty.contains(name) {
+        for name in own + others where !empty.contains(name) {
             guard case .file(let contents, let isExecutable) = files.presence(name) else {
                 continue
             }
