@@ -1,4 +1,5 @@
 import Foundation
+import Session
 import TestSupport
 import Testing
 
@@ -64,6 +65,18 @@ struct RestartTests {
         record.note(.init(lab: .number(7), step: 0, steps: 6), of: "Ann")
         record.note(nil, of: "Bob")
         #expect(record.seats.map(\.dueLab) == [nil, 3])
+    }
+
+    @Test(
+        "a new class stores the release with which it began, and one of an earlier release stores none"
+    )
+    func firstRelease() throws {
+        for (lesson, stored) in [
+            (try Lesson(), "\(Session.Defaults.release)\n"), (try Lesson(release2: true), nil),
+        ] {
+            _ = try ClassFolder(lesson.path).load()
+            #expect(lesson.text("hand-ins/.first-release") == stored)
+        }
     }
 
     @Test("a second class on the same folder is refused")

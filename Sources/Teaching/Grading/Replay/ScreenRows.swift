@@ -24,7 +24,7 @@ struct ScreenRows {
     static func visible(_ text: String) -> [UInt8] { text.utf8.filter { $0 > 32 } }
 
     /// Whether the row at `index` is one of Kubarium's own.
-    func isOwn(_ index: Int) -> Bool { lines[index] == "##" || lines[index].hasPrefix("## ") }
+    func isOwn(_ index: Int) -> Bool { lines[index] == "##" || lines[index].hasPrefix(Texts.mark) }
 
     /// The line that a stamp in the row `end` names: the last that ends a row above it and fits.
     func line(_ text: Stamp.Text, above end: Int) -> [UInt8]? {

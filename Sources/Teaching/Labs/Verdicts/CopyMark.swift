@@ -79,7 +79,7 @@ package struct CopyMark: Sendable, Hashable {
         for word in claimed.prefix(200).flatMap(Self.uids) { marks.append(CopyMark(.uid, word)) }
         for (index, line) in claimed.enumerated().prefix(200)
         where index >= replayed.count || line != replayed[index] {
-            if line.hasPrefix("## ") { continue }
+            if line.hasPrefix(Texts.mark) { continue }
             marks.append(CopyMark(.timing, input + "\n" + line))
         }
         return marks
