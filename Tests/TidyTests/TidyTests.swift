@@ -14,7 +14,8 @@ struct TidyTests {
         var lines: [String]
 
         var isWorkbench: Bool {
-            ["Sources/World/", "Sources/Teaching/", "Sources/Workbench/"].contains(where: path.hasPrefix)
+            ["Sources/World/", "Sources/Teaching/", "Sources/Workbench/"].contains(
+                where: path.hasPrefix)
         }
         var isSimulation: Bool { path.hasPrefix("Sources/Machinery/Simulation/") }
     }

@@ -3,7 +3,6 @@ import Encoding
 import Evidence
 import Labs
 import Machine
-import Scenes
 import Session
 import Simulation
 import Transcript
@@ -11,7 +10,7 @@ import Transcript
 /// Going on with a saved attempt, which may be of another release or another version of its lab.
 ///
 /// ```
-/// replay ──▶ earns what the seal says ──▶ the session goes on as it was
+/// replay ──▶ reaches the sealed step ──▶ the session goes on as it was
 ///    └─────▶ does not ──▶ a new cluster ──▶ Kubarium types the solutions of the done steps
 ///                                       ──▶ the learner's files and points are put in
 /// ```
@@ -191,7 +190,9 @@ extension LabSession {
             if progress.step?.name == step.name { feed(.carried(carried), to: "") }
         }
         leaveNestedShells(at: "")
-        play(ConsoleCommand(input: ["history -c"]).asTyped(in: lab.steps[0]))
+        if let step = lab.steps.first {
+            play(ConsoleCommand(input: ["history -c"]).asTyped(in: step))
+        }
         return Set(session.home.names(changedSince: first))
     }
 
