@@ -65,8 +65,8 @@ final class ReceiptCheck {
             guard scorecard.onlyStatesAreLeft, let goals = scorecard.openGoals(texts, in: view),
                 goals.reached == goals.count
             else { return false }
-            let key = scorecard.step.map { Spent.solution($0.name).key(in: lab) }
-            if !core.progress.spent.contains(key ?? "") { reachedLate.insert(scorecard.stepIndex) }
+            let isShown = scorecard.step.map { core.progress.knowsSolution(of: $0, in: lab) }
+            if isShown != true { reachedLate.insert(scorecard.stepIndex) }
             return true
         }
     }

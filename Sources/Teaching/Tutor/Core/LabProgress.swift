@@ -109,6 +109,11 @@ package final class LabProgress: Sendable {
         state.value.spent.insert(Spent.solution(step.name).key(in: lab))
     }
 
+    /// Whether `step` of `lab` brings no points in this attempt, because its solution is known.
+    package func knowsSolution(of step: Lab.Step, in lab: Lab) -> Bool {
+        state.value.spent.contains(Spent.solution(step.name).key(in: lab))
+    }
+
     /// Notes for later attempts that a step's solution has been seen.
     func noteSolutionSeen(_ step: String, of lab: String) {
         state.value.book.noteSeen(step, of: lab)
@@ -252,7 +257,7 @@ package final class LabProgress: Sendable {
         var events: [TutorEvent] = []
         for place in first..<scorecard.stepIndex {
             let name = lab.steps[place].name
-            let isShown = state.value.spent.contains(Spent.solution(name).key(in: lab))
+            let isShown = knowsSolution(of: lab.steps[place], in: lab)
             enter(
                 Receipt(
                     step: name, points: lab.pointsOfSteps[place], isShown: isShown,
@@ -353,7 +358,7 @@ package final class LabProgress: Sendable {
             goals: state.value.goals, cards: state.value.quiz.cards,
             hints: state.value.givenHints.sorted().compactMap { step?.hints[$0].text },
             hasSeenSolution: lab.flatMap { lab in
-                step.map { state.value.spent.contains(Spent.solution($0.name).key(in: lab)) }
+                step.map { knowsSolution(of: $0, in: lab) }
             } ?? false,
             points: points, understood: understanding?.understood ?? 0)
     }

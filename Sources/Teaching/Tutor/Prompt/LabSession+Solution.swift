@@ -77,8 +77,8 @@ extension LabSession {
         guard let lab = progress.lab, let kept = store?.book else { return }
         for step in lab.steps.dropFirst(progress.stepIndex)
         where kept.hasSeenSolution(of: step, in: lab) {
+            if progress.knowsSolution(of: step, in: lab) { continue }
             let key = Spent.solution(step.name).key(in: lab)
-            if progress.spent.contains(key) { continue }
             // No entry of the recording tells of it, so its head must.
             (core.plan.spent, progress.spent) = (
                 (core.plan.spent + [key]).sorted(), progress.spent + [key]
