@@ -317,6 +317,23 @@ struct SealTests {
         #expect(verdict.points == 2 && verdict.understanding?.understood == 1)
     }
 
+    @Test(
+        "a rebuild says that files outside the home are gone, and keeps the lines that made them")
+    func outsideTheHome() throws {
+        let typed = ["cat > /tmp/plan.txt <<EOF", "my plan", "EOF", "ln -s /tmp/plan.txt plan"]
+        let first = try desk.window(lab: try desk.library.lab("5"), hasWorkspace: false)
+        first.type(
+            "kubectl create deployment web --image=nginx", "sleep 20",
+            "kubectl label po --all tier=front")
+        for line in typed { first.type(line) }
+        try write(Self.changes[0])
+        let window = try resumed(desk.workbench, at: try desk.library.lab("5"))
+        #expect(window.type().contains("files that you made outside your home directory"))
+        window.type(
+            "tail -n \(typed.count) earlier-attempt/commands.txt > again.sh", "bash again.sh")
+        #expect(window.type("cat plan") == "my plan\n")
+    }
+
     @Test("a step whose solution was shown earns nothing after a change either")
     func shown() throws {
         let window = try desk.window(lab: try desk.library.lab("5"), hasWorkspace: false)

@@ -191,9 +191,11 @@ extension Texts {
         pick(
             "Kubarium or this lab has changed since you saved, and your commands no longer give the same result. "
                 + "You keep your \(counted(points, "point")) and the files in your home directory. This is a new cluster, on which Kubarium has done your finished steps; "
-                + "the open step begins again. Your commands are in ~/\(history)",
+                + "the open step begins again. It lacks your links, and the files that you made outside your home directory or on other machines. "
+                + "To make them again, use your commands in ~/\(history)",
             "保存之后，Kubarium 或本实验有过更新，你的命令不再得到相同的结果。你的 \(points) 分和主目录中的文件都已保留。"
-                + "这是一个新集群，Kubarium 已在其中代做了你完成的步骤；当前步骤从头开始。你的命令保存在 ~/\(history)")
+                + "这是一个新集群，Kubarium 已在其中代做了你完成的步骤；当前步骤从头开始。"
+                + "新集群中没有你创建的链接，也没有你在主目录之外或其他机器上创建的文件。如需重新创建，你的命令保存在 ~/\(history)")
     }
     func addedSteps(_ names: [String]) -> String {
         pick(
