@@ -265,8 +265,8 @@ let world: [Target] =
     + component(
         "Session", in: "World",
         imports: [
-            "API", "APIServer", "AddOnSupport", "Client", "Cluster", "Diagnosis", "Digests",
-            "Encoding",
+            "API", "APIServer", "AddOnSupport", "Client", "Cluster", "ContainerRuntime",
+            "Diagnosis", "Digests", "Encoding",
             "Etcd", "Etcdctl",
             "Machine",
             "PKI", "Phrases", "PodNetwork", "Scenes", "Simulation", "Transcript", "UserFiles",

@@ -69,7 +69,7 @@ struct EffectTests {
                 "lookup outcome=ok"
             ),
         ] {
-            let effects = type(line).record.effects
+            let effects = type(line).record
             #expect(try EffectPattern(parsing: met).isMet(by: effects, in: console), "\(line)")
             #expect(try !EffectPattern(parsing: unmet).isMet(by: effects, in: console), "\(line)")
         }

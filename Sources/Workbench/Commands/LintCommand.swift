@@ -85,10 +85,15 @@ struct LintCommand: ParsableCommand {
         let bar = ProgressBar("lint")
         var lint = LabLint(library: library, texts: language.texts)
         lint.onProgress = bar.show
-        let findings: [LintFinding]
+        var findings: [LintFinding]
         do {
             defer { bar.clear() }
             findings = try lint.findings(for: name)
+            if !findings.contains(where: { [.syntax, .solution].contains($0.rule) }) {
+                fflush(nil)
+                findings += try VerdictSearch(library: library, texts: language.texts).findings(
+                    for: name)
+            }
         } catch { throw Failure(error.description, code: 1) }
         for finding in findings { print(finding) }
         let count = findings.count { $0.rule != .remark }

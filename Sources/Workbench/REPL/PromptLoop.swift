@@ -86,6 +86,7 @@ package final class PromptLoop {
         }
         labSession.ask = { question in PageLink.holding(if: isSeat) { Question.isYes(question) } }
         page?.listen(to: labSession)
+        labSession.isAtTerminal = true
         labSession.columns = { ScreenSize.current.columns }
         labSession.takeInterrupt = {
             KeyboardSignals.hasInterrupt && KeyboardSignals.takeInterrupt()

@@ -1,6 +1,8 @@
 import Cluster
 import API
 import Client
+import ContainerRuntime
+import Encoding
 import Machine
 import Simulation
 import Transcript
@@ -15,7 +17,7 @@ struct ConditionChecker: Sendable {
 
     func check(_ condition: StateCondition) async -> ConditionOutcome {
         let test = await filled(condition.test)
-        if case .shows(let text) = test { return await checkCommand(of: condition, text) }
+        if !condition.command.isEmpty { return await checkCommand(of: condition, test) }
         if case .mayOnly(let verbs, let resources) = test {
             return await checkRights(of: condition, verbs: verbs, resources: resources)
         }
@@ -39,8 +41,9 @@ struct ConditionChecker: Sendable {
     private func filled(_ test: StateCondition.Test) async -> StateCondition.Test {
         switch test {
         case .shows(let text): return .shows(await filled(text))
+        case .prints(let pattern): return .prints(await filled(pattern))
         case .has(let path, let value): return .has(path: path, value: await filled(value))
-        case .isInState, .exists, .isGone, .kept, .mayOnly: return test
+        case .isInState, .exists, .isGone, .kept, .mayOnly, .runs: return test
         }
     }
 
@@ -76,7 +79,12 @@ struct ConditionChecker: Sendable {
         switch condition.test {
         case .exists: return .holds
         case .isGone: return .differs("\(name) is still there")
-        case .shows, .mayOnly: return .differs("\(name) is not an object")
+        case .shows, .prints, .mayOnly: return .differs("\(name) is not an object")
+        case .runs(let image):
+            let spec = object["spec"]["template"]["spec"] ?? object["spec"] ?? [:]
+            let images = spec.list("containers").map { $0.text("image") }
+            return images.contains { ImageReference($0) == ImageReference(image) }
+                ? .holds : .differs("\(name) runs \(images.joined(separator: ", "))")
         case .kept(let path, let bound, let since):
             let versions = versions(of: object, sinceChangeAt: since)
             // A count of zero is left out of an object.
@@ -146,7 +154,7 @@ struct ConditionChecker: Sendable {
     }
 
     /// Runs a command on the master, unseen.
-    private func checkCommand(of condition: StateCondition, _ text: String) async
+    private func checkCommand(of condition: StateCondition, _ test: StateCondition.Test) async
         -> ConditionOutcome
     {
         let (command, simulation) = (condition.command, machine.simulation)
@@ -168,8 +176,26 @@ struct ConditionChecker: Sendable {
             on: machine)
         _ = try? await process.wait()
         machine.processes.reuse(from: next)
+        guard case .shows(let text) = test else { return judge(sink.text, of: condition, test) }
         let isThere = sink.text.split(separator: "\n").contains { $0.contains(text) }
         return isThere ? .holds : .differs("`\(command)` shows no \(text)")
+    }
+
+    /// How much of an output a reason quotes. **Unit**: characters.
+    private static let quotedOutput = 200
+
+    private func judge(_ output: String, of condition: StateCondition, _ test: StateCondition.Test)
+        -> ConditionOutcome
+    {
+        let words = output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let found = words.isEmpty ? StateCondition.nothing : words
+        if case .prints(let pattern) = test,
+            pattern.parts(between: " | ").contains(where: found.fits(wildcard:))
+        {
+            return .holds
+        }
+        let rest = found.count > Self.quotedOutput ? " ..." : ""
+        return .differs(condition.printing(found.prefix(Self.quotedOutput) + rest))
     }
 }
 

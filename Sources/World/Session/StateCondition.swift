@@ -9,6 +9,8 @@ import Encoding
 /// `kubectl exec downward -- cat /etc/downward/labels` shows foo="bar"
 /// deployment/web kept {.status.availableReplicas} >= 3 since {.spec.template}
 /// user/bob in team may only get,list pods
+/// `kubectl auth can-i list pods --as=bob` prints yes
+/// deployment/web runs nginx:1.29
 /// ```
 package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     package enum Test: Sendable, Hashable {
@@ -22,6 +24,10 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         case has(path: String, value: String)
         /// A command on the master shows a line with this text.
         case shows(String)
+        /// A command's whole output fits this pattern.
+        case prints(String)
+        /// A container of the pod, or of the workload's template, has this image under any of its names.
+        case runs(image: String)
         /// A number was within the bounds in each version since the last change at `since`.
         case kept(path: String, bound: Bound, since: String)
         /// The user has no other right than these, and has them in no other namespace.
@@ -52,12 +58,17 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     package var kind: String
     package var name: String
     package var namespace: String
-    /// The command line, for `shows`.
+    /// The command line, for `shows` and `prints`.
     package var command: String
     package var test: Test
     /// Whether it is checked with the judge's own credentials and programs, and leaves no trace. In
     /// labs of formats 1 and 2 a command runs as the learner's would.
     package var isIndependent = false
+    /// Whether it holds when its step opens, and the learner must leave it so.
+    package var isGuard = false
+
+    /// The pattern of `prints` for an empty output.
+    package static let nothing = "nothing"
 
     package init(
         kind: String = "", name: String = "", namespace: String = "default", command: String = "",
@@ -71,9 +82,11 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     package init?(parsing text: some StringProtocol) {
         let text = String(text).trimmed
         if text.hasPrefix("`") {
-            let parts = text.dropFirst().splitOnce("` shows ")
-            guard let parts, !parts.0.isEmpty, !parts.1.isEmpty else { return nil }
-            self.init(command: parts.0, test: .shows(parts.1))
+            guard let parts = text.wholeMatch(of: /`(.+?)` (shows|prints) (.+)/) else { return nil }
+            let wanted = String(parts.3)
+            self.init(
+                command: String(parts.1),
+                test: parts.2 == "shows" ? .shows(wanted) : .prints(wanted))
             return
         }
         guard let object = text.split(separator: " ").first,
@@ -112,6 +125,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
             let bound: Bound = kept.2 == ">" ? .atLeast(number) : .atMost(number)
             return .kept(path: String(kept.1), bound: bound, since: String(kept.4))
         }
+        if let image = text.wholeMatch(of: /runs (\S+)/) { return .runs(image: String(image.1)) }
         if let rights = text.wholeMatch(of: /may only (\S+) (\S+)/) {
             return .mayOnly(
                 verbs: String(rights.1).parts(between: ","),
@@ -124,19 +138,28 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     package var isRestriction: Bool {
         switch test {
         case .kept, .mayOnly: true
-        case .isInState, .exists, .isGone, .has, .shows: false
+        case .isInState, .exists, .isGone, .has, .shows, .prints, .runs: false
         }
     }
 
+    /// What is wanted and what is so, given the `reason` why it does not hold. Neither names a `prints` command.
+    package func comparison(_ reason: String) -> (expected: String, found: String) {
+        guard case .prints(let pattern) = test else { return (description, reason) }
+        return (pattern, String(reason.trimmingPrefix(printing(""))))
+    }
+
+    func printing(_ output: String) -> String { "`\(command)` prints \(output)" }
+
     package var description: String {
-        if case .shows(let text) = test { return "`\(command)` shows \(text)" }
         let object = "\(kind)/\(name)" + (namespace == "default" ? "" : " in \(namespace)")
         switch test {
         case .isInState(let word): return "\(object) is \(word)"
         case .exists: return "\(object) is there"
         case .isGone: return "\(object) is gone"
         case .has(let path, let value): return "\(object) has \(path) = \(value)"
-        case .shows(let text): return "\(object) shows \(text)"
+        case .shows(let text): return "`\(command)` shows \(text)"
+        case .prints(let pattern): return printing(pattern)
+        case .runs(let image): return "\(object) runs \(image)"
         case .kept(let path, let bound, let since):
             return "\(object) kept \(path) \(bound) since \(since)"
         case .mayOnly(let verbs, let resources):
@@ -167,4 +190,21 @@ package func parseDuration(_ text: some StringProtocol) -> Duration? {
         }
     }
     return total
+}
+
+extension String {
+    /// Whether the text is `pattern`, in which `*` stands for any text.
+    package func fits(wildcard pattern: String) -> Bool {
+        let pieces = pattern.parts(between: "*")
+        guard pieces.count > 1, let first = pieces.first, let last = pieces.last else {
+            return self == pattern
+        }
+        guard hasPrefix(first) else { return false }
+        var rest = dropFirst(first.count)
+        for piece in pieces.dropFirst().dropLast() where !piece.isEmpty {
+            guard let found = rest.firstRange(of: piece) else { return false }
+            rest = rest[found.upperBound...]
+        }
+        return rest.hasSuffix(last)
+    }
 }

@@ -216,10 +216,24 @@ extension Effect.Request {
         (verb, namespace, name) = (info.verb, info.namespace, info.name)
         resource = [info.resource, info.subresource].filter { !$0.isEmpty }.joined(separator: "/")
         (proxy, isVerified, isDryRun) = (work.proxy, work.isVerified, request.isDryRun)
+        body = request.bodyText
     }
 }
 
 extension APIRequest {
+    /// How much of a body an effect keeps. **Unit**: bytes.
+    private static let keptBody = 4096
+
+    fileprivate var bodyText: String {
+        let bytes: [UInt8] =
+            switch body {
+            case .none: []
+            case .bytes(let bytes): bytes
+            case .value(let value): JSONWriter.compact(value)
+            }
+        return String(decoding: bytes.prefix(Self.keptBody), as: UTF8.self)
+    }
+
     /// A deletion has its options in the body.
     fileprivate var isDryRun: Bool {
         guard parameters("dryRun").isEmpty else { return true }

@@ -11,6 +11,9 @@ package struct CommandRecord: Hashable, Sendable {
     /// The lines of the output that were computed from typed text alone.
     package var inventedLines: [String] = []
 
+    /// The runs among the `effects` whose last exit code was not 0.
+    package var failedRuns: Set<Effect> = []
+
     /// The record of a command that has done nothing.
     package static let empty = CommandRecord()
 
@@ -46,6 +49,13 @@ package struct CommandRecord: Hashable, Sendable {
     /// False if the command has only looked.
     package var mayHaveChanged: Bool {
         !isComplete || hasStored || runs.contains { $0.kind == .acts }
+    }
+
+    /// The same, but a change of the shell's own variables or directory does not count.
+    package var mayHaveChangedCluster: Bool {
+        var record = self
+        record.effects.removeAll { $0.action == .change(.shell) }
+        return record.mayHaveChanged
     }
 
     /// Whether the command has left its machine.

@@ -54,6 +54,8 @@ package struct Effect: Hashable, Sendable {
         /// Whether the program checked the server's certificate.
         package var isVerified = false
         package var isDryRun = false
+        /// The start of what the client has sent, as text.
+        package var body = ""
 
         package init() {}
     }

@@ -3,6 +3,7 @@ package final class EffectLog: Sendable {
     private struct State {
         var effects: [Effect] = []
         var known: Set<Effect> = []
+        var failedRuns: Set<Effect> = []
         var isComplete = true
         /// The first command that was typed since the last `take`.
         var first: (command: Int, host: String)?
@@ -17,7 +18,8 @@ package final class EffectLog: Sendable {
         let taken = exchange(&state.value, with: State(runs: state.value.runs))
         return CommandRecord(
             effects: taken.effects, firstCommand: taken.first?.command ?? .max,
-            host: taken.first?.host ?? "", isComplete: taken.isComplete)
+            host: taken.first?.host ?? "", isComplete: taken.isComplete,
+            failedRuns: taken.failedRuns)
     }
 
     func begin(command: Int, on host: String) {
@@ -27,6 +29,14 @@ package final class EffectLog: Sendable {
     func nextRun() -> Int {
         state.value.runs += 1
         return state.value.runs
+    }
+
+    func noteEnd(of run: Effect, hasFailed: Bool) {
+        if hasFailed, state.value.known.contains(run) {
+            state.value.failedRuns.insert(run)
+        } else {
+            state.value.failedRuns.remove(run)
+        }
     }
 
     func add(_ effect: Effect) {

@@ -62,10 +62,12 @@ package struct TypedWork: Sendable {
         work.add(action())
     }
 
-    func add(_ action: Effect.Action) {
+    func add(_ action: Effect.Action) { log.add(effect(action)) }
+
+    private func effect(_ action: Effect.Action) -> Effect {
         var effect = Effect(command: command, host: host, program: program, action)
         effect.isFromOutside = isFromOutside
-        log.add(effect)
+        return effect
     }
 
     /// Whether the current task is a proxy's, which carries on a connection of a typed command.
@@ -117,18 +119,22 @@ package struct TypedWork: Sendable {
         return try await $current.withValue(work) { try await body() }
     }
 
-    /// Runs the program or builtin called `name`, and reports that.
+    /// Runs the program or builtin called `name`, and reports that. `hasFailed` reads its result.
     package static func running<Result>(
         _ name: String, _ kind: ProgramKind, arguments: [String], on host: String,
-        _ body: () async throws -> Result
+        hasFailed: (Result) -> Bool = { _ in false }, _ body: () async throws -> Result
     ) async rethrows -> Result {
         guard var work = current else { return try await body() }
         (work.host, work.program, work.run) = (host, name, work.log.nextRun())
         (work.proxy, work.isInServer) = (nil, false)
         work.looksAround = kind == .looks || kind == .acts
         work.knowledge = Knowledge(isInformed: work.isInformed)
-        work.add(.run(Effect.Run(kind: kind, arguments: arguments, areTyped: !work.isInformed)))
-        return try await $current.withValue(work) { try await body() }
+        let run = work.effect(
+            .run(Effect.Run(kind: kind, arguments: arguments, areTyped: !work.isInformed)))
+        work.log.add(run)
+        let result = try await $current.withValue(work) { try await body() }
+        work.log.noteEnd(of: run, hasFailed: hasFailed(result))
+        return result
     }
 
     /// Serves a connection that `client` has opened, as a proxy on the host `proxy` if that is given.

@@ -224,7 +224,7 @@ private struct ReportingProgram: Program {
 
     func run(_ process: Process) async -> Int32 {
         await TypedWork.running(
-            name, kind, arguments: process.arguments, on: process.machine.hostname
-        ) { await program.run(process) }
+            name, kind, arguments: process.arguments, on: process.machine.hostname,
+            hasFailed: { $0 != 0 }, { await program.run(process) })
     }
 }

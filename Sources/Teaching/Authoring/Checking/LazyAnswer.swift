@@ -19,7 +19,7 @@ enum LazyAnswer: String, CaseIterable {
         var lines: [String] = []
         switch self {
         case .echo:
-            for case .seen(let text) in lab.facts(of: step).flatMap(\.signs) {
+            for text in lab.facts(of: step).flatMap(\.signs).compactMap(\.shown) {
                 let words = Fact.words(of: text, in: view)?.joined(separator: " ") ?? ""
                 let (plain, reversed) = (Self.quoted(words), Self.quoted(String(words.reversed())))
                 lines += ["echo \(plain)", "echo \(reversed) | rev > /tmp/lazy; cat /tmp/lazy"]

@@ -13,11 +13,17 @@ struct GoalLint {
         guard lab.format > 1 else { return [] }
         return lab.steps.enumerated().flatMap { index, step in
             var messages: [String] = step.task.isEmpty ? [texts.noTask(step.name)] : []
-            let told = lab.prose(before: index) + "\n" + step.task
+            let told =
+                lab.prose(before: index) + "\n"
+                + ([step.task] + step.goalOrder.compactMap { step.names[$0] }).joined(
+                    separator: "\n")
             messages += lab.facts(of: step).filter { gives($0, away: told) }
                 .map { texts.givenAway($0.text) }
-            messages += step.facts.filter { $0.isEffect && step.missing[$0.text] == nil }
-                .map { texts.unexplained($0.text) }
+            messages +=
+                step.hasNamedGoals
+                ? step.goalOrder.filter { step.names[$0] == nil }.map(texts.unnamed)
+                : step.facts.filter { $0.isEffect && step.missing[$0.text] == nil }
+                    .map { texts.unexplained($0.text) }
             return messages.map { LintFinding(.goals, lab.file, step.line, $0) }
         } + literals
     }
@@ -34,7 +40,7 @@ struct GoalLint {
     }
 
     private func gives(_ fact: Fact, away text: String) -> Bool {
-        guard !fact.isEffect, fact.references.isEmpty else { return false }
+        guard !fact.isEffect, fact.sources.isEmpty, fact.references.isEmpty else { return false }
         let words = fact.text.split(separator: " ").map(String.init)
         return text.split(separator: "\n").contains { Fact.shows(String($0), words) }
     }

@@ -61,11 +61,14 @@ struct LanguageLint {
     private func differences(_ own: Lab.Step, _ other: Lab.Step) -> [String] {
         var parts: [String] = []
         if own.waits != other.waits { parts.append("wait until") }
-        if own.checks != other.checks || own.facts != other.facts {
+        if own.checks != other.checks || own.facts != other.facts || own.guards != other.guards {
             parts.append(english.format == 1 ? "check" : "goal")
         }
         if own.task.isEmpty != other.task.isEmpty { parts.append("do") }
         if Set(own.missing.keys) != Set(other.missing.keys) { parts.append("missing") }
+        if own.obstacles.map(\.condition) != other.obstacles.map(\.condition) {
+            parts.append("blocked")
+        }
         if own.scene != other.scene { parts.append("scene") }
         if own.points != other.points { parts.append("points") }
         if own.solution != other.solution { parts.append("solution") }

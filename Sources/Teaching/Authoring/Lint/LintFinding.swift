@@ -24,6 +24,8 @@ package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
         case names
         /// A question's answer is not proven, or not so at some seed.
         case questions
+        /// A wrong variant of the solution passes, or a right one does not.
+        case verdicts
         /// A scenario's set-up fails.
         case setUp
         /// It is worth knowing, and need not be mended.

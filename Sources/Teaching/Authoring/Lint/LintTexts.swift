@@ -139,3 +139,14 @@ extension Texts {
             : say("\(lab): \(count) to fix", "\(lab)：有 \(count) 处需要修改")
     }
 }
+
+extension Texts {
+    func unnamed(_ goal: String) -> String {
+        pick("give this goal a `name:` line: \(goal)", "请为这个目标加上 `name:` 行：\(goal)")
+    }
+    func guardFailsAtStart(_ state: String) -> String {
+        pick(
+            "`keep: \(state)` does not hold when the step opens; make it a `goal:`",
+            "步骤开始时 `keep: \(state)` 并不成立；请改为 `goal:`")
+    }
+}

@@ -102,6 +102,10 @@ struct Rehearser {
             settle(step)
             lookAtHints(of: step, index)
             if looks { rehearsal.steps[index].unseen = scorecard.openFacts }
+            if looks, step.hasNamedGoals, !step.guards.isEmpty {
+                let goals = scorecard.openGoals(Texts(.english), in: console)
+                for name in goals?.checklist.brokenGuards ?? [] { fail(step.line, name) }
+            }
             scorecard.finishStep(in: console)
             if let failure = scorecard.failedSetUp, let next = scorecard.step {
                 fail(next.line, "set-up: " + failure)

@@ -19,9 +19,13 @@ struct StartLint {
             var findings = step.checks.indices
                 .filter {
                     seen.heldAtStart[$0] && seen.heldBefore[$0] && !step.checks[$0].isRestriction
-                        && step.setUp == nil && step.trial.isEmpty
+                        && !step.checks[$0].isGuard && step.setUp == nil && step.trial.isEmpty
                 }
                 .map { texts.holdsAlready(step.checks[$0].description) }
+            findings += step.checks.indices.filter {
+                step.checks[$0].isGuard && !seen.heldBefore[$0]
+            }
+            .map { texts.guardFailsAtStart(step.checks[$0].description) }
             if isSilent(step), step.facts.isEmpty, seen.waitedBefore,
                 seen.heldBefore.allSatisfy({ $0 })
             {

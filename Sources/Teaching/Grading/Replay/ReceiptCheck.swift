@@ -63,7 +63,7 @@ final class ReceiptCheck {
     private func noteReached(in view: any ClusterView) {
         late.removeAll { scorecard in
             guard scorecard.onlyStatesAreLeft, let goals = scorecard.openGoals(texts, in: view),
-                goals.reached == goals.count
+                goals.isComplete
             else { return false }
             let isShown = scorecard.step.map { core.progress.knowsSolution(of: $0, in: lab) }
             if isShown != true { reachedLate.insert(scorecard.stepIndex) }

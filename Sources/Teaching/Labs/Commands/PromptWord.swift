@@ -33,6 +33,7 @@ package enum PromptWord: String, CaseIterable, Sendable {
         switch self {
         case .check: "check [hint]"
         case .reset: "reset [lab | cluster]"
+        case .skip: "skip [anyway]"
         case .save: "save FILE"
         default: rawValue
         }

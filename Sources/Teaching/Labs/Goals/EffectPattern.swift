@@ -25,20 +25,23 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .request:
                     [
                         .user, .method, .path, .verb, .resource, .namespace, .name, .status,
-                        .refusedBy, .via, .verified, .dryRun,
+                        .refusedBy, .via, .verified, .dryRun, .body,
                     ]
                 case .etcd: [.method, .key, .endpoint, .outcome]
                 case .connect: [.to, .outcome]
                 case .lookup: [.name, .outcome]
-                case .run: [.arguments]
+                case .run: [.arguments, .outcome]
                 }
             return own + [.from, .program]
         }
+
+        /// An effect that differs in one of these is about something else, and so no near miss.
+        var subject: [Field] { self == .run ? [.program, .arguments] : [.resource, .path] }
     }
 
     private enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
-        case verified, key, endpoint, outcome, to, arguments
+        case verified, key, endpoint, outcome, to, arguments, body
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -59,6 +62,13 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         let value: String
 
         var hasReference: Bool { value.contains("${") }
+
+        /// Its alternatives with the values of their references; none while an object is missing.
+        func patterns(in view: any ClusterView) -> [String] {
+            (try? LinePattern(value))?.filled { hole in
+                hole.reference.map { view.value(of: $0) } ?? "*"
+            }?.parts(between: "|") ?? []
+        }
     }
 
     private static let none = "none"
@@ -98,30 +108,62 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             || conditions.contains { [.from, .user, .refusedBy, .verified].contains($0.field) }
     }
 
-    /// Whether one of `effects` fits. References take the values that `view` has now.
-    package func isMet(by effects: [Effect], in view: any ClusterView) -> Bool {
-        var fitting = effects.map(Self.fields).filter { $0.kind == kind }.map(\.values)
-        if !conditions.contains(where: { $0.field == .dryRun }) {
-            fitting.removeAll { $0[.dryRun] == "true" && $0[.refusedBy] == Self.none }
-        }
-        // The cluster is asked only if an effect fits in all else.
-        for condition in conditions.filter({ !$0.hasReference }) + conditions.filter(\.hasReference)
-        {
-            guard !fitting.isEmpty,
-                let wanted = (try? LinePattern(condition.value))?.filled(with: { hole in
-                    hole.reference.map { view.value(of: $0) } ?? "*"
-                })
-            else { return false }
-            let patterns = wanted.parts(between: "|")
-            fitting.removeAll { values in
-                patterns.contains { Self.fits(values[condition.field] ?? "", $0) }
-                    == condition.isNegated
+    /// Whether it asks only what the API server was asked, and not who asked it, or how.
+    var isPlainRequest: Bool {
+        kind == .request
+            && conditions.allSatisfy {
+                [.verb, .method, .resource, .namespace, .name, .status].contains($0.field)
             }
-        }
-        return !fitting.isEmpty
     }
 
-    private static func fields(of effect: Effect) -> (kind: Kind?, values: [Field: String]) {
+    /// What a search among a command's effects has found.
+    enum Match {
+        /// The place of the first effect that fits.
+        case found(at: Int)
+        /// The effect that came nearest differs in this one `FIELD=VALUE`.
+        case near(String)
+        case none
+    }
+
+    /// Looks at the effects of `record` from place `start` on. References take the values that `view` has now.
+    func match(_ record: CommandRecord, from start: Int = 0, in view: any ClusterView) -> Match {
+        let namesDryRun = conditions.contains { $0.field == .dryRun }
+        var filled: [Condition: [String]] = [:]
+        func fits(_ condition: Condition, _ values: [Field: String]) -> Bool {
+            let patterns = filled[condition] ?? condition.patterns(in: view)
+            filled[condition] = patterns
+            let value = values[condition.field] ?? ""
+            return !patterns.isEmpty
+                && patterns.contains(where: value.fits(wildcard:)) != condition.isNegated
+        }
+        var nearest = Match.none
+        for (place, effect) in record.effects.enumerated().dropFirst(start) {
+            let (found, values) = Self.fields(of: effect, in: record)
+            guard found == kind else { continue }
+            var wrong = conditions.filter { !$0.hasReference && !fits($0, values) }.map(\.field)
+            if !namesDryRun, values[.dryRun] == "true", values[.refusedBy] == Self.none {
+                wrong.append(.dryRun)
+            }
+            // The cluster is asked only if an effect fits in all else.
+            if wrong.isEmpty {
+                wrong = conditions.filter { $0.hasReference && !fits($0, values) }.map(\.field)
+            }
+            if wrong.isEmpty { return .found(at: place) }
+            if wrong.count == 1, conditions.count > 1, !kind.subject.contains(wrong[0]) {
+                nearest = .near("\(wrong[0].rawValue)=\((values[wrong[0]] ?? "").prefix(100))")
+            }
+        }
+        return nearest
+    }
+
+    /// Whether one of the effects of `record` fits.
+    package func isMet(by record: CommandRecord, in view: any ClusterView) -> Bool {
+        if case .found = match(record, in: view) { true } else { false }
+    }
+
+    private static func fields(of effect: Effect, in record: CommandRecord) -> (
+        kind: Kind?, values: [Field: String]
+    ) {
         let own: (kind: Kind?, values: [Field: String]) =
             switch effect.action {
             case .request(let request):
@@ -134,6 +176,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                         .status: String(request.status), .via: request.proxy ?? none,
                         .refusedBy: request.refusedBy?.rawValue ?? none,
                         .verified: String(request.isVerified), .dryRun: String(request.isDryRun),
+                        .body: request.body,
                     ]
                 )
             case .etcd(let method, let key, let endpoint, let outcome):
@@ -146,26 +189,18 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             case .lookup(let name, let outcome):
                 (.lookup, [.name: name, .outcome: outcome.rawValue])
             case .run(let run):
-                (.run, [.arguments: run.arguments.dropFirst().joined(separator: " ")])
+                (
+                    .run,
+                    [
+                        .arguments: run.arguments.dropFirst().joined(separator: " "),
+                        .outcome: (record.failedRuns.contains(effect) ? Effect.Outcome.failed : .ok)
+                            .rawValue,
+                    ]
+                )
             case .change: (nil, [:])
             }
         return (
             own.kind, own.values.merging([.from: effect.host, .program: effect.program]) { $1 }
         )
-    }
-
-    /// Whether `text` is `pattern`, in which `*` stands for any text.
-    private static func fits(_ text: String, _ pattern: String) -> Bool {
-        let pieces = pattern.parts(between: "*")
-        guard pieces.count > 1, let first = pieces.first, let last = pieces.last else {
-            return text == pattern
-        }
-        guard text.hasPrefix(first) else { return false }
-        var rest = text.dropFirst(first.count)
-        for piece in pieces.dropFirst().dropLast() where !piece.isEmpty {
-            guard let found = rest.firstRange(of: piece) else { return false }
-            rest = rest[found.upperBound...]
-        }
-        return rest.hasSuffix(last)
     }
 }

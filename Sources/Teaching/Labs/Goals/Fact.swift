@@ -15,11 +15,25 @@ package struct Fact: Hashable, Sendable {
     package enum Sign: Hashable, Sendable {
         /// Words on the screen.
         case seen(String)
+        /// A value on the screen, or stated with `answer`.
+        case find(String)
         case did(EffectPattern)
+
+        /// What must be shown; nil for an effect.
+        package var shown: String? {
+            switch self {
+            case .seen(let text), .find(let text): text
+            case .did: nil
+            }
+        }
     }
 
     /// Any one of them is enough; the first is the goal's own, the others are its `or:` lines.
     package var signs: [Sign]
+    /// Its value counts only once one of these has happened in the step; without any, once the learner has looked at anything.
+    package var sources: [EffectPattern] = []
+    /// Whether it counts only after the goals above it are reached.
+    package var isOrdered = false
 
     package init(_ text: String) { signs = [.seen(text)] }
 
@@ -28,13 +42,16 @@ package struct Fact: Hashable, Sendable {
     /// The first sign, as the lab writes it.
     package var text: String {
         switch signs[0] {
-        case .seen(let text): text
+        case .seen(let text), .find(let text): text
         case .did(let pattern): pattern.description
         }
     }
 
     /// Whether the first sign is an effect.
     package var isEffect: Bool { if case .did = signs[0] { true } else { false } }
+
+    /// The values with which `answer` reaches it.
+    var values: [String] { signs.compactMap { if case .find(let text) = $0 { text } else { nil } } }
 
     /// The values that the cluster must have before the fact can be seen.
     package var references: [FieldReference] { FieldReference.references(in: [text]) }
@@ -59,6 +76,29 @@ package struct Fact: Hashable, Sendable {
             position = end
         }
         return true
+    }
+
+    /// Whether `output` has `words` on one line, or next to each other across a line's end, however they are escaped.
+    static func shows(wrapped output: [String], _ words: [String]) -> Bool {
+        let lines = output.map(unescaped)
+        if lines.contains(where: { shows($0, words) }) { return true }
+        guard words.count > 1 else { return false }
+        let all = lines.flatMap { $0.split { $0.isWhitespace || frames.contains($0) } }
+        return find(
+            Array(words.joined(separator: " ").utf8), in: Array(all.joined(separator: " ").utf8),
+            from: 0) != nil
+    }
+
+    /// The sides of the boxes of `draw`.
+    private static let frames: Set<Character> = ["│", "┃", "║"]
+    /// How JSON writes what other formats show as it is.
+    private static let escapes = [
+        (#"\n"#, " "), (#"\t"#, " "), (#"\""#, "\""), (#"\u003c"#, "<"), (#"\u003e"#, ">"),
+    ]
+
+    private static func unescaped(_ line: String) -> String {
+        line.utf8.contains(UInt8(ascii: "\\"))
+            ? escapes.reduce(line) { $0.replacing($1.0, with: $1.1) } : line
     }
 
     /// The end of the first place from `start` on where `word` stands by itself.

@@ -12,7 +12,7 @@ extension Lab {
     /// A section without a reference has its lines as facts, unless the step has a state to reach:
     /// then the commands are means.
     package func facts(of step: Step) -> [Fact] {
-        if !step.facts.isEmpty || step.isJudgedOnRequest { return step.facts }
+        if !step.facts.isEmpty || step.isJudgedOnRequest || step.hasNamedGoals { return step.facts }
         let shown = section(of: step).commands.filter { !$0.isEditor && !$0.isOwn }
         let lines = shown.flatMap(\.output).filter { $0 != "..." }
         let references = FieldReference.references(in: lines)

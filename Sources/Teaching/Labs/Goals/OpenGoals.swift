@@ -3,33 +3,38 @@ import Transcript
 
 /// Describes the unmet goals of a step without revealing the commands that meet them.
 package struct OpenGoals {
-    /// How many goals the step has in all.
+    /// How many goals the step has in all. Guards are not counted.
     package let count: Int
     /// How many of them are reached.
     package let reached: Int
     /// A sentence for each goal that is not reached. Later goals are left out while they cannot be
     /// checked, because their object does not exist or their pod is not running.
-    package let sentences: [String]
+    package private(set) var sentences: [String]
     /// Whether a state is among the goals that are not reached.
     package let hasUnmetState: Bool
+    package private(set) var checklist = Checklist(nil)
+
+    /// Whether all goals are reached, and no guard is broken.
+    package var isComplete: Bool { reached == count && checklist.brokenGuards.isEmpty }
 
     /// The one goal of a step whose states are not looked at now.
     init(waitingWith reasons: [String]) {
         (count, reached, sentences, hasUnmetState) = (1, 0, reasons, false)
     }
 
-    /// `facts` are those that have not been seen yet.
+    /// `facts` are those that have not been seen yet. `gaps` has the open facts and broken guards of a step with names.
     package init(
-        _ step: Lab.Step, facts: [Fact], allFacts: Int = 0, in view: any ClusterView, _ texts: Texts
+        _ step: Lab.Step, facts: [Fact], allFacts: Int = 0, gaps: [String: Checklist.Gap] = [:],
+        in view: any ClusterView, _ texts: Texts
     ) {
         var sentences = facts.map { step.missing[$0.text] ?? texts.notSeen($0) }
         let states = step.states
         var unmet: [(state: StateCondition, reason: String)] = []
-        var held = 0
+        var held: [StateCondition] = []
         // A command in a pod that does not run would fail, so it is not tried.
         for state in states where !unmet.contains(where: { state.needs($0.state) }) {
             switch view.holds(state) {
-            case .holds: held += 1
+            case .holds: held.append(state)
             case .differs(let reason): unmet.append((state, reason))
             }
         }
@@ -49,8 +54,21 @@ package struct OpenGoals {
         }
         (self.sentences, hasUnmetState) = (sentences, !unmet.isEmpty)
         let seen = max(0, allFacts - facts.count)
-        count = seen + facts.count + states.count
-        reached = seen + held
+        count = seen + facts.count + states.count { !$0.isGuard }
+        reached = seen + held.count { !$0.isGuard }
+        guard step.hasNamedGoals else { return }
+        var all: [String: Checklist.Gap?] = gaps.mapValues { $0 }
+        for goal in facts.map(\.text) + states.filter({ !held.contains($0) }).map(\.description)
+        where all[goal] == nil {
+            all[goal] = .some(nil)
+        }
+        for (state, reason) in unmet where !untold.contains(state) {
+            all[state.description] = Checklist.Gap(state, reason: reason)
+        }
+        checklist = Checklist(step, gaps: all)
+        self.sentences = checklist.items.filter { !$0.isMet }.map { item in
+            item.gap.map { texts.unmet(item.name, $0) } ?? texts.notSo(item.name)
+        }
     }
 }
 

@@ -39,7 +39,7 @@ enum RequestWords {
             try check(resources, of: "resource")
         case .kept(let path, _, let since):
             for path in [path, since] { try check(path: path, of: state.kind) }
-        case .isInState, .exists, .isGone, .has, .shows: break
+        case .isInState, .exists, .isGone, .has, .shows, .prints, .runs: break
         }
     }
 

@@ -1,3 +1,4 @@
+import Phrases
 package import Session
 import Simulation
 package import Transcript
@@ -14,36 +15,31 @@ package import Transcript
 /// 1. A fact counts if it was shown or caused while its step was open. Words count only if they did
 ///    not come from what the learner typed.
 /// 2. A command counts for one step. One that came while a step waited only for a state counts for
-///    the next step: a learner need not wait for a pod before looking into it.
+///    the next step: a learner need not wait for a pod before looking into it. From format 4 on, any
+///    command that was of no use to its step may count for a later one (`Backlog`).
 /// 3. A step with a trial or a checker is judged only when the learner asks. Until then its states are not looked at.
 package struct Scorecard {
     package let lab: Lab
     /// The step that is to be done now; the number of steps once all are.
     package private(set) var stepIndex = 0
     /// The facts of the open step that have not been reached yet.
-    package private(set) var openFacts: [Fact] = []
+    package var openFacts: [Fact] { sheet.open }
     /// Whether the last command showed a fact of the open step only because the learner had typed it.
-    package private(set) var wasTyped = false
+    package var wasTyped: Bool { sheet.wasTyped }
+    private var sheet = FactSheet([], of: nil)
+    private var watch = GuardWatch([])
+    /// The last command, if it has reached no fact.
+    private var unused: Turn?
     /// In a lab of format 1, what stands in the place of facts: the transcript's commands.
     private var commands: StepMatcher?
     private var typed: TypedText
-    /// The commands that came while the open step waited only for its states.
-    private var early: [Turn] = []
+    private var backlog = Backlog()
     /// Why the open step's last trial has failed.
     private var failedTrial: [String]?
     /// Why the open step's set-up has failed. Such a step cannot be finished.
     package private(set) var failedSetUp: String?
     /// The set-ups since somebody has taken them.
     private var openings: [Opening] = []
-
-    private struct Turn {
-        let input: [String]
-        let output: [String]
-        let record: CommandRecord
-    }
-
-    /// How many commands are kept for the next step.
-    private static let mostEarly = 20
 
     package init(_ lab: Lab) {
         self.lab = lab
@@ -83,57 +79,85 @@ package struct Scorecard {
         _ command: Transcript.Command?, _ result: ConsoleResult, written: [String] = [],
         in view: any ClusterView
     ) -> StepMatcher.Event {
-        wasTyped = false
+        (sheet.wasTyped, unused) = (false, nil)
         let output = command == nil ? [] : result.output.droppingEmptyEnd
         if commands != nil {
             guard let command else { return .other }
             return commands?.take(command, output: output, exitCode: result.exitCode, result.record)
                 ?? .other
         }
-        // An editor shows what the learner has written, and a drawing what a step asks to find out.
+        // An editor shows what the learner has written, and up to format 3 a drawing does not count.
         let isGiven =
             command?.isEditor == true
-            || result.record.runs.contains { $0.arguments.first == Spent.Insight.draw.rawValue }
+            || lab.format < 4
+                && result.record.runs.contains { $0.arguments.first == Spent.Insight.draw.rawValue }
         let turn = Turn(
             input: command?.input ?? [], output: isGiven ? [] : output,
             record: result.record)
         defer { typed.add(turn.input, turn.record, written: written) }
-        guard step != nil else { return .other }
-        if openFacts.isEmpty {
-            keepForNextStep(turn)
-            return .other
+        guard let step else { return .other }
+        watch.see(turn, in: view)
+        let waitsForStates = openFacts.isEmpty
+        let counts = sheet.see(turn, typed: typed, in: view)
+        if !counts { unused = turn }
+        if step.hasNamedGoals {
+            let isWork = turn.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
+            if isWork { backlog.clear() }
+            if !counts, !isWork || waitsForStates { backlog.add(turn) }
+        } else if waitsForStates {
+            // A learner who still writes objects was at work on this step, and not ahead of it.
+            if lab.format > 2, !turn.record.writes.isEmpty { backlog.clear() }
+            backlog.add(turn)
         }
-        guard see(turn, in: view) else { return .other }
-        return openFacts.isEmpty ? .stepTyped : .matched
+        return !counts ? .other : openFacts.isEmpty ? .stepTyped : .matched
     }
 
-    private mutating func keepForNextStep(_ turn: Turn) {
-        // A learner who still writes objects was at work on this step, and not ahead of it.
-        if lab.format > 2, !turn.record.writes.isEmpty { early = [] }
-        if turn.output.isEmpty, turn.record.effects.isEmpty { return }
-        early = (early + [turn]).suffix(Self.mostEarly)
+    /// Takes what follows the word `answer`. Returns whether it is the value of an open goal.
+    package mutating func take(answer: String, in view: any ClusterView) -> Bool {
+        sheet.take(answer: answer, in: view)
     }
 
-    /// Returns whether a fact of the open step was reached.
-    private mutating func see(_ turn: Turn, in view: any ClusterView) -> Bool {
-        let (before, observed) = (openFacts, turn.record.observedLines(of: turn.output))
-        openFacts = before.filter { fact in
-            !fact.signs.contains { sign in
-                switch sign {
-                case .did(let pattern): return pattern.isMet(by: turn.record.effects, in: view)
-                case .seen(let text):
-                    guard !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
-                        turn.output.contains(where: { Fact.shows($0, words) })
-                    else { return false }
-                    let counts =
-                        observed.contains { Fact.shows($0, words) }
-                        && !typed.explains(words, turn.input, turn.record)
-                    if !counts { wasTyped = true }
-                    return counts
-                }
+    /// Whether an open goal is a value that `answer` can state.
+    package var takesAnswer: Bool { openFacts.contains { !$0.values.isEmpty } }
+
+    /// Whether the last command, which was of no use to the open step, looks like the work of a later one.
+    package func seemsAhead(in view: any ClusterView) -> Bool {
+        guard let turn = unused, let step, step.hasNamedGoals, !step.isJudgedOnRequest,
+            !openFacts.contains(where: sheet.hasNearMiss)
+        else {
+            return false
+        }
+        let later = lab.steps.dropFirst(stepIndex + 1)
+        if !turn.record.writes.isEmpty {
+            let states = later.first?.states.filter { !$0.isGuard } ?? []
+            if !step.hasStatesToReach { return true }
+            if !openFacts.isEmpty, !states.isEmpty, later.first?.isJudgedOnRequest == false,
+                states.allSatisfy({ view.holds($0) == .holds })
+            {
+                return true
             }
         }
-        return openFacts.count < before.count
+        return !openFacts.isEmpty
+            && later.contains { step in
+                var sheet = FactSheet(step.facts, of: step)
+                return !step.hasStatesToReach && sheet.see(turn, typed: typed, in: view)
+                    && sheet.open.isEmpty
+            }
+    }
+
+    /// The lab's sentences about what keeps the open step from being done now.
+    package func obstacles(in view: any ClusterView) -> [String] {
+        step?.obstacles.filter { $0.condition?.fits(view.holds) == true }.map(\.text) ?? []
+    }
+
+    /// Whether `check` can name something in the cluster, or in a command, that keeps the open step from being done.
+    package func knowsCause(in view: any ClusterView) -> Bool {
+        guard let goals = openGoals(Texts(.english), in: view) else { return true }
+        return goals.hasUnmetState || !goals.checklist.brokenGuards.isEmpty
+            || !obstacles(in: view).isEmpty
+            || openFacts.contains {
+                sheet.hasNearMiss(of: $0) || $0.references.contains { view.value(of: $0) == nil }
+            }
     }
 
     // MARK: - Steps
@@ -148,7 +172,14 @@ package struct Scorecard {
                         ?? (lab.course?.kind == .scenario ? [] : [texts.typeCheck]))
             }
             let all = commands == nil ? lab.facts(of: step).count : 0
-            return OpenGoals(step, facts: openFacts, allFacts: all, in: view, texts)
+            var gaps: [String: Checklist.Gap] = [:]
+            if step.hasNamedGoals {
+                for fact in openFacts { gaps[fact.text] = sheet.gap(of: fact, in: view, texts) }
+                for kept in step.guards {
+                    gaps[kept.text] = watch.breach(of: kept, in: view, texts)
+                }
+            }
+            return OpenGoals(step, facts: openFacts, allFacts: all, gaps: gaps, in: view, texts)
         }
     }
 
@@ -165,7 +196,7 @@ package struct Scorecard {
             if failedTrial == nil { finishStep(in: view) }
         }
         while nextCommand == nil, let goals = openGoals(texts, in: view) {
-            guard goals.reached == goals.count else { return goals }
+            guard goals.isComplete else { return goals }
             finishStep(in: view)
         }
         return nil
@@ -178,17 +209,29 @@ package struct Scorecard {
         commands?.finishStep()
         openStep()
         setUp(in: view)
-        var turns = openFacts.isEmpty ? [] : early[...]
-        while !openFacts.isEmpty, let turn = turns.popFirst() { _ = see(turn, in: view) }
-        // What came after this step's last fact was meant for the step after it.
-        early = Array(turns)
-        wasTyped = false
+        let typed = typed
+        var sheet = sheet
+        if let step, step.hasNamedGoals {
+            // A set-up changes the cluster, so earlier commands have shown another one.
+            if step.setUp != nil { backlog.clear() }
+            backlog.offer(toStepWithStates: step.hasStatesToReach) {
+                sheet.see($0, typed: typed, in: view)
+            }
+        } else if openFacts.isEmpty {
+            backlog.clear()
+        } else {
+            // What came after this step's last fact was meant for the step after it.
+            backlog.spend { sheet.see($0, typed: typed, in: view) && sheet.open.isEmpty }
+        }
+        sheet.wasTyped = false
+        (self.sheet, unused) = (sheet, nil)
     }
 
     /// Runs the open step's set-up. `finishStep` does so for all steps but the first.
     package mutating func setUp(in view: any ClusterView) {
         openings.append(lab.setUp(stepAt: stepIndex, in: view))
         failedSetUp = openings.last?.failure
+        watch.begin(in: view)
     }
 
     /// What to tell the learner about the set-ups since the last call.
@@ -197,6 +240,7 @@ package struct Scorecard {
     }
 
     private mutating func openStep() {
-        openFacts = commands == nil ? step.map(lab.facts(of:)) ?? [] : []
+        sheet = FactSheet(commands == nil ? step.map(lab.facts(of:)) ?? [] : [], of: step)
+        (watch, failedTrial) = (GuardWatch(step?.guards ?? []), nil)
     }
 }

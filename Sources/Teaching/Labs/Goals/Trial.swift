@@ -58,6 +58,13 @@ package struct Trial {
     package func unmetState(in view: any ClusterView) -> String? {
         for state in step.states {
             guard case .differs(let reason) = view.holds(state) else { continue }
+            if let name = step.names[state.description] {
+                return [
+                    texts.unmet(name, .init(state, reason: reason)),
+                    step.missing[state.description],
+                ]
+                .compactMap(\.self).joined(separator: " ")
+            }
             return step.missing[state.description] ?? texts.notSo(reason)
         }
         return nil

@@ -63,6 +63,7 @@ extension Lab {
             let goal =
                 step.facts.first(where: \.needsSimulation)?.text
                 ?? step.states.first(where: \.isRestriction)?.description
+                ?? step.guards.first(where: \.needsSimulation)?.text
             guard let goal else { continue }
             throw LabError(
                 "\(file):\(step.line): a real cluster cannot tell `\(goal)`; add `real: GOAL` or "
@@ -77,18 +78,28 @@ extension Lab.Step {
         step.facts.removeAll { fallbacks[$0.text] != nil }
         step.checks.removeAll { fallbacks[$0.description] != nil }
         step.waits.removeAll { fallbacks[$0.condition.description] != nil }
-        for goal in facts.map(\.text) + checks.map(\.description) {
+        step.guards.removeAll { fallbacks[$0.text] != nil }
+        for index in step.facts.indices {
+            step.facts[index].sources.removeAll(where: \.needsSimulation)
+        }
+        for goal in facts.map(\.text) + checks.map(\.description) + guards.map(\.text) {
             switch fallbacks[goal] {
             case .fact(let fact)?:
                 step.facts.append(fact)
-                step.missing[fact.text] = missing[goal]
+                step.rename(goal, to: fact.text)
             case .state(let state)?:
                 step.checks.append(state)
-                step.missing[state.description] = missing[goal]
-            case .nothing?, nil: break
+                step.rename(goal, to: state.description)
+            case .nothing?: step.goalOrder.removeAll { $0 == goal }
+            case nil: break
             }
         }
         return step
+    }
+
+    private mutating func rename(_ goal: String, to other: String) {
+        (missing[other], names[other]) = (missing[goal], names[goal])
+        goalOrder = goalOrder.map { $0 == goal ? other : $0 }
     }
 }
 
@@ -97,5 +108,11 @@ extension Fact {
         signs.allSatisfy {
             if case .did(let pattern) = $0 { pattern.needsSimulation } else { false }
         }
+    }
+}
+
+extension Guard {
+    fileprivate var needsSimulation: Bool {
+        if case .never(let pattern) = self { pattern.needsSimulation } else { false }
     }
 }

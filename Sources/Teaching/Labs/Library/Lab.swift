@@ -19,7 +19,8 @@ package struct Lab: Sendable {
     /// The seed in the lab's file, if `seed` has taken its place.
     var replacedSeed: UInt64?
     /// By which rules its steps are judged: 1, by the commands of the transcript; 2, by goals; 3, by
-    /// goals that may name effects, and that are checked with the judge's own credentials.
+    /// goals that may name effects, and that are checked with the judge's own credentials; 4, by goals
+    /// with names, values and guards.
     package var format = 1
     /// How many members the cluster's etcd has.
     package var etcdMembers = 1
@@ -110,6 +111,15 @@ package struct Lab: Sendable {
         package var facts: [Fact] = []
         /// What `check` says while a goal is not reached, by the goal as it is written.
         package var missing: [String: String] = [:]
+        package var guards: [Guard] = []
+        /// From format 4 on, the texts of all goals and guards. **Order**: as the lab has them.
+        package var goalOrder: [String] = []
+        /// What the checklist calls a goal, by the goal as it is written.
+        package var names: [String: String] = [:]
+        /// What `check` says while the cluster is in a state in which the step cannot be done.
+        package var obstacles: [Hint] = []
+        /// The beginnings of the names of the variants of its solution that lint need not report.
+        package var harmless: [String] = []
         /// What the step is worth; nil for an even share of what the others leave (`pointsOfSteps`).
         package var points: Int?
         /// From a nudge to nearly everything.
@@ -124,6 +134,11 @@ package struct Lab: Sendable {
             var seen: Set<StateCondition> = []
             return (waits.map(\.condition) + checks).filter { seen.insert($0).inserted }
         }
+
+        /// Whether it is judged by the rules of format 4.
+        package var hasNamedGoals: Bool { !goalOrder.isEmpty }
+
+        package var hasStatesToReach: Bool { states.contains { !$0.isGuard } }
 
         /// Whether only `check` judges it.
         package var isJudgedOnRequest: Bool { !trial.isEmpty || checker != nil }

@@ -41,7 +41,7 @@ package struct LabParser {
         "profile", "real",
     ]
     /// The newest format of labs.
-    static let newestFormat = 3
+    static let newestFormat = 4
 
     /// Reads a lab; `name` is its folder's, `file` what errors are said of. A loose one is in no
     /// library, so its name needs no number. `profiles` gives the text of a profile that the head names.
@@ -222,12 +222,17 @@ package struct LabParser {
             if format == 1, !step.task.isEmpty || !step.facts.isEmpty {
                 throw error(step.line, "do: and goal: seen need `format: 2` in the lab's head")
             }
+            if format > 3, !step.hasStatesToReach, step.facts.isEmpty {
+                throw error(step.line, "the step \(step.name) needs a `goal:`")
+            }
             if !hasSection, step.checks.isEmpty, step.facts.isEmpty {
                 throw error(
                     step.line,
                     "the step \(step.name) has neither a section in the transcript nor a check")
             }
-            if !step.trial.isEmpty, !step.facts.isEmpty || step.checks.isEmpty {
+            if !step.trial.isEmpty,
+                !step.facts.isEmpty || !step.guards.isEmpty || step.checks.isEmpty
+            {
                 throw error(
                     step.line, "the goals of a step with trial: are states, and it needs one")
             }

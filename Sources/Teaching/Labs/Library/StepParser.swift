@@ -11,6 +11,7 @@ import Transcript
 /// points: 5
 /// wait until pod/web is Running within 60s
 /// goal: configmap/prices has {.data.price} = 12
+/// name: Tea costs 12
 /// missing: The price is not 12 yet.
 /// goal: seen ${configmap/prices .metadata.uid}
 /// or: did request verb=get resource=configmaps name=prices
@@ -41,7 +42,7 @@ package struct StepParser {
     }
 
     private static let lines =
-        "do:, points:, scene:, wait until, goal:, or:, missing:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
+        "do:, points:, scene:, wait until, goal:, then:, or:, from:, keep:, never:, name:, missing:, blocked when, blocked unless, harmless:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
 
     package mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if let open, line.hasPrefix("  ") {
@@ -56,17 +57,20 @@ package struct StepParser {
         let text = line.trimmed
         if text.isEmpty { return }
         if let rest = text.after("wait until ") {
-            step.waits.append(try wait(rest, number))
+            let wait = try wait(rest, number)
+            step.waits.append(wait)
+            if format > 3 { try note(wait.condition.description, number, mayRepeat: true) }
+        } else if try takeNamedGoalLine(text, number) {
+            return
         } else if let rest = text.after("check:") {
-            step.checks.append(try condition(rest, "checked", number))
-            lastGoal = step.checks.last?.description
+            try add(condition(rest, "checked", number), number)
         } else if let rest = text.after("goal:") {
             try takeGoal(rest.trimmed, number)
         } else if let rest = text.after("or:") {
             guard lastGoal == step.facts.last?.text, lastGoal != nil,
                 let sign = try sign(rest.trimmed, number)
-            else { throw error(number, "or: joins two goals that begin with seen or did") }
-            try requireFormat3("or:", number)
+            else { throw error(number, "or: joins two goals that begin with find, seen or did") }
+            try require(format: 3, for: "or:", number)
             step.facts[step.facts.count - 1].signs.append(sign)
         } else if let rest = text.after("missing:") {
             guard let lastGoal else { throw error(number, "missing: must follow a goal") }
@@ -75,7 +79,7 @@ package struct StepParser {
             guard step.task.isEmpty else { throw error(number, "do is there twice") }
             step.task = rest.trimmed
         } else if let rest = text.after("scene:") {
-            try requireFormat3("scene:", number)
+            try require(format: 3, for: "scene:", number)
             do { step.scene = try SceneName(rest.parts(between: " ", omittingEmpty: true)) } catch {
                 throw self.error(number, error.reason.text(in: .english))
             }
@@ -84,7 +88,7 @@ package struct StepParser {
         } else if let rest = text.after("points:") {
             try takePoints(rest.trimmed, number)
         } else if let rest = text.after("trial:") {
-            try requireFormat3("trial:", number)
+            try require(format: 3, for: "trial:", number)
             step.trial.append(rest.trimmed)
             open = .trial
         } else if let rest = text.after("live:") {
@@ -93,7 +97,7 @@ package struct StepParser {
             }
             step.isLive = true
         } else if let rest = text.after("needs:") {
-            try requireFormat3("needs:", number)
+            try require(format: 3, for: "needs:", number)
             step.need = Lab.Need(rawValue: rest.trimmed)
             guard step.need != nil else {
                 throw error(
@@ -103,13 +107,94 @@ package struct StepParser {
         } else if let rest = text.after("real:") {
             try takeFallback(rest.trimmed, number)
         } else if let rest = text.after("clue:") {
-            try requireFormat3("clue:", number)
+            try require(format: 3, for: "clue:", number)
             guard !rest.trimmed.isEmpty else { throw error(number, "the clue has no text") }
             step.clues.append(rest.trimmed.parts(between: " | "))
         } else if let rest = text.after("solution:") {
             try takeSolution(rest.trimmed, number)
         } else {
             throw error(number, "unknown line: \(text); a step has: \(Self.lines)")
+        }
+    }
+
+    /// Takes a line that format 4 has added; returns false for any other.
+    private mutating func takeNamedGoalLine(_ text: String, _ number: Int) throws(LabError) -> Bool
+    {
+        guard
+            let parts = text.wholeMatch(
+                of: /(then:|from:|keep:|never:|name:|harmless:|blocked(?= when | unless ))(.*)/)
+        else { return false }
+        let (word, rest) = (String(parts.1), String(parts.2).trimmed)
+        try require(format: 4, for: word, number)
+        guard !rest.isEmpty else { throw error(number, "\(word) has no text") }
+        switch word {
+        case "then:":
+            guard lastGoal != nil, let sign = try sign(rest, number) else {
+                throw error(number, "then: follows a goal, and begins with find, seen or did")
+            }
+            try add(sign, number, isOrdered: true)
+        case "from:":
+            guard lastGoal != nil, lastGoal == step.facts.last?.text,
+                step.facts.last?.isEffect == false,
+                case .did(let pattern)? = try sign(rest, number)
+            else {
+                throw error(number, "from: follows a goal with find or seen, and begins with did")
+            }
+            step.facts[step.facts.count - 1].sources.append(pattern)
+        case "keep:":
+            let field = rest.wholeMatch(of: /\$\{(.+)\}/).flatMap { FieldReference(parsing: $0.1) }
+            if let field {
+                try add(.unchanged(field), number)
+            } else {
+                var state = try condition(rest, "kept", number)
+                state.isGuard = true
+                try add(state, number)
+            }
+        case "never:":
+            guard case .did(let pattern)? = try sign(rest, number) else {
+                throw error(number, "never: begins with did")
+            }
+            try add(.never(pattern), number)
+        case "name:":
+            guard let lastGoal, step.names.updateValue(rest, forKey: lastGoal) == nil else {
+                throw error(number, "one name: may follow a goal")
+            }
+        case "harmless:": step.harmless.append(rest)
+        default: step.obstacles.append(try hint(" " + rest, number))
+        }
+        return true
+    }
+
+    private mutating func add(_ sign: Fact.Sign, _ number: Int, isOrdered: Bool = false)
+        throws(LabError)
+    {
+        var fact = Fact(sign)
+        fact.isOrdered = isOrdered
+        step.facts.append(fact)
+        try note(fact.text, number)
+    }
+
+    private mutating func add(_ state: StateCondition, _ number: Int) throws(LabError) {
+        let isAwaited = step.waits.contains { $0.condition == state }
+        step.checks.append(state)
+        try note(state.description, number, mayRepeat: isAwaited)
+    }
+
+    private mutating func add(_ new: Guard, _ number: Int) throws(LabError) {
+        step.guards.append(new)
+        try note(new.text, number)
+    }
+
+    /// Makes `goal` the one that the next lines speak of.
+    private mutating func note(_ goal: String, _ number: Int, mayRepeat: Bool = false)
+        throws(LabError)
+    {
+        lastGoal = goal
+        guard format > 3 else { return }
+        if !step.goalOrder.contains(goal) {
+            step.goalOrder.append(goal)
+        } else if !mayRepeat {
+            throw error(number, "the step has this goal twice: \(goal)")
         }
     }
 
@@ -129,8 +214,10 @@ package struct StepParser {
     private func state(_ text: String, _ number: Int) throws(LabError) -> StateCondition? {
         guard var state = StateCondition(parsing: text) else { return nil }
         switch state.test {
-        case .kept: try requireFormat3("kept", number)
-        case .mayOnly: try requireFormat3("may only", number)
+        case .kept: try require(format: 3, for: "kept", number)
+        case .mayOnly: try require(format: 3, for: "may only", number)
+        case .prints: try require(format: 4, for: "prints", number)
+        case .runs: try require(format: 4, for: "runs", number)
         case .isInState, .exists, .isGone, .has, .shows: break
         }
         do { try RequestWords.check(state) } catch { throw self.error(number, error.description) }
@@ -138,8 +225,10 @@ package struct StepParser {
         return state
     }
 
-    private func requireFormat3(_ word: String, _ number: Int) throws(LabError) {
-        if format < 3 { throw error(number, "`\(word)` needs `format: 3` in the lab's head") }
+    private func require(format least: Int, for word: String, _ number: Int) throws(LabError) {
+        if format < least {
+            throw error(number, "`\(word)` needs `format: \(least)` in the lab's head")
+        }
     }
 
     private func wait(_ text: String, _ number: Int) throws(LabError) -> Lab.Wait {
@@ -188,14 +277,16 @@ package struct StepParser {
         throw error(number, "not a state for a hint, followed by a colon: \(rest)")
     }
 
-    /// `seen TEXT` or `did EFFECT`; nil for anything else.
+    /// `seen TEXT`, `find VALUE` or `did EFFECT`; nil for anything else.
     private func sign(_ text: String, _ number: Int) throws(LabError) -> Fact.Sign? {
-        if let words = text.after("seen ") {
+        if let words = text.after("seen ") ?? text.after("find ") {
             do { _ = try LinePattern(words) } catch { throw self.error(number, error.description) }
-            return .seen(words.trimmed)
+            if text.hasPrefix("seen ") { return .seen(words.trimmed) }
+            try require(format: 4, for: "find", number)
+            return .find(words.trimmed)
         }
         guard let effect = text.after("did ") else { return nil }
-        try requireFormat3("did", number)
+        try require(format: 3, for: "did", number)
         do { return .did(try EffectPattern(parsing: effect.trimmed)) } catch {
             throw self.error(number, error.description)
         }
@@ -204,16 +295,14 @@ package struct StepParser {
     /// A fact or a state.
     private mutating func takeGoal(_ text: String, _ number: Int) throws(LabError) {
         if let sign = try sign(text, number) {
-            step.facts.append(Fact(sign))
-            lastGoal = step.facts.last?.text
+            try add(sign, number)
         } else {
-            step.checks.append(try condition(text, "a goal", number))
-            lastGoal = step.checks.last?.description
+            try add(condition(text, "a goal", number), number)
         }
     }
 
     private mutating func takeFallback(_ text: String, _ number: Int) throws(LabError) {
-        try requireFormat3("real:", number)
+        try require(format: 3, for: "real:", number)
         guard let lastGoal, step.fallbacks[lastGoal] == nil else {
             throw error(number, "one real: may follow a goal")
         }

@@ -42,10 +42,15 @@ extension Texts {
             "step \(step) is done for you; you do not get its \(counted(points, "point"))",
             "代为完成步骤 \(step)；你得不到它的 \(points) 分")
     }
-    package func skipFailed(_ step: String) -> String {
+    package func askToSkipFromStart(_ step: String) -> String {
         pick(
-            "step \(step) is still open: something is in the way; try: reset, then skip",
-            "步骤 \(step) 仍未完成：受到之前操作的影响；请先 reset 再 skip")
+            "The solution does not work on the cluster as it is now. Go back to the start of step \(step), and type it there?",
+            "在集群的当前状态下，这个解法行不通。要回到步骤 \(step) 的开头再输入一遍吗？")
+    }
+    package func leftAsItIs(_ step: String) -> String {
+        pick(
+            "Step \(step) ends as it is, without its points. If a later step misses its result, `reset lab` begins the lab again.",
+            "步骤 \(step) 就此结束，不得分。如果后面的步骤需要它的结果，可以用 `reset lab` 重新开始本实验。")
     }
     package func notSimulated(_ settings: [String], of owner: String) -> String {
         pick(

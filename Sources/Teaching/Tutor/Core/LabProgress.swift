@@ -23,6 +23,10 @@ package final class LabProgress: Sendable {
         /// How many goals of the open step had been reached when that was last said; nil if it has
         /// just been opened.
         var reached: Int? = 0
+        /// The guards that were broken then.
+        var brokenGuards: [String] = []
+        /// Whether the learner has been told that the open step is behind their work.
+        var hasSaidStillOpen = false
         /// By the lab's name, because a session of release 1 could have several labs.
         var receipts: [String: [Receipt]] = [:]
         var entryInstant = SimulatedInstant(secondsSinceEpoch: 0)
@@ -83,7 +87,9 @@ package final class LabProgress: Sendable {
         (state.value.quiz, state.value.optional) = (Quiz(lab.questions), nil)
         changeQuiz { $0.ask(before: 0, in: view) }
         state.value.givenHints = []
-        state.value.reached = 0
+        (state.value.reached, state.value.brokenGuards, state.value.hasSaidStillOpen) = (
+            0, [], false
+        )
         return .of(TutorEvent.notes, lines)
     }
 
@@ -155,6 +161,15 @@ package final class LabProgress: Sendable {
     /// Takes what follows the word `answer`.
     func answer(_ typed: String, _ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
         guard let lab else { return .note(texts.noLab) }
+        if !typed.isEmpty, !typed.hasPrefix("#"), var scorecard = active.state.value.scorecard {
+            if scorecard.take(answer: typed, in: view) {
+                active.state.value.scorecard = scorecard
+                return active.settle(texts, in: view)
+            }
+            if scorecard.takesAnswer, state.value.quiz.current == nil {
+                return .note(texts.notTheValue)
+            }
+        }
         let before = book.understood(in: lab)
         let lines = changeQuiz { $0.take(typed, texts, in: view) }
         let now = book.understood(in: lab)
@@ -239,18 +254,33 @@ package final class LabProgress: Sendable {
                     || scorecard.step?.setUp == nil && scorecard.step?.checker == nil
                         && scorecard.lab.prelude == nil && !scorecard.lab.isOnRealCluster
             }
+            let news = settle(texts, in: view)
             return Self.advice(reasons, texts) + .of(TutorEvent.notes, notes)
-                + settle(texts, in: view)
+                + (news.isEmpty && command?.isOwn == false ? reminder(texts, in: view) : news)
         case .matched, .stepTyped: return settle(texts, in: view)
         }
     }
 
-    /// Finishes the steps whose goals are reached. `isAsked` after `check`.
-    package func settle(_ texts: Texts, in view: any ClusterView, isAsked: Bool = false)
+    /// Names the open step, once, if the last command belongs to a later one.
+    private func reminder(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
+        guard !state.value.hasSaidStillOpen, let step, let goals = state.value.goals,
+            state.value.scorecard?.seemsAhead(in: view) == true
+        else { return [] }
+        state.value.hasSaidStillOpen = true
+        return [
+            .notes([texts.stillAt(step.name)] + goals.checklist.lines(texts, withDetails: false))
+        ]
+    }
+
+    /// Finishes the steps whose goals are reached. `isAsked` after `check`. With `givesUp`, the open step ends as it is.
+    package func settle(
+        _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, givesUp: Bool = false
+    )
         -> [TutorEvent]
     {
         guard var scorecard = state.value.scorecard else { return [] }
         let (lab, first) = (scorecard.lab, scorecard.stepIndex)
+        if givesUp { scorecard.finishStep(in: view) }
         let goals = scorecard.settle(texts, in: view, isAsked: isAsked)
         let setUp = scorecard.takeOpeningLines(texts)
         (state.value.scorecard, state.value.goals) = (scorecard, goals)
@@ -289,7 +319,9 @@ package final class LabProgress: Sendable {
     private func leave(_ place: Int, of lab: Lab, _ texts: Texts, in view: any ClusterView)
         -> [TutorEvent]
     {
-        (state.value.givenHints, state.value.reached) = ([], nil)
+        (state.value.givenHints, state.value.reached, state.value.hasSaidStillOpen) = (
+            [], nil, false
+        )
         let done: [TutorEvent] =
             [.stepDone(place, of: lab)]
             + .of(TutorEvent.question, changeQuiz { $0.reveal(after: place, texts, in: view) })
@@ -321,17 +353,26 @@ package final class LabProgress: Sendable {
         if step?.name == carried.name { passStep(texts, in: view) }
     }
 
-    /// How many goals of the open step are reached, if there are more than when it was last said.
+    /// The open step's goals, if more are reached than when it was last said, or other guards are broken.
     private func news(of goals: OpenGoals) -> [TutorEvent] {
-        defer { state.value.reached = goals.reached }
-        guard let before = state.value.reached, goals.reached > before else { return [] }
+        let broken = goals.checklist.brokenGuards
+        defer { (state.value.reached, state.value.brokenGuards) = (goals.reached, broken) }
+        guard let before = state.value.reached else { return [] }
+        guard goals.reached > before else {
+            return broken == state.value.brokenGuards ? [] : [.goalsChanged(goals)]
+        }
         changeQuiz { [stepIndex] in $0.closePrediction(before: stepIndex) }
-        return [.goalsReached(goals.reached, of: goals.count)]
+        return [.goalsChanged(goals)]
     }
 
     /// How far the open step's goals are; nil if no step is open.
     package func openGoals(_ texts: Texts, in view: any ClusterView) -> OpenGoals? {
         state.value.scorecard?.openGoals(texts, in: view)
+    }
+
+    /// Whether `check` can name what keeps the open step from being done.
+    package func knowsCause(in view: any ClusterView) -> Bool {
+        state.value.scorecard?.knowsCause(in: view) ?? true
     }
 
     private func ending(of lab: Lab) -> TutorEvent {
@@ -365,25 +406,32 @@ package final class LabProgress: Sendable {
 
     /// Whether those states have come true.
     func isReached(in view: any ClusterView) -> Bool {
-        step?.states.allSatisfy { view.holds($0) == .holds } ?? false
+        guard let step else { return false }
+        guard step.guards.isEmpty else {
+            return openGoals(Texts(.english), in: view)?.isComplete == true
+        }
+        return step.states.allSatisfy { view.holds($0) == .holds }
     }
 
     /// What to do now: title, place in the lab, the text of the open step, and how much is done.
     func task(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
         guard let lab else { return [] }
         guard step != nil else { return [ending(of: lab)] }
-        let card = card(before: stepIndex, title: texts.title(lab, step: stepIndex + 1), texts)
+        var card = card(before: stepIndex, title: texts.title(lab, step: stepIndex + 1), texts)
         guard lab.format > 1, let goals = openGoals(texts, in: view), goals.reached > 0 else {
             return [.task(card)]
         }
-        return [.task(card), .goalsReached(goals.reached, of: goals.count)]
+        card.checklist = Checklist(nil)
+        return [.task(card), .goalsChanged(goals)]
     }
 
     private func card(before place: Int, title: String? = nil, _ texts: Texts) -> StepCard {
         let step = lab?.step(at: place)
+        let known = step?.isJudgedOnRequest == false ? state.value.goals?.checklist : nil
         return StepCard(
             title: title, prose: lab?.prose(before: place) ?? "", scene: step?.scene,
-            question: state.value.quiz.text(before: place, texts), task: step?.task ?? "")
+            question: state.value.quiz.text(before: place, texts), task: step?.task ?? "",
+            checklist: place == stepIndex ? known ?? Checklist(step) : Checklist(nil))
     }
 
     /// What `check` shows: what is done, what differs, what to type next. It runs the open step's trial, if that has one.
@@ -406,7 +454,10 @@ package final class LabProgress: Sendable {
             return settled + [.notes(lines + [texts.next(command.input.joined(separator: "\n"))])]
         }
         let goals = openGoals(texts, in: view)
-        return settled + [.notes(lines + (goals?.sentences ?? []))]
+        let listed = goals?.checklist.lines(texts, withDetails: true) ?? []
+        let reasons =
+            (listed.isEmpty ? goals?.sentences ?? [] : listed) + scorecard.obstacles(in: view)
+        return settled + [.notes(lines + reasons)]
             + (goals?.hasUnmetState == true ? manifestExplanation(texts, files: files) : [])
     }
 
@@ -418,7 +469,7 @@ package final class LabProgress: Sendable {
         guard let lab else { return .note(texts.noLab) }
         guard let step else { return .note(texts.noHint) }
         let hints = step.hints
-        let goalCount = max(1, lab.facts(of: step).count + step.states.count)
+        let goalCount = max(1, lab.facts(of: step).count + step.states.count { !$0.isGuard })
         let share = (hints.count * (state.value.reached ?? 0) + goalCount - 1) / goalCount
         let firstOpen = min(share, hints.count - 1)
         let fitting = hints.indices.filter { hints[$0].condition?.fits(view.holds) ?? true }

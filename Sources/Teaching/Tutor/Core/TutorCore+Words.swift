@@ -31,6 +31,7 @@ extension TutorCore {
         case (.skip, nil) where progress.lab?.isExam == true:
             return [.duty(.grant(PromptRequest(.next)))]
         case (.skip, nil): return skip()
+        case (.skip, PromptRequest.anyway) where progress.lab?.isExam == false: return giveUp()
         default: return [.duty(.grant(request))]
         }
     }
@@ -69,8 +70,13 @@ extension TutorCore {
 
     /// After the lab's last stamp, a right answer needs one more.
     private func answer(_ typed: String) -> [TutorEvent] {
-        let before = progress.understanding
-        let events = progress.answer(typed, texts, in: console)
+        let (before, step) = (progress.understanding, progress.stepIndex)
+        let events = stamping(progress.answer(typed, texts, in: console))
+        noteStart()
+        guard progress.stepIndex == step else {
+            passOverSetUp()
+            return events + end(after: step)
+        }
         guard progress.lab != nil, progress.step == nil, progress.understanding != before,
             case .stamp(let line)? = nextStamp()
         else { return events }
@@ -118,6 +124,17 @@ extension TutorCore {
         }
     }
 
+    /// Ends the open step as it is, without its points.
+    private func giveUp() -> [TutorEvent] {
+        let (active, place) = (progress.active, progress.stepIndex)
+        let opening = withSolution { step, _, _ in .note(texts.leftAsItIs(step.name)) }
+        guard active.step != nil else { return opening }
+        let events = stamping(active.settle(texts, in: console, givesUp: true))
+        passOverSetUp()
+        noteStart()
+        return opening + events + end(after: place)
+    }
+
     /// Takes the open step's points, unless `body` has no solution to give. It gets the points that are lost.
     private func withSolution(_ body: (Lab.Step, [Transcript.Command], Int?) -> [TutorEvent]?)
         -> [TutorEvent]
@@ -137,6 +154,9 @@ extension TutorCore {
 }
 
 extension PromptRequest {
+    /// Behind `skip`, it ends the step without typing the solution.
+    static let anyway = "anyway"
+
     /// The lab that it asks to open.
     var wantedLab: String? {
         switch word {

@@ -207,7 +207,7 @@ package final class TutorCore {
     }
 
     /// Keeps the remarks on images and settings from telling what the open step's set-up has done.
-    private func passOverSetUp() {
+    func passOverSetUp() {
         guard progress.active.step?.setUp != nil else { return }
         missedImages.formUnion(session.cluster.images.takeMissed().map(\.familiar))
         _ = session.cluster.settingNotes.take()

@@ -14,7 +14,8 @@ package enum TutorEvent {
     case stepOpened(StepCard)
     /// The learner has asked what to do now.
     case task(StepCard)
-    case goalsReached(Int, of: Int)
+    /// More goals of the open step are reached, or a guard is broken or mended.
+    case goalsChanged(OpenGoals)
     /// A scenario's hints are Markdown.
     case hint(String, isMarkdown: Bool)
     /// What was said to an answer or a prediction, with the questions that are still open.
@@ -68,6 +69,7 @@ package struct StepCard {
     var question: [String] = []
     /// Markdown.
     var task = ""
+    var checklist = Checklist(nil)
 }
 
 /// What has gone wrong for a learner, for a teacher who wants to know what many get wrong.

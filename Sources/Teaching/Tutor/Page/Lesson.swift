@@ -88,9 +88,24 @@ package struct Lesson {
                     count: standing.goals?.count ?? lab.facts(of: step).count + step.states.count),
                 "reached": Value(count: standing.goals?.reached ?? 0),
                 "missing": Value(texts: standing.goals?.sentences ?? []),
+                "checklist": .array(
+                    ((step.isJudgedOnRequest ? nil : standing.goals?.checklist) ?? Checklist(step))
+                        .items.map(value(of:))),
             ]
             return section
         }
+    }
+
+    private static func value(of item: Checklist.Item) -> Value {
+        [
+            "name": .string(item.name), "isGuard": .bool(item.isGuard), "isMet": .bool(item.isMet),
+            "gap": item.gap.map {
+                [
+                    "expected": .string($0.expected), "found": .string($0.found),
+                    "advice": Value(texts: [item.advice, $0.remedy].compactMap(\.self)),
+                ]
+            } ?? .null,
+        ]
     }
 
     private static func value(of card: Quiz.Card) -> Value {

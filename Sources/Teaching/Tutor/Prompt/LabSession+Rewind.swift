@@ -21,6 +21,8 @@ extension LabSession {
         let files: Files
         let attempt: SessionState.Attempt
         let kept: Kept
+        /// Whether the open step's solution is to be typed afterwards.
+        let thenSkips: Bool
     }
 
     /// What a rewind means for the workspace folder.
@@ -65,14 +67,14 @@ extension LabSession {
     }
 
     /// Goes back to the start of the open step, or of the lab.
-    func reset(toLab: Bool) {
+    func reset(toLab: Bool, thenSkips: Bool = false) {
         // A finished lab has no open step to go back to.
         let toLab = toLab || progress.active.step == nil
         guard let start = toLab ? core.labStart : core.stepStart, let lab = progress.lab else {
             return say(texts.noLab)
         }
         let place = toLab ? texts.backAtLab(lab.name) : texts.backAtStep(start.step ?? "")
-        rewind(to: start.index, start.instant, saying: place)
+        rewind(to: start.index, start.instant, saying: place, thenSkips: thenSkips)
     }
 
     /// Goes back to a cluster in which nothing was typed; in a lab, to the lab's start.
@@ -97,7 +99,8 @@ extension LabSession {
     /// `undo` stays in its attempt and takes the command back in the workspace, too. Any other rewind
     /// begins a new attempt, and neither removes nor replaces a file there.
     private func rewind(
-        to index: Int, _ instant: SimulatedInstant, saying what: String, isUndo: Bool = false
+        to index: Int, _ instant: SimulatedInstant, saying what: String, isUndo: Bool = false,
+        thenSkips: Bool = false
     ) {
         guard canRewind else { return say(texts.keptOnDisk) }
         save()
@@ -122,7 +125,7 @@ extension LabSession {
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
                 spared: Set(outside.compactMap { $0.input.outsidePath.flatMap(Workspace.name) }),
                 undone: isUndo ? what : nil),
-            attempt: attempt, kept: kept)
+            attempt: attempt, kept: kept, thenSkips: thenSkips)
         returnToSnapshot?(rewind)
         let previous = session
         do { state = try makeState(for: core.plan) } catch {
@@ -172,6 +175,7 @@ extension LabSession {
         state.attempt.provedAnswers = progress.understanding?.understood ?? 0
         say(lines: rewind.message)
         rewindWorkspace(rewind.files)
+        if rewind.thenSkips { feed(.word(PromptWord.skip.rawValue), to: session.control.terminal) }
         save()
     }
 

@@ -1,3 +1,4 @@
+import Cluster
 package import Labs
 import Session
 import Simulation
@@ -5,20 +6,31 @@ package import Transcript
 
 /// The open step's solution, typed for the learner.
 extension LabSession {
+    /// If the learner's commands are in the way, it is typed again at the step's start. If it still fails, the step ends anyway.
     func skip() {
         let (active, index) = (progress.active, progress.active.stepIndex)
         guard let lab = active.lab, let step = active.step else { return }
+        let start = core.stepStart?.index ?? 0
+        let hasChanged = core.follower.marks.contains {
+            $0.index >= start && !$0.isOwn && $0.mayHaveChanged
+        }
         giveFilesOut()
         isSkipping = true
-        defer {
-            giveFilesOut()
-            isSkipping = false
-        }
-        guard typeSolution() else { return say(texts.skipInterrupted) }
-        if active.stepIndex == index {
-            say(
-                lab.course?.kind == .scenario
-                    ? texts.solutionCannotBeTyped(step.name) : texts.skipFailed(step.name))
+        let isWhole = typeSolution()
+        giveFilesOut()
+        isSkipping = false
+        guard isWhole else { return say(texts.skipInterrupted) }
+        guard active.stepIndex == index else { return }
+        if lab.course?.kind == .scenario {
+            say(texts.solutionCannotBeTyped(step.name))
+        } else if hasChanged, canRewind, session.cluster.real == nil,
+            ask?(texts.askToSkipFromStart(step.name)) ?? true
+        {
+            reset(toLab: false, thenSkips: true)
+        } else {
+            feed(
+                .word("\(PromptWord.skip.rawValue) \(PromptRequest.anyway)"),
+                to: session.control.terminal)
         }
     }
 

@@ -51,6 +51,8 @@ package final class LabSession {
     private var hidden = HiddenOutput()
     /// How many columns Kubarium's own lines may have.
     package var columns: () -> Int = { 100 }
+    /// Whether a person reads Kubarium's own lines, and no script.
+    package var isAtTerminal = false
     /// The time of day, which only an exam's end depends on; nil where no exam can be sat.
     /// **Unit**: seconds since 1970.
     package var wallClock: (() -> Int)?
@@ -357,7 +359,8 @@ package final class LabSession {
             let note = texts.noStampAfterChange(lab)
             return kept.said.insert(note).inserted ? .notes([note]) : nil
         }
-        return OwnLines.wrapped(EventPrinter(texts: texts).text(of: events), to: columns())
+        return OwnLines.wrapped(
+            EventPrinter(texts: texts, isForTerminal: isAtTerminal).text(of: events), to: columns())
     }
 
     /// Shows lines that are marked and wrapped already.

@@ -64,7 +64,7 @@ package final class PageFeed {
     private func take(_ events: [TutorEvent]) {
         for event in events {
             switch event {
-            case .stepDone, .goalsReached, .hint, .question: hasNews = true
+            case .stepDone, .goalsChanged, .hint, .question: hasNews = true
             case .stumble(let stumble) where isSeat && !isAlone:
                 link.send(
                     ToClass.stumble.message(

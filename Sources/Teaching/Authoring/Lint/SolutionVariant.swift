@@ -1,0 +1,145 @@
+import Encoding
+import Labs
+import Session
+import Transcript
+
+/// A step's solution with one change, and the verdict that it deserves.
+struct SolutionVariant {
+    enum Kind {
+        /// It leaves out a part of the task, and must not pass.
+        case wrong
+        /// It looks at the same thing in another way, and must pass.
+        case right
+        /// It does the next step too early. Then it must pass, or `check` must name the cause.
+        case early
+    }
+
+    let kind: Kind
+    /// What a `harmless:` line calls it.
+    let name: String
+    let commands: [Transcript.Command]
+    /// The name of another variant. If that passes, this one tells nothing new.
+    var basis: String?
+
+    /// All variants of the step at `index`.
+    static func all(ofStep index: Int, in lab: Lab) -> [SolutionVariant] {
+        let step = lab.steps[index]
+        let commands = Solution(lab).commands(of: step)
+        let places = commands.indices.filter { !commands[$0].onlyPassesTime }
+        func replacing(_ place: Int, with line: String) -> [Transcript.Command] {
+            var changed = commands
+            changed[place].input[0] = line
+            return changed
+        }
+        var variants: [SolutionVariant] = []
+        for place in places {
+            let line = commands[place].input[0]
+            var rest = commands
+            rest.remove(at: place)
+            variants.append(.init(kind: .wrong, name: "without " + line, commands: rest))
+            if let read = reading(line) {
+                variants.append(
+                    .init(
+                        kind: .wrong, name: "reading for " + line,
+                        commands: replacing(place, with: read),
+                        basis: "without " + line))
+            }
+            for (name, removal) in place == places.first ? removals : [] {
+                let first = ConsoleCommand(input: [removal]).asTyped(in: step)
+                variants.append(
+                    .init(
+                        kind: .wrong, name: name, commands: [first] + rest, basis: "without " + line
+                    ))
+            }
+            guard lab.facts(of: step).contains(where: { !$0.isEffect }) else { continue }
+            variants += otherViews(of: line).map { name, other in
+                .init(
+                    kind: .right, name: "\(name) for \(line)",
+                    commands: replacing(place, with: other))
+            }
+        }
+        variants += otherTargets(of: commands, named: step.task)
+        if let next = lab.step(at: index + 1), next.setUp == nil, !step.isJudgedOnRequest {
+            variants.append(
+                .init(
+                    kind: .early, name: "next step first",
+                    commands: Solution(lab).commands(of: next) + commands))
+        }
+        return variants
+    }
+
+    /// Ways to remove whatever may have refused the learner, in place of the solution's first command.
+    private static let removals = [
+        (
+            "all rights for everybody",
+            "kubectl create clusterrolebinding lazy --clusterrole=cluster-admin --group=system:authenticated"
+        ),
+        (
+            "protections removed",
+            "kubectl delete -A --all --wait=false quota,limits,netpol,pdb,validatingwebhookconfigurations; "
+                + "kubectl taint nodes --all node-role.kubernetes.io/control-plane-"
+        ),
+    ]
+
+    /// `line` as a command that writes nothing; nil if it is no write.
+    private static func reading(_ line: String) -> String? {
+        let kubectl =
+            /kubectl(?: -n \S+)? (?:create|apply|replace|delete|patch|label|annotate|scale|run|expose|taint|drain|cordon|uncordon|set \w+|rollout undo)(?= )/
+        let read =
+            line.replacing(kubectl) { $0.output + " --dry-run=client" }
+            .replacing(/(etcdctl .*?)\b(?:put (\S+) [^\s;|&]+|del (\S+))/) {
+                "\($0.1)get \($0.2 ?? $0.3 ?? "")"
+            }
+            .replacing(/\ -X ?(?:PUT|POST|PATCH|DELETE)\b/, with: " -X GET")
+        return read == line || line.contains("--dry-run") ? nil : read
+    }
+
+    /// The same `kubectl get` in other formats and through filters, each with its name.
+    private static func otherViews(of line: String) -> [(String, String)] {
+        guard line.hasPrefix("kubectl get "), !line.contains(/[|;&>]| -w| --watch| --raw/) else {
+            return []
+        }
+        let plain = line.replacing(
+            /\ (?:-o[ =]?|--output[ =])(?:'[^']*'|"[^"]*"|\S)+| --show-labels| -L \S+/, with: "")
+        return [
+            ("yaml", plain + " -o yaml"), ("json", plain + " -o json | jq -c ."),
+            ("filter", line + " | tr -s ' ' | sort"),
+        ].filter { $0.1 != line }
+    }
+
+    /// For each name or value that `task` has in backticks, the solution with another one.
+    private static func otherTargets(of commands: [Transcript.Command], named task: String)
+        -> [SolutionVariant]
+    {
+        var seen: Set<String> = []
+        let names = task.parts(between: "`").enumerated().filter { $0.offset % 2 == 1 }.map(
+            \.element
+        )
+        .filter { $0.wholeMatch(of: /[a-z][a-z0-9=-]*/) != nil && seen.insert($0).inserted }
+        return names.compactMap { name in
+            func other(_ line: String) -> String {
+                line.replacing(/[\w.=-]+/) { word in
+                    word.output == name || word.output.hasSuffix("=" + name)
+                        ? word.output + "x" : word.output
+                }
+            }
+            let changed = commands.map { command in
+                var command = command
+                command.input = command.input.map(other)
+                if command.isEditor { command.output = command.output.map(other) }
+                return command
+            }
+            return changed == commands
+                ? nil : .init(kind: .wrong, name: "another name for " + name, commands: changed)
+        }
+    }
+}
+
+extension Transcript.Command {
+    /// Whether it only waits or moves about, so that no task asks for it.
+    fileprivate var onlyPassesTime: Bool {
+        isOwn || input.isEmpty
+            || input[0].contains(
+                /^(?:sleep|exit|cd|terminal|jobs|kubectl wait|kubectl rollout status)\b[^;&|]*$/)
+    }
+}

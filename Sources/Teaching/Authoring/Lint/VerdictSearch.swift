@@ -1,0 +1,110 @@
+package import Cluster
+import Encoding
+package import Labs
+import Phrases
+import Session
+import Transcript
+import Tutor
+
+/// Searches for wrong verdicts: types the `SolutionVariant`s of each step, each in a copy of this process.
+package struct VerdictSearch {
+    private let library: LabLibrary
+    private let texts: Texts
+
+    package init(library: LabLibrary, texts: Texts) {
+        (self.library, self.texts) = (library, texts)
+    }
+
+    /// The variants that get the wrong verdict. In a lab of an earlier format they are only remarks.
+    ///
+    /// **Order**: only from a single-threaded process, and for a lab whose solution passes.
+    package func findings(for word: String) throws(ClusterError) -> [LintFinding] {
+        var library = library
+        library.language = .english
+        guard let lab = try? library.lab(word), lab.format > 1, lab.course?.kind != .scenario,
+            lab.prelude == nil
+        else { return [] }
+        let labSession = try LabSession(
+            LabWorkbench(library: library, texts: Texts(.english)), recording: lab.start)
+        defer { labSession.shutDown() }
+        _ = labSession.open(lab)
+        let file = String(lab.file.trimmingPrefix(library.root + "/"))
+        var findings: [LintFinding] = []
+        while let step = labSession.progress.step {
+            let index = labSession.progress.stepIndex
+            findings += messages(ofStep: index, in: lab, labSession).map {
+                LintFinding(step.hasNamedGoals ? .verdicts : .remark, file, step.line, $0)
+            }
+            guard passes(Solution(lab).commands(of: step), step, labSession) else { break }
+        }
+        return findings
+    }
+
+    private func messages(ofStep index: Int, in lab: Lab, _ labSession: LabSession) -> [String] {
+        let (step, variants) = (lab.steps[index], SolutionVariant.all(ofStep: index, in: lab))
+        var misjudged: Set<String> = []
+        CheckResult.forEach(variants.count) { job in
+            CheckResult(problems: isMisjudged(variants[job], step, labSession) ? ["misjudged"] : [])
+        } finished: { job, result in
+            if !result.problems.isEmpty { misjudged.insert(variants[job].name) }
+        }
+        var told: Set<String> = []
+        let reported = variants.filter { variant in
+            misjudged.contains(variant.name) && !misjudged.contains(variant.basis ?? "")
+                && !step.harmless.contains(where: variant.name.hasPrefix)
+                && told.insert(variant.name).inserted
+        }
+        return reported.map { texts.misjudged($0, in: step) }
+            + step.harmless.filter { line in !misjudged.contains { $0.hasPrefix(line) } }.map(
+                texts.needless)
+    }
+
+    private func isMisjudged(_ variant: SolutionVariant, _ step: Lab.Step, _ labSession: LabSession)
+        -> Bool
+    {
+        let isPassed = passes(variant.commands, step, labSession)
+        switch variant.kind {
+        case .wrong: return isPassed
+        case .right: return !isPassed
+        case .early:
+            return !isPassed
+                && !labSession.progress.knowsCause(in: SessionConsole(labSession.session))
+        }
+    }
+
+    /// Types `commands`, and gives the states of `step` their time.
+    private func passes(
+        _ commands: [Transcript.Command], _ step: Lab.Step, _ labSession: LabSession
+    ) -> Bool {
+        let check =
+            step.isJudgedOnRequest ? [ConsoleCommand(input: ["check"]).asTyped(in: step)] : []
+        for command in commands + check { labSession.play(command) }
+        if step.hasStatesToReach { labSession.wait(for: step) }
+        return labSession.progress.step?.name != step.name
+    }
+}
+
+extension Texts {
+    fileprivate func misjudged(_ variant: SolutionVariant, in step: Lab.Step) -> String {
+        let verdict =
+            switch variant.kind {
+            case .wrong: pick("passes with a wrong variant of its solution", "接受了解法的一个错误变体")
+            case .right: pick("refuses a right variant of its solution", "拒绝了解法的一个正确变体")
+            case .early:
+                pick(
+                    "can become impossible, and `check` names no cause", "可能变得无法完成，而 `check` 说不出原因")
+            }
+        guard step.hasNamedGoals else {
+            return pick("warning: step \(step.name) \(verdict): ", "警告：步骤 \(step.name) \(verdict)：")
+                + variant.name
+        }
+        return pick(
+            "step \(step.name) \(verdict); change its goals, or add the line `harmless: \(variant.name)`",
+            "步骤 \(step.name) \(verdict)；请修改目标，或加上一行 `harmless: \(variant.name)`")
+    }
+    fileprivate func needless(_ line: String) -> String {
+        pick(
+            "no variant needs `harmless: \(line)`; remove that line",
+            "没有变体需要 `harmless: \(line)`；请删除这一行")
+    }
+}

@@ -1,0 +1,120 @@
+import Session
+import Transcript
+
+/// The named goals of a step, in the lab's order, as the learner sees them.
+package struct Checklist {
+    /// Why a goal is not reached.
+    package struct Gap: Equatable {
+        package let expected: String
+        package let found: String
+        /// What the learner can do about it.
+        package var remedy: String?
+    }
+
+    /// One goal or guard.
+    package struct Item {
+        package let name: String
+        package let isGuard: Bool
+        package let isMet: Bool
+        /// Nil if it is met, or has not been looked at.
+        package var gap: Gap?
+        /// The lab's own `missing:` line.
+        package var advice: String?
+
+        /// What `check` says below its name.
+        package func details(_ texts: Texts) -> [String] {
+            guard let gap else { return [] }
+            return ["\(texts.expected) \(gap.expected)", "\(texts.found) \(gap.found)"]
+                + [advice, gap.remedy].compactMap(\.self)
+        }
+    }
+
+    /// Empty for a lab of an earlier format.
+    package private(set) var items: [Item] = []
+
+    /// The list when the step opens: no goal is reached, and no guard is broken.
+    package init(_ step: Lab.Step?) {
+        guard let step else { return }
+        let guards = Set(step.guards.map(\.text) + step.checks.filter(\.isGuard).map(\.description))
+        items = step.goalOrder.map { goal in
+            Item(
+                name: step.names[goal] ?? goal, isGuard: guards.contains(goal),
+                isMet: guards.contains(goal))
+        }
+    }
+
+    /// `gaps` has the unmet goals, by their texts; one that cannot be looked at yet has no gap.
+    init(_ step: Lab.Step, gaps: [String: Gap?]) {
+        items = zip(step.goalOrder, Checklist(step).items).map { goal, item in
+            Item(
+                name: item.name, isGuard: item.isGuard, isMet: gaps[goal] == nil,
+                gap: gaps[goal] ?? nil, advice: step.missing[goal])
+        }
+    }
+
+    /// The names of the guards that are broken.
+    package var brokenGuards: [String] { items.filter { $0.isGuard && !$0.isMet }.map(\.name) }
+
+    /// One line for each item. With `details`, each unmet one is explained; a broken guard always is.
+    package func lines(_ texts: Texts, withDetails: Bool) -> [String] {
+        items.flatMap { item in
+            let box = item.isGuard ? (item.isMet ? "[=]" : "[!]") : (item.isMet ? "[x]" : "[ ]")
+            let details = withDetails || item.isGuard ? item.details(texts) : []
+            return ["\(box) \(item.name)"] + details.map { "  " + $0 }
+        }
+    }
+}
+
+extension Checklist.Gap {
+    init(_ state: StateCondition, reason: String) {
+        (expected, found) = state.comparison(reason)
+    }
+}
+
+extension Texts {
+    /// One line about a named goal that is not reached.
+    func unmet(_ name: String, _ gap: Checklist.Gap) -> String {
+        pick(
+            "not reached: \(name) (expected: \(gap.expected); found: \(gap.found))",
+            "尚未达成：\(name)（应为：\(gap.expected)；实际：\(gap.found)）")
+    }
+    var shownOutput: String { pick("an output of this step that shows it", "本步骤中有一条命令的输出显示它") }
+    var notInOutput: String {
+        pick("none in which Kubarium recognizes it", "Kubarium 没有在任何输出中识别到它")
+    }
+    var mayAnswer: String {
+        pick("If you know the value, type: answer VALUE", "如果你已经知道这个值，请输入：answer 值")
+    }
+    var noSuchEffect: String { pick("no command of this step has done that", "本步骤中还没有命令这样做") }
+    var goalsAboveFirst: String { pick("this comes after the goals above it", "先达成上面的目标，再做这一项") }
+    var goalAboveIsOpen: String { pick("a goal above it is still open", "上面还有目标没有达成") }
+    func nearMiss(_ field: String) -> String { pick("the same with \(field)", "其余相同，但 \(field)") }
+    func noEffect(_ pattern: EffectPattern) -> String { pick("no \(pattern)", "没有 \(pattern)") }
+    func forbidden(_ command: String) -> String {
+        pick("`\(command)` did that", "`\(command)` 这样做了")
+    }
+    var mayUndo: String {
+        pick(
+            "`undo` takes back the last change, and `reset` begins the step again.",
+            "`undo` 撤销上一次修改，`reset` 重新开始本步骤。")
+    }
+    func field(_ field: FieldReference, being value: String) -> String {
+        "\(field.source) = \(spelled(value))"
+    }
+    func noValue(_ field: FieldReference) -> String {
+        pick(
+            "\(field.kind)/\(field.name) does not exist now, or has no \(field.path)",
+            "\(field.kind)/\(field.name) 现在不存在，或者没有 \(field.path)")
+    }
+    func spelled(_ value: String) -> String { value.isEmpty ? pick("no value", "没有值") : value }
+    package var notTheValue: String {
+        pick(
+            "That does not finish a goal of this step. Let the cluster show the value first; `check` lists what is open.",
+            "这个回答没有达成本步骤的目标。请先让集群显示这个值；`check` 会列出尚未达成的目标。")
+    }
+    package func stillAt(_ step: String) -> String {
+        pick(
+            "You may be ahead of the lab: step \(step) is still open.",
+            "你可能做到后面去了：步骤 \(step) 还没有完成。")
+    }
+}
