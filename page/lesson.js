@@ -42,6 +42,31 @@ function card({ number, isPrediction, text, options, form, reply, isRight }, run
   );
 }
 
+/** @type {(goal: import("./messages.js").Goal) => HTMLElement} */
+function goalItem({ name, isGuard, isMet, gap }) {
+  const [shape, sign, state] = isGuard
+    ? isMet
+      ? ["i.tick.kept", "=", "kept"]
+      : ["i.tick.broken", "!", "broken"]
+    : isMet
+      ? ["i.tick.reached", "✓", "reached"]
+      : ["i.tick", "", "not reached"];
+  const tick = el(shape, { role: "img", ariaLabel: say(state) }, sign);
+  if (!gap) return el("li", tick, el("span", name));
+  const lines = [say("expected: {0}", gap.expected), say("found: {0}", gap.found)];
+  return el(
+    "li",
+    tick,
+    el(
+      "details",
+      isGuard ? { open: true } : {},
+      el("summary", name),
+      lines.map((text) => el("p", text)),
+      gap.advice.map((text) => el("p", line(text))),
+    ),
+  );
+}
+
 /** @type {(lesson: Lesson, run: Run) => (HTMLElement | false)[]} */
 function task(lesson, run) {
   const { task, goals, judge, solution, hints = [] } = lesson.sections[lesson.sections.length - 1];
@@ -69,6 +94,13 @@ function task(lesson, run) {
     ];
   }
   if (!goals) return [el("p", line(task))];
+  if (goals.checklist.length > 0) {
+    return [
+      el("p", line(task)),
+      el("ul.checklist", { key: `goals ${lesson.sections.length}` }, goals.checklist.map(goalItem)),
+      ...hints.map((hint) => el("p.hint", line(hint))),
+    ];
+  }
   const ticks = Array.from({ length: goals.count }, (_, index) =>
     index < goals.reached ? el("i.tick.reached", { ariaHidden: true }, "✓") : el("i.tick"),
   );

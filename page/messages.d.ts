@@ -44,7 +44,14 @@ export type Section = {
   judge?: "goals" | "trial" | "checker" | "reading";
   /** A scenario's solution as Markdown; empty until the learner has asked for it. */
   solution?: string;
-  goals?: { count: number; reached: number; missing: string[] };
+  goals?: { count: number; reached: number; missing: string[]; checklist: Goal[] };
+};
+/** A named goal or guard. A lab of an earlier format has none. */
+export type Goal = {
+  name: string;
+  isGuard: boolean;
+  isMet: boolean;
+  gap: { expected: string; found: string; advice: string[] } | null;
 };
 export type Lesson = {
   lab: LabKey;

@@ -63,11 +63,15 @@ private struct ExampleLab: ~Copyable {
 
 @Suite("Lint", .contained)
 struct LintTests {
-    @Test("a lab is good", arguments: RealLab.chosen)
-    func realLabs(_ name: String) throws {
-        let library = LabLibrary(root: RealLab.root, language: .english)
-        let findings = try LabLint(library: library, texts: Texts(.english)).findings(for: name)
-        #expect(findings.isEmpty, "\(findings.map { "\n\($0)" }.joined())")
+    @Test(
+        "a lab is good, and no variant of its solution gets a wrong verdict",
+        arguments: RealLab.chosen)
+    func realLabs(_ name: String) async throws {
+        try await onOwnThread {
+            let ended = try BuiltProgram.run(
+                ["lint", name], environment: ["KUBARIUM_HOME": RealLab.root])
+            #expect(ended.output == "\(name): good\n")
+        }
     }
 
     @Test("lint shuts down the clusters on which it plays a lab")
@@ -107,16 +111,18 @@ struct LintTests {
         let found = try lab.findings(rehearsals: 2)
         #expect(found.count(where: { $0.rule == .solution }) == 2)
         #expect(
-            found.allSatisfy { $0.description.hasPrefix("transcripts/90-prices.txt:19: at seed ") },
+            found.allSatisfy { $0.description.hasPrefix("transcripts/90-prices.txt:16: at seed ") },
             "\(found)")
         let wide = try ExampleLab(
-            changing: "90-prices.txt", "shop   1      ${:age}",
-            to: "${:name}   ${:hash}      ${:name}")
+            changing: "90-prices.txt", "=== create\n",
+            to:
+                "=== create\n[root@server4-master ~]$ kubectl get cm kube-root-ca.crt --no-headers\n"
+                + "${:name}   ${:hash}     ${:name}\n")
         #expect(
             try wide.findings(rehearsals: 2).map(\.description) == [
-                "transcripts/90-prices.txt:8: ${:hash} is always `1`: write that",
-                "transcripts/90-prices.txt:8: ${:name} is always `shop`: write that",
-                "transcripts/90-prices.txt:8: ${:name} is wider than needed: age fits",
+                "transcripts/90-prices.txt:5: ${:hash} is always `1`: write that",
+                "transcripts/90-prices.txt:5: ${:name} is always `kube-root-ca.crt`: write that",
+                "transcripts/90-prices.txt:5: ${:name} is wider than needed: age fits",
             ])
     }
 
@@ -135,20 +141,23 @@ struct LintTests {
     @Test("a step that passes by itself, short ladders, unseen hints, other languages are told")
     func labFile() throws {
         let lab = try ExampleLab(
-            changing: "lab.md", "goal: configmap/prices has {.data.tea} = 12\nhint: A Config",
-            to: "goal: configmap/kube-root-ca.crt is there\nhint when configmap/price is there: A")
+            changing: "lab.md",
+            "goal: configmap/prices has {.data.tea} = 12\nname: Tea costs 12\nhint: A Config",
+            to:
+                "goal: configmap/kube-root-ca.crt is there\nname: A\nhint when configmap/price is there: A"
+        )
         #expect(
             try lab.findings().map(\.description) == [
-                "labs/90-prices/lab.md:21: the check holds before anything is done: "
+                "labs/90-prices/lab.md:22: the check holds before anything is done: "
                     + "configmap/kube-root-ca.crt is there",
-                "labs/90-prices/lab.md:21: the step exercise needs the name kube-root-ca.crt, "
+                "labs/90-prices/lab.md:22: the step exercise needs the name kube-root-ca.crt, "
                     + "but no earlier text mentions it",
-                "labs/90-prices/lab.md:21: the step exercise passes by itself: "
+                "labs/90-prices/lab.md:22: the step exercise passes by itself: "
                     + "nothing in it must be done",
-                "labs/90-prices/lab.md:25: this hint is never shown: no state of the step meets "
+                "labs/90-prices/lab.md:27: this hint is never shown: no state of the step meets "
                     + "the condition configmap/price is there",
-                "labs/90-prices/lab.zh.md:21: the step exercise has other goal here than in lab.md",
-                "labs/90-prices/lab.zh.md:21: the step exercise has other hint here than in lab.md",
+                "labs/90-prices/lab.zh.md:22: the step exercise has other goal here than in lab.md",
+                "labs/90-prices/lab.zh.md:22: the step exercise has other hint here than in lab.md",
             ])
     }
 
@@ -157,7 +166,7 @@ struct LintTests {
         let lab = try ExampleLab(changing: "lab.md", "ConfigMap `prices`, in", to: "ConfigMap, in")
         #expect(
             try lab.findings().map(\.description) == [
-                "labs/90-prices/lab.md:21: the step exercise needs the name prices, "
+                "labs/90-prices/lab.md:22: the step exercise needs the name prices, "
                     + "but no earlier text mentions it"
             ])
         for (line, names) in [
@@ -174,7 +183,7 @@ struct LintTests {
         let found = try lab.findings().map(\.description)
         #expect(found.count == 1)
         #expect(
-            found.first == "labs/90-prices/lab.md:21: at seed 3: not met yet: "
+            found.first == "labs/90-prices/lab.md:22: at seed 3: not met yet: "
                 + "configmap/prices still has {.data.tea} = 13", "\(found)")
         let broken = try ExampleLab(changing: "shop.yaml", "kind: ConfigMap", to: "kind: ConfigMop")
         let messages = try broken.findings().map(\.description)

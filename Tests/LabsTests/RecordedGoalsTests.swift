@@ -25,11 +25,41 @@ struct RecordedGoalsTests {
         let recording = try LabRecorder(LabWorkbench(library: nil, texts: Texts(.english)), seed: 3)
             .record(inputs, name: "web")
         for goal in [
-            "image} = nginx:1.25", "{.spec.replicas} = 3", "{.spec.selector.app} = web",
+            "deployment/web runs nginx:1.25", "{.spec.replicas} = 3", "{.spec.selector.app} = web",
             "service/web is gone",
         ] { #expect(recording.markdown.contains(goal), "\(goal)") }
         #expect(
             !recording.markdown.contains("goal: seen") && !recording.markdown.contains(".name}"))
+    }
+
+    @Test("they name the value that a task asks for, and the recorder says where it has guessed")
+    func values() throws {
+        let lines = [
+            "# Prepare.", "kubectl run tea --image=nginx",
+            "kubectl wait --for=condition=Ready pod/tea",
+            "kubectl create service clusterip kiosk --tcp=80",
+            "kubectl create cm menu --from-literal=price=12",
+            "# Find out on which node it runs.", "kubectl get pod tea -o wide",
+            "# Find the address of the Service.", "kubectl get svc kiosk", "# Find the price.",
+            "kubectl get cm menu -o yaml", "# Try to read a Secret as bob.",
+            "kubectl get secrets --as=bob",
+            "# Look at the pod.", "kubectl get pod tea",
+        ]
+        let inputs = lines.map {
+            TypedInput(
+                instant: SimulatedInstant(secondsSinceEpoch: 0), terminal: "", key: .line($0))
+        }
+        let recording = try LabRecorder(LabWorkbench(library: nil, texts: Texts(.english)), seed: 3)
+            .record(inputs, name: "tea")
+        for goal in [
+            "find ${pod/tea .spec.nodeName}", "find ${service/kiosk .spec.clusterIP}",
+            "find ${configmap/menu .data.price}",
+            "did request verb=list resource=secrets status=403",
+        ] { #expect(recording.markdown.contains("goal: " + goal), "\(recording.markdown)") }
+        #expect(recording.markdown.ranges(of: "guessed: yes").count == 1)
+        #expect(
+            recording.remarks.count == 1
+                && recording.remarks[0].contains("guess a goal of step look-pod"))
     }
 
     @Test(

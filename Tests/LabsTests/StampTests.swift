@@ -81,6 +81,31 @@ struct StampTests {
         }
     }
 
+    @Test(
+        "at a terminal, a long saved file shows only its new lines, and the screen keeps all points"
+    )
+    func shortenedFile() throws {
+        labSession.isAtTerminal = true
+        labSession.useEditor { request in
+            Array(
+                String(decoding: request.contents ?? [], as: UTF8.self).replacing(
+                    "\n50\n", with: "\n  fifty\n"
+                ).utf8)
+        }
+        type(.line("seq 100 > n.txt"), .line("vi n.txt"), .line("grep -c fifty n.txt"))
+        let text = solved()
+        #expect(text.contains("vi n.txt\n  fifty\n## n.txt: 1 line added, 1 removed\n"))
+        #expect(try judgement(text).verdict.points == lab.points)
+        #expect(try judgement(text).verdict.receipts == labSession.progress.receipts(of: lab))
+    }
+
+    @Test("binary output that the terminal has dropped costs no points")
+    func binaryOutput() throws {
+        type(.line("etcdctl get /registry/namespaces/default"))
+        let text = solved().replacing(/k8s\x00.*/, with: "k8s")
+        #expect(try judgement(text).verdict.points == lab.points)
+    }
+
     @Test("a changed, added or missing line is named, and costs its own step alone")
     func forged() throws {
         type(.line("echo one; echo two"), .line("timeline"))

@@ -1,3 +1,5 @@
+import Tutor
+
 /// How the prompt looks: with or without colours, for a screen or for a screen reader.
 package struct Appearance: Sendable, Equatable {
     /// When to use colours.
@@ -31,11 +33,15 @@ package struct Appearance: Sendable, Equatable {
         self.init(usesColour: usesColour, isPlain: plain)
     }
 
-    /// Our own lines in cyan; what the cluster says is never touched.
+    /// Our own lines in cyan, and stamps dim; what the cluster says is never touched.
     func paint(_ text: String) -> String {
         guard usesColour else { return text }
+        var isInStamp = false
         return text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
-            line.hasPrefix("##") ? "\u{1b}[36m\(line)\u{1b}[0m" : String(line)
+            guard line.hasPrefix("##") else { return String(line) }
+            let isStamp = isInStamp || line.hasPrefix(Stamp.mark)
+            isInStamp = isStamp && !line.hasSuffix(".")
+            return "\u{1b}[\(isStamp ? 2 : 36)m\(line)\u{1b}[0m"
         }.joined(separator: "\n")
     }
 }

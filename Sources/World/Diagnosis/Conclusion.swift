@@ -37,6 +37,9 @@ package struct Conclusion: Sendable {
         return conclusion
     }
 
+    /// Whether it names something that is wrong.
+    package var namesCause: Bool { cause != nil && !isUnderWay }
+
     /// The conclusion if something is wrong.
     var fault: Conclusion? { cause == nil ? nil : self }
 

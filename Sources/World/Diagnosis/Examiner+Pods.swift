@@ -166,7 +166,10 @@ extension Examiner {
                         "init 容器 \(name) 仍在运行；它结束后其他容器才会启动。"),
                     see: "kubectl logs \(pod.argument) -c \(name)")
             }
+            // A container that has just been restarted is unready because it has ended before.
+            let lastEnd = isOfRelease3 ? nil : status["lastState"]["terminated"]
             return probeFault(status["started"] == true ? .readiness : .startup, of: spec, in: pod)
+                ?? lastEnd.map { self.end($0, of: name, in: pod) }
         }
         switch waiting.text("reason") {
         case "ContainerCreating", "PodInitializing": return nil

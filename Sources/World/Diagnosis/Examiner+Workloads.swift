@@ -27,6 +27,12 @@ extension Examiner {
                 see: "kubectl rollout resume \(deployment.argument)"
             ).explaining(state)
         }
+        if wanted == 0, old == 0, !isOfRelease3 {
+            return Conclusion(
+                Phrase(
+                    "It is scaled to zero: its spec.replicas is 0.", "它已被缩容到零：spec.replicas 为 0。")
+            ).explaining(state)
+        }
         return available == wanted && old == 0
             ? Conclusion(fine: state) : lagging(deployment).explaining(state)
     }

@@ -1,3 +1,4 @@
+import Diagnosis
 import Foundation
 package import Cluster
 import Etcd
@@ -171,7 +172,10 @@ package final class LearnerSession {
         case .courseTypes(let begins):
             note(input, for: name)
             home.noteCourseTypes(begins, nextCommand: simulation.history.nextID)
-        case .lab, .told, .word, .carried: note(input, for: name)
+        case .told:
+            note(input, for: name)
+            if !control.explainsAsRelease3 { control.failures.look(at: ClusterReader(cluster)) }
+        case .lab, .word, .carried: note(input, for: name)
         }
     }
 

@@ -24,14 +24,18 @@ package final class SessionControl: Sendable {
         var language = Language.english
         var scene: SceneName?
         var isInExam = false
+        var explainsAsRelease3 = false
+        var hasNamedCause = false
     }
 
     private let simulation: Simulation
     private let state: Confined<State>
+    let failures: FailureMemory
 
     package init(_ simulation: Simulation, pace: Pace) {
         self.simulation = simulation
         state = Confined(simulation, State(pace: pace))
+        failures = FailureMemory(simulation)
     }
 
     package var pace: Pace {
@@ -55,6 +59,18 @@ package final class SessionControl: Sendable {
     package var hasContainerWords: Bool {
         get { state.value.hasContainerWords }
         set { state.value.hasContainerWords = newValue }
+    }
+
+    /// Whether `why` answers as it did up to release 3.
+    package var explainsAsRelease3: Bool {
+        get { state.value.explainsAsRelease3 }
+        set { state.value.explainsAsRelease3 = newValue }
+    }
+
+    /// Whether `why` has named a cause. The tutor resets it after each command.
+    package var hasNamedCause: Bool {
+        get { state.value.hasNamedCause }
+        set { state.value.hasNamedCause = newValue }
     }
 
     /// The language of `why` and `draw`. It is set by an entry of the recording, since it changes their output.

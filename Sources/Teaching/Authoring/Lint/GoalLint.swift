@@ -25,6 +25,9 @@ struct GoalLint {
                 : step.facts.filter { $0.isEffect && step.missing[$0.text] == nil }
                     .map { texts.unexplained($0.text) }
             return messages.map { LintFinding(.goals, lab.file, step.line, $0) }
+                + step.guesses.map {
+                    LintFinding(.remark, lab.file, step.line, texts.guessed($0, in: step.name))
+                }
         } + literals
     }
 

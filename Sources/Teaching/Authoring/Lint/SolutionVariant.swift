@@ -58,7 +58,7 @@ struct SolutionVariant {
                     commands: replacing(place, with: other))
             }
         }
-        variants += otherTargets(of: commands, named: step.task)
+        variants += otherTargets(of: commands, names: step.namesInTask)
         if let next = lab.step(at: index + 1), next.setUp == nil, !step.isJudgedOnRequest {
             variants.append(
                 .init(
@@ -107,16 +107,11 @@ struct SolutionVariant {
         ].filter { $0.1 != line }
     }
 
-    /// For each name or value that `task` has in backticks, the solution with another one.
-    private static func otherTargets(of commands: [Transcript.Command], named task: String)
+    /// For each of `names`, the solution with another one.
+    private static func otherTargets(of commands: [Transcript.Command], names: [String])
         -> [SolutionVariant]
     {
-        var seen: Set<String> = []
-        let names = task.parts(between: "`").enumerated().filter { $0.offset % 2 == 1 }.map(
-            \.element
-        )
-        .filter { $0.wholeMatch(of: /[a-z][a-z0-9=-]*/) != nil && seen.insert($0).inserted }
-        return names.compactMap { name in
+        names.compactMap { name in
             func other(_ line: String) -> String {
                 line.replacing(/[\w.=-]+/) { word in
                     word.output == name || word.output.hasSuffix("=" + name)

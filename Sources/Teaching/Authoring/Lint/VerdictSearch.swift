@@ -33,7 +33,9 @@ package struct VerdictSearch {
         while let step = labSession.progress.step {
             let index = labSession.progress.stepIndex
             findings += messages(ofStep: index, in: lab, labSession).map {
-                LintFinding(step.hasNamedGoals ? .verdicts : .remark, file, step.line, $0)
+                LintFinding(
+                    step.hasNamedGoals && step.guesses.isEmpty ? .verdicts : .remark, file,
+                    step.line, $0)
             }
             guard passes(Solution(lab).commands(of: step), step, labSession) else { break }
         }

@@ -42,10 +42,14 @@ enum ChangedFields {
             return value != subject.name && typed.contains { Fact.shows($0, [value]) }
         }
         return (old == nil ? [state(.exists)] : [])
-            + changed.prefix(mostFields).map { state(.has(path: "{\($0.path)}", value: $0.value)) }
+            + changed.prefix(mostFields).map { field in
+                field.path.contains(/^\.spec(\.template\.spec)?\.containers\[\d+\]\.image$/)
+                    ? state(.runs(image: field.value))
+                    : state(.has(path: "{\(field.path)}", value: field.value))
+            }
     }
 
-    private struct Field: Hashable {
+    struct Field: Hashable {
         let path: String
         let value: String
     }
@@ -59,7 +63,8 @@ enum ChangedFields {
         return (own.map { (".\($0.name)", $0.value) } + parts).flatMap { fields(of: $1, at: $0) }
     }
 
-    private static func fields(of value: Value?, at path: String) -> [Field] {
+    /// The single values below `path`.
+    static func fields(of value: Value?, at path: String) -> [Field] {
         if let members = value.object {
             // kubectl's own notes differ with the command that made them.
             return members.filter { !$0.name.hasPrefix("kubectl.kubernetes.io/") }.flatMap {

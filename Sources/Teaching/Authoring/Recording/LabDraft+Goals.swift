@@ -7,10 +7,8 @@ import Transcript
 /// Gives the steps of a recorded session their goals, tasks and hints.
 ///
 /// ```
-/// # Look at the pod.                        do: Look at the pod.
-/// [root@server4-master ~]$ kubectl get po
-/// NAME   READY   STATUS    RESTARTS   AGE
-/// web    1/1     Running   0          ${:age}     goal: seen web 1/1 Running 0
+/// # Find the pod's node.                    do: Find the pod's node.
+/// $ kubectl get po -o wide                  goal: find ${pod/web .spec.nodeName}
 /// ```
 extension LabDraft {
     /// How many words of a line a fact has at most.
@@ -24,16 +22,15 @@ extension LabDraft {
         var done: [Step] = []
         var open: Step?
         var typed = TypedText(files: [])
-        var early: [String] = []
         for next in steps {
             var step = open?.followed(by: next) ?? next
             var typedAfter = typed
             let own = Array(deeds.dropFirst(done.flatMap(\.commands).count))
-            let earlyAfter = Self.chooseFacts(of: &step, own, &typedAfter, shownEarly: early, texts)
+            Self.chooseFacts(of: &step, own, &typedAfter, texts)
             open = step.hasGoal ? nil : step
             guard step.hasGoal else { continue }
             done.append(step)
-            (typed, early) = (typedAfter, earlyAfter)
+            typed = typedAfter
         }
         guard let last = done.last else { return [] }
         steps = done
@@ -46,18 +43,14 @@ extension LabDraft {
         return []
     }
 
-    /// Takes one fact from each output; returns the lines that are shown after the last fact.
-    ///
-    /// Those count for the next step (`Scorecard`), so they cannot be its facts: `shownEarly`.
+    /// Takes one goal from each output: the refusal of a request, a value of an object, or else a line of text.
     private static func chooseFacts(
-        of step: inout Step, _ deeds: [Deed], _ typed: inout TypedText, shownEarly: [String],
-        _ texts: Texts
-    ) -> [String] {
+        of step: inout Step, _ deeds: [Deed], _ typed: inout TypedText, _ texts: Texts
+    ) {
         step.take(deeds.prefix(step.commands.count).flatMap(\.states))
         let (prose, task) = step.wording(texts)
-        let known = prose + [task] + shownEarly
+        let known = prose + [task]
         var shown: [String] = []
-        var early: [String] = []
         for (index, (command, deed)) in zip(step.commands, deeds).enumerated() {
             let (input, record) = (command.input, deed.record)
             defer { typed.add(input, record, written: command.isEditor ? command.output : []) }
@@ -74,14 +67,32 @@ extension LabDraft {
                     && !(known + shown + record.inventedLines).contains { Fact.shows($0, words) }
             }
             shown += command.output
-            if let fact, step.isMeant(at: index), !isTold, !command.isOwn {
-                step.facts.append(fact.joined(separator: " "))
-                early = []
-            } else {
-                early += command.output
+            guard step.isMeant(at: index), !isTold, !command.isOwn else { continue }
+            // A look at what the step has changed is no task of its own, unless the task names the value.
+            let chosen = ShownValue.choose(among: deed.values, for: task)
+            let isLookAtChange = !(step.checks + step.waits).isEmpty && !deed.values.isEmpty
+            let goal: Goal? =
+                if let request = record.refusedRequest {
+                    Goal(
+                        text:
+                            "did request verb=\(request.verb) resource=\(request.resource) status=\(request.status)",
+                        name: texts.refusedName(request))
+                } else if let (value, isGuess) = chosen, !isGuess || !isLookAtChange {
+                    Goal(
+                        text: "find ${\(value.reference.source)}",
+                        name: texts.name(of: value.reference),
+                        source: "did request resource=\(value.resource)", isGuess: isGuess)
+                } else if let fact, !isLookAtChange {
+                    Goal(
+                        text: "seen " + fact.joined(separator: " "), name: texts.readOutput,
+                        isGuess: true)
+                } else {
+                    nil
+                }
+            if let goal, !step.facts.contains(where: { $0.text == goal.text }) {
+                step.facts.append(goal)
             }
         }
-        return early
     }
 
     /// The words of an output's lines that do not vary, the best first: lines that name what the
@@ -100,6 +111,18 @@ extension LabDraft {
 }
 
 extension CommandRecord {
+    /// The command's last request for an object, if the server has refused it.
+    fileprivate var refusedRequest: Effect.Request? {
+        let requests = ownEffects.compactMap {
+            if case .request(let request) = $0.action, !request.resource.isEmpty {
+                request
+            } else {
+                nil
+            }
+        }
+        return requests.last.flatMap { $0.status >= 400 ? $0 : nil }
+    }
+
     fileprivate var hasWaitedForObjects: Bool {
         runs.contains { run in
             run.arguments.first == "kubectl"
@@ -180,6 +203,36 @@ extension LabDraft.Step {
 }
 
 extension Texts {
+    /// What a checklist calls `state`.
+    func name(of state: StateCondition) -> String {
+        let object = "\(state.kind) \(state.name)"
+        return switch state.test {
+        case .exists: pick("The \(object) exists", "\(object) 存在")
+        case .isGone: pick("The \(object) is gone", "\(object) 已删除")
+        case .isInState(let word): pick("The \(object) is \(word)", "\(object) 处于 \(word) 状态")
+        case .runs(let image): pick("The \(object) runs \(image)", "\(object) 使用镜像 \(image)")
+        case .has(let path, let value):
+            pick(
+                "The \(object) has \(Self.key(of: path)) = \(value)",
+                "\(object) 的 \(Self.key(of: path)) 是 \(value)")
+        case .shows, .prints, .kept, .mayOnly: state.description
+        }
+    }
+    fileprivate func name(of field: FieldReference) -> String {
+        let (key, object) = (Self.key(of: field.path), "\(field.kind) \(field.name)")
+        return pick("Find the \(key) of the \(object)", "找到 \(object) 的 \(key)")
+    }
+    private static func key(of path: String) -> String {
+        path.matches(of: /(?:\\\.|[^.{}])+/).last.map {
+            String($0.output).replacing("\\", with: "")
+        } ?? path
+    }
+    fileprivate func refusedName(_ request: Effect.Request) -> String {
+        pick(
+            "The server refuses to \(request.verb) \(request.resource)",
+            "服务器拒绝 \(request.verb) \(request.resource)")
+    }
+    fileprivate var readOutput: String { pick("Read the output", "阅读输出") }
     private func list(_ items: [String]) -> String {
         items.map { "`\($0)`" }.joined(separator: pick(", ", "、"))
     }

@@ -13,7 +13,7 @@ struct LabDraft: Equatable {
         var waits: [StateCondition] = []
         var words: [Transcript.Word] = []
         /// What the learner must see; `chooseGoals` takes it from the outputs.
-        var facts: [String] = []
+        var facts: [Goal] = []
 
         /// The states that its commands have brought about.
         var checks: [StateCondition] = []
@@ -21,11 +21,23 @@ struct LabDraft: Equatable {
         var hasGoal: Bool { !waits.isEmpty || !facts.isEmpty || !checks.isEmpty }
     }
 
+    /// A value, an effect or a text, as the lines of a step have it.
+    struct Goal: Equatable {
+        /// What follows `goal:`.
+        var text: String
+        var name: String
+        /// What follows `from:`.
+        var source: String?
+        var isGuess = false
+    }
+
     /// What a command has done when the draft was typed again.
     struct Deed {
         var record: CommandRecord
         /// The states that it has brought about at every seed, and that outlast its step.
         var states: [StateCondition]
+        /// The fields that it has shown at every seed.
+        var values: [ShownValue] = []
     }
     var steps: [Step] = []
     /// Comments that no step follows.
@@ -54,6 +66,10 @@ struct LabDraft: Equatable {
         }
     }
 
+    /// Words that a step's name leaves out.
+    private static let fillers = Set(
+        "a an the it its of to in on at out and which what is called".split(separator: " "))
+
     private func name(_ remark: String) -> String {
         var slug = ""
         for character in remark.lowercased() {
@@ -63,7 +79,8 @@ struct LabDraft: Equatable {
                 slug.append("-")
             }
         }
-        let words = slug.split(separator: "-").prefix(3).joined(separator: "-")
+        let words = slug.split(separator: "-").filter { !Self.fillers.contains($0) }.prefix(3)
+            .joined(separator: "-")
         let isFree = !words.isEmpty && !steps.contains { $0.name == words }
         return isFree ? words : "part-\(steps.count + 1)"
     }
@@ -106,7 +123,7 @@ struct LabDraft: Equatable {
     /// **Order**: after `chooseGoals`.
     func markdown(title: String, seed: UInt64, etcdMembers: Int, texts: Texts) -> String {
         let hasGoals = steps.allSatisfy(\.hasGoal)
-        var lines = ["title: \(title)"] + (hasGoals ? ["format: 3"] : [])
+        var lines = ["title: \(title)"] + (hasGoals ? ["format: 4"] : [])
         lines += ["seed: \(seed)", "points: \(max(1, steps.count) * 5)"]
         if etcdMembers != 1 { lines.append("etcd-members: \(etcdMembers)") }
         for step in steps {
@@ -114,11 +131,18 @@ struct LabDraft: Equatable {
             let told = hasGoals ? prose : step.prose
             lines += [""] + (told.isEmpty ? [] : told + [""]) + ["```step \(step.name)"]
             if hasGoals { lines.append("do: \(task)") }
-            lines += step.waits.map { "wait until \($0) within 120s" }
-            // That an object is gone is true from the start, so lint refuses it as a `goal:`.
-            if hasGoals { lines += step.waits.filter { $0.test != .isGone }.map { "goal: \($0)" } }
-            lines += step.checks.map { "goal: \($0)" }
-            lines += step.facts.map { "goal: seen \($0)" }
+            for wait in step.waits {
+                lines +=
+                    ["wait until \(wait) within 120s"]
+                    + (hasGoals ? ["name: " + texts.name(of: wait)] : [])
+            }
+            for state in step.checks {
+                lines += ["goal: \(state)", "name: " + texts.name(of: state)]
+            }
+            for fact in step.facts {
+                lines += ["goal: \(fact.text)"] + (fact.source.map { ["from: \($0)"] } ?? [])
+                lines += ["name: \(fact.name)"] + (fact.isGuess ? ["guessed: yes"] : [])
+            }
             lines += step.hints(texts).map { "hint: \($0)" } + ["```"]
         }
         if !closing.isEmpty { lines += [""] + closing }

@@ -67,11 +67,14 @@ package struct LabRecorder {
         let deeds = try makeHoles(&draft, takes)
         let leftOut = draft.chooseGoals(from: deeds, texts).compactMap(\.input.first)
         onProgress(takes.count, takes.count + 1)
+        let guesses = draft.steps.flatMap { step in
+            step.facts.filter(\.isGuess).map { texts.guessed($0.text, in: step.name) }
+        }
         return Recording(
             transcript: draft.transcript.rendered,
             markdown: draft.markdown(
                 title: name, seed: seed, etcdMembers: workbench.topology.etcdMembers, texts: texts),
-            remarks: leftOut.map(texts.leadsToNoGoal), finding: nil)
+            remarks: leftOut.map(texts.leadsToNoGoal) + guesses, finding: nil)
     }
 
     private func console(_ seed: UInt64) throws(LabError) -> SessionConsole {
@@ -203,6 +206,7 @@ package struct LabRecorder {
             if deeds.isEmpty { deeds = done }
             for index in deeds.indices {
                 deeds[index].states.removeAll { !done[index].states.contains($0) }
+                deeds[index].values.removeAll { !done[index].values.contains($0) }
             }
             outputs.append(shown.map(\.output))
             if codes.isEmpty { codes = shown.map(\.exitCode) }
@@ -236,14 +240,18 @@ package struct LabRecorder {
             let first = deeds.count
             for command in step.commands {
                 console.session.advance(until: { false }, limit: pause)
-                let (done, record) = type(command, on: console)
+                let (done, result) = type(command, on: console)
+                let record = result.record
                 // An earlier command's arguments say nothing about this object; a file may.
                 typed += command.isEditor ? command.output : Array(command.input.dropFirst())
                 let states = record.writes.compactMap { history[$0]?.write }.flatMap {
                     ChangedFields.states(of: $0, typed: typed + command.input)
                 }
                 shown.append(done)
-                deeds.append(LabDraft.Deed(record: record, states: states))
+                deeds.append(
+                    LabDraft.Deed(
+                        record: record, states: states,
+                        values: ShownValue.all(in: result, of: console.session.cluster)))
             }
             for wait in step.waits { _ = console.wait(until: wait, within: .seconds(120)) }
             // What a step both creates and deletes is gone before it, too.
@@ -261,7 +269,7 @@ package struct LabRecorder {
 
     private func type(
         _ command: Transcript.Command, on console: SessionConsole
-    ) -> (Transcript.Command, CommandRecord) {
+    ) -> (Transcript.Command, ConsoleResult) {
         ConsoleAligner(console).align(to: command.prompt)
         let result = console.run(
             ConsoleCommand(
@@ -271,7 +279,7 @@ package struct LabRecorder {
         shown.output = result.output
         // Stated where it says something: failure.
         shown.exitCode = result.exitCode == 0 ? nil : result.exitCode
-        return (shown, result.record)
+        return (shown, result)
     }
 
     // MARK: - Proof
@@ -308,6 +316,11 @@ extension Texts {
         pick(
             "left out because a transcript cannot show it: \(line)",
             "已略去，因为无法写入记录：\(line)")
+    }
+    func guessed(_ goal: String, in step: String) -> String {
+        pick(
+            "the recorder had to guess a goal of step \(step): \(goal); correct it if the task asks for something else, and remove the line `guessed: yes`",
+            "步骤 \(step) 的一个目标是录制时猜的：\(goal)；如果任务要的不是它，请修改，然后删除 `guessed: yes` 这一行")
     }
     func leadsToNoGoal(_ line: String) -> String {
         pick("left out because it leads to no goal: \(line)", "已略去，因为它不对应任何目标：\(line)")

@@ -17,7 +17,7 @@ struct ScreenComparison {
         var later: [UInt8] = []
         /// How many steps were done when it was typed.
         var steps: Int
-        /// Whether the output went to a screen of its own, which a copy does not have.
+        /// Whether the output went to a screen of its own, or is a saved file that the prompt may have shortened.
         var isPaged = false
     }
 
@@ -69,6 +69,7 @@ struct ScreenComparison {
     private func compare(_ exchange: Exchange, below typedRow: Int, next: Exchange?) -> Mismatch? {
         // A program that clears the screen leaves no copy of what it drew.
         if exchange.isPaged || exchange.output.contains("\u{1b}[2J".utf8) { return nil }
+        if Self.isBinary(exchange.output) { return nil }
         let lines = SessionConsole.lines(exchange.output)
         let output = lines.flatMap(ScreenRows.visible)
         let all = output + SessionConsole.lines(exchange.later).flatMap(ScreenRows.visible)
@@ -98,6 +99,12 @@ struct ScreenComparison {
             return Mismatch(exchange: exchange, row: row, difference: difference, matched: matched)
         }
         return nil
+    }
+
+    /// Whether `output` has bytes that each terminal drops or obeys in its own way.
+    private static func isBinary(_ output: [UInt8]) -> Bool {
+        output.contains { $0 < 32 && !"\t\n\r\u{1b}".utf8.contains($0) }
+            || String(validating: output, as: UTF8.self) == nil
     }
 
     /// The line that has the visible byte at `place`; nil behind the last.

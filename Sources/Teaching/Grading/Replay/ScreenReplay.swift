@@ -1,3 +1,4 @@
+import Transcript
 import Userland
 import Labs
 import Tutor
@@ -65,12 +66,15 @@ struct ScreenReplay {
     }
 
     func run(onEntry: (InputLogEntry, [TutorEvent]) -> Void) {
+        let mayShortenFiles = core.recording.release > 3
         core.replay(entries) { entry, events in
             onEntry(entry, events)
             guard let ended = events.endedCommand else { return }
-            let isPaged = ended.result.record.runs.contains {
-                ["less", "more"].contains($0.arguments.first)
-            }
+            let isPaged =
+                ended.command?.isEditor == true && mayShortenFiles
+                || ended.result.record.runs.contains {
+                    ["less", "more"].contains($0.arguments.first)
+                }
             notes.withLock { notes in
                 (notes.steps, notes.isAtPrompt) = (core.progress.stepIndex, true)
                 if isPaged, let last = notes.exchanges.indices.last {

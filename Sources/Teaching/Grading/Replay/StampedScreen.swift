@@ -78,7 +78,7 @@ struct StampedScreen {
             guard let found = chain.first(where: { $0.stamp.steps > place }) else { break }
             let shown = StepEndings.name(
                 ofStep: place + 1, of: found.stamp.result?.stepCount ?? result.stepCount,
-                in: rows.lines[..<found.row])
+                in: rows.lines.prefix(found.row + Self.mostRows))
             receipts.append(
                 Receipt(
                     step: shown ?? names.dropFirst(place).first ?? String(place + 1),
@@ -93,11 +93,14 @@ struct StampedScreen {
             understanding: result.understanding)
     }
 
+    /// How many rows a stamp may fill, with the verdicts that follow it at a terminal.
+    private static let mostRows = 100
+
     private static func stamps(in lines: [String], of lab: Lab) -> [Found] {
         var found: [Found] = []
         for row in lines.indices.filter({ lines[$0].hasPrefix(Stamp.mark) }).prefix(mostStamps) {
             // Kubarium or the window may have broken the line.
-            let text = lines[row...].prefix(100).lazy.joined().dropFirst(Stamp.mark.count)
+            let text = lines[row...].prefix(mostRows).lazy.joined().dropFirst(Stamp.mark.count)
             let letters = String(text.prefix { $0 != "." }.filter { $0 != " " && $0 != "#" })
             guard let bytes = Stamp.bytes(of: letters) else { continue }
             for parent in found.indices.reversed().map(Optional.some) + [nil] {

@@ -120,7 +120,8 @@ package struct Scorecard {
     /// Whether an open goal is a value that `answer` can state.
     package var takesAnswer: Bool { openFacts.contains { !$0.values.isEmpty } }
 
-    /// Whether the last command, which was of no use to the open step, looks like the work of a later one.
+    /// Whether the last command, which was of no use to the open step, looks like the work of a later one: it reaches
+    /// all goals of that step, or it writes something that only a later task names.
     package func seemsAhead(in view: any ClusterView) -> Bool {
         guard let turn = unused, let step, step.hasNamedGoals, !step.isJudgedOnRequest,
             !openFacts.contains(where: sheet.hasNearMiss)
@@ -129,11 +130,13 @@ package struct Scorecard {
         }
         let later = lab.steps.dropFirst(stepIndex + 1)
         if !turn.record.writes.isEmpty {
-            let states = later.first?.states.filter { !$0.isGuard } ?? []
-            if !step.hasStatesToReach { return true }
-            if !openFacts.isEmpty, !states.isEmpty, later.first?.isJudgedOnRequest == false,
-                states.allSatisfy({ view.holds($0) == .holds })
-            {
+            let told = (0...stepIndex).flatMap {
+                [lab.prose(before: $0), lab.step(at: $0)?.task ?? ""]
+            }
+            let untold = later.flatMap(\.namesInTask).filter { name in
+                !told.contains { Fact.shows($0, [name]) }
+            }
+            if untold.contains(where: { name in turn.input.contains { Fact.shows($0, [name]) } }) {
                 return true
             }
         }

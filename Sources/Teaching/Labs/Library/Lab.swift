@@ -120,6 +120,8 @@ package struct Lab: Sendable {
         package var obstacles: [Hint] = []
         /// The beginnings of the names of the variants of its solution that lint need not report.
         package var harmless: [String] = []
+        /// The goals that `record` had to guess, and that the author has not confirmed yet.
+        package var guesses: [String] = []
         /// What the step is worth; nil for an even share of what the others leave (`pointsOfSteps`).
         package var points: Int?
         /// From a nudge to nearly everything.
@@ -137,6 +139,14 @@ package struct Lab: Sendable {
 
         /// Whether it is judged by the rules of format 4.
         package var hasNamedGoals: Bool { !goalOrder.isEmpty }
+
+        /// The names and values that its task has in backticks, each once.
+        package var namesInTask: [String] {
+            var seen: Set<String> = []
+            return task.split(separator: "`", omittingEmptySubsequences: false).enumerated()
+                .filter { $0.offset % 2 == 1 }.map { String($0.element) }
+                .filter { $0.wholeMatch(of: /[a-z][a-z0-9=-]*/) != nil && seen.insert($0).inserted }
+        }
 
         package var hasStatesToReach: Bool { states.contains { !$0.isGuard } }
 

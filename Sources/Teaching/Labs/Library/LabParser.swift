@@ -225,7 +225,7 @@ package struct LabParser {
             if format > 3, !step.hasStatesToReach, step.facts.isEmpty {
                 throw error(step.line, "the step \(step.name) needs a `goal:`")
             }
-            if !hasSection, step.checks.isEmpty, step.facts.isEmpty {
+            if format < 4, !hasSection, step.checks.isEmpty, step.facts.isEmpty {
                 throw error(
                     step.line,
                     "the step \(step.name) has neither a section in the transcript nor a check")

@@ -122,7 +122,9 @@ package struct StepParser {
     {
         guard
             let parts = text.wholeMatch(
-                of: /(then:|from:|keep:|never:|name:|harmless:|blocked(?= when | unless ))(.*)/)
+                of:
+                    /(then:|from:|keep:|never:|name:|harmless:|guessed:|blocked(?= when | unless ))(.*)/
+            )
         else { return false }
         let (word, rest) = (String(parts.1), String(parts.2).trimmed)
         try require(format: 4, for: word, number)
@@ -159,6 +161,11 @@ package struct StepParser {
             guard let lastGoal, step.names.updateValue(rest, forKey: lastGoal) == nil else {
                 throw error(number, "one name: may follow a goal")
             }
+        case "guessed:":
+            guard let lastGoal, rest == "yes" else {
+                throw error(number, "`guessed: yes` follows a goal")
+            }
+            step.guesses.append(lastGoal)
         case "harmless:": step.harmless.append(rest)
         default: step.obstacles.append(try hint(" " + rest, number))
         }

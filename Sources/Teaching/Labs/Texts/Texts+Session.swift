@@ -62,6 +62,11 @@ extension Texts {
             "\(name) is not in Kubarium's registries, though the real ones may have it; images lists what pods can run",
             "Kubarium 的镜像仓库中没有 \(name)（真实的仓库里可能有）；images 列出可用的镜像")
     }
+    package func mistypedImage(_ name: String, near: String) -> String {
+        pick(
+            "There is no image `\(name)`. Did you mean `\(near)`? Type `images` for the list.",
+            "没有镜像 `\(name)`。你是想输入 `\(near)` 吗？输入 `images` 可以查看列表。")
+    }
     package func unpushedImage(_ name: String) -> String {
         pick(
             "only docker has \(name), and nodes pull from a registry; type: docker push \(name)",

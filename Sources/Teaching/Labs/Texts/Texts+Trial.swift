@@ -32,8 +32,8 @@ extension Texts {
                 let text = log.clues[index][0]
                 return [
                     pick(
-                        "None of your commands showed \(clue): `\(text)`",
-                        "你的命令都没有显示出\(clue)：`\(text)`")
+                        "Kubarium looked for \(clue) `\(text)`, and no output had that text. You may have seen the cause in another form.",
+                        "Kubarium 查找了\(clue) `\(text)`，但没有哪条输出含有这段文字。你可能以别的形式看到了原因。")
                 ]
             }
             return [
@@ -43,6 +43,10 @@ extension Texts {
                 "  $ " + find.command, "  " + find.line.trimmed.prefix(Self.longestClue),
             ].map(\.withoutControlCharacters)
         }
+    }
+
+    package var foundNoCause: String {
+        pick("`why` has found no cause there, so this cost no hint.", "`why` 在这里没有找到原因，所以这次不算提示。")
     }
 
     /// **Unit**: characters.

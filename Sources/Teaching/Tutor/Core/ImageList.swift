@@ -1,3 +1,4 @@
+import GoCommandLine
 import Labs
 import ContainerRuntime
 
@@ -11,6 +12,13 @@ struct ImageList {
         self.part = part
         offers = registry.offers.map { (ImageReference.familiar($0.repository), $0.tags) }
             .filter { part.map($0.repository.contains) ?? true }
+    }
+
+    /// A known repository that differs from that of the image `name` in one letter.
+    static func repository(near name: String, in registry: ImageRegistry) -> String? {
+        let typed = ImageReference.familiar(ImageReference(name)?.repository ?? name)
+        let known = ImageList(registry, part: nil).offers.map(\.repository)
+        return known.contains(typed) ? nil : known.first { Suggestion.distance(typed, $0) == 1 }
     }
 
     func events(_ texts: Texts) -> [TutorEvent] {

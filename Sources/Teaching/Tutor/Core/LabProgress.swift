@@ -237,8 +237,12 @@ package final class LabProgress: Sendable {
         }
         let programs = result.record.runs.compactMap(\.arguments.first)
         let counted = Spent.Insight.allCases.filter {
-            programs.contains($0.rawValue) && spend($0) != nil
+            programs.contains($0.rawValue) && ($0 != .why || ended.hasNamedCause)
+                && spend($0) != nil
         }
+        let isFruitless =
+            hasClues && programs.contains(Spent.Insight.why.rawValue) && !ended.hasNamedCause
+            && lab?.isExam == false
         let event = scorecard.take(command, result, written: ended.written, in: view)
         state.value.scorecard = scorecard
         switch event {
@@ -248,6 +252,7 @@ package final class LabProgress: Sendable {
         case .other:
             let notes =
                 (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint)
+                + (isFruitless ? [texts.foundNoCause] : [])
             // After a set-up, it need not be the learner who has stopped the API server.
             let reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
                 $0 != .unreachable

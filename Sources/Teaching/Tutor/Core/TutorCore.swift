@@ -85,6 +85,7 @@ package final class TutorCore {
         plan.entries = []
         session.control.holdsReconciles = plan.release > 1
         session.control.hasContainerWords = plan.release > 2
+        session.control.explainsAsRelease3 = plan.release < 4
     }
 
     // MARK: - The session as data
@@ -234,7 +235,9 @@ package final class TutorCore {
         outputs.append(shown)
         toldKnocks = session.calls.knocks
         let ended = EndedCommand(
-            command: command, result: result, written: takeWritten(), step: progress.stepIndex)
+            command: command, result: result, written: takeWritten(), step: progress.stepIndex,
+            hasNamedCause: session.control.hasNamedCause || session.control.explainsAsRelease3)
+        session.control.hasNamedCause = false
         let news = progress.active.take(
             ended, texts, files: { terminal.text(ofFile: $0) }, in: console)
         var events = [.commandEnded(ended)] + stamping(news)
@@ -266,7 +269,13 @@ package final class TutorCore {
         for name in session.cluster.images.takeMissed().map(\.familiar)
         where missedImages.insert(name).inserted {
             let isBuilt = session.cluster.machines.contains { $0.hasDockerImage(name) }
-            remarks.append(isBuilt ? texts.unpushedImage(name) : texts.noSuchImage(name))
+            if isBuilt {
+                remarks.append(texts.unpushedImage(name))
+            } else if let near = ImageList.repository(near: name, in: session.cluster.images) {
+                remarks.append(texts.mistypedImage(name, near: near))
+            } else {
+                remarks.append(texts.noSuchImage(name))
+            }
         }
         return remarks + session.cluster.settingNotes.take().map { texts.notSimulated($1, of: $0) }
     }

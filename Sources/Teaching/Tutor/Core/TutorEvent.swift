@@ -58,6 +58,8 @@ package struct EndedCommand {
     package let written: [String]
     /// The place of the step that was open.
     package let step: Int
+    /// False if a `why` in it has found no cause.
+    let hasNamedCause: Bool
 }
 
 /// What stands before a step.

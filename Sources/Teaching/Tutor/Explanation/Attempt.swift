@@ -11,6 +11,8 @@ package struct Attempt {
     package var output: [String]
     /// The arguments of each program that has run, after aliases and variables were expanded.
     let runs: [[String]]
+    /// The names that programs on the command's own machine could not resolve; nil without a record.
+    let unresolved: [String]?
     /// The first place where the outputs differ; nil if only an error or the state shows it.
     package var difference: OutputPattern.Difference?
     /// The lab's manifests by file name.
@@ -27,6 +29,15 @@ package struct Attempt {
     ) {
         (self.expected, self.typed, self.output) = (expected, typed, output)
         runs = record?.runs.map(\.arguments) ?? Self.runs(in: typed)
+        unresolved = record.map { record in
+            record.ownEffects.filter { $0.host == record.host }.compactMap {
+                if case .lookup(let name, let outcome) = $0.action, outcome != .ok {
+                    name
+                } else {
+                    nil
+                }
+            }
+        }
         (self.difference, self.labFiles, self.file) = (difference, labFiles, file)
     }
 

@@ -131,7 +131,8 @@ struct ErrorReader {
         }
         guard attempt.typed.prompt.isHost, attempt.runs.contains(where: { $0.first == "curl" }),
             let name = between(line, "Could not resolve host: ", ""),
-            !name.contains(".") || name.contains(".svc")
+            !name.contains(".") || name.contains(".svc"),
+            attempt.unresolved?.contains(where: { $0.hasPrefix(name.lowercased()) }) != false
         else { return nil }
         return .nameOutsidePod(name)
     }

@@ -8,10 +8,14 @@ struct EventPrinter {
     /// Whether a person reads the lines. Scripts read a pipe, which keeps the lines of the earlier releases.
     var isForTerminal = false
 
+    /// Stands for an empty line without the mark.
+    private static let gap = "\n"
+
     /// Whole lines, not yet wrapped.
     func text(of events: [TutorEvent]) -> String {
         (isForTerminal ? Self.withStampsInFront(events) : events).map { event in
-            if case .table(let rows) = event { rows } else { OwnLines.marked(lines(of: event)) }
+            if case .table(let rows) = event { return rows }
+            return lines(of: event).map { $0 == Self.gap ? "\n" : OwnLines.marked([$0]) }.joined()
         }.joined()
     }
 
@@ -48,7 +52,7 @@ struct EventPrinter {
             let task = card.task.isEmpty ? [] : plain(texts.task(card.task)) + goals
             let parts = [lesson, card.question, task].filter { !$0.isEmpty }
             guard isForTerminal else { return parts.flatMap(\.self) }
-            return Array(parts.flatMap { [""] + $0 }.dropFirst(card.title == nil ? 0 : 1))
+            return Array(parts.flatMap { [Self.gap] + $0 }.dropFirst(card.title == nil ? 0 : 1))
         case .goalsChanged(let goals):
             let listed = goals.checklist.lines(texts, withDetails: false)
             let count = texts.goalsReached(goals.reached, of: goals.count)

@@ -5,6 +5,7 @@ package import Labs
 package import Session
 import Simulation
 package import UserFiles
+import Userland
 
 /// A `TutorCore` at a live prompt: shows its events, saves its work, and does the duties that it leaves.
 ///
@@ -49,10 +50,11 @@ package final class LabSession {
     /// Whether a page shows the terminals that are not in front, so that the screen leaves them out.
     package var hasPanes = false { didSet { attach() } }
     private var hidden = HiddenOutput()
+    private let echo = SavedFileEcho()
     /// How many columns Kubarium's own lines may have.
     package var columns: () -> Int = { 100 }
     /// Whether a person reads Kubarium's own lines, and no script.
-    package var isAtTerminal = false
+    package var isAtTerminal = false { didSet { useEditor(editor) } }
     /// The time of day, which only an exam's end depends on; nil where no exam can be sat.
     /// **Unit**: seconds since 1970.
     package var wallClock: (() -> Int)?
@@ -185,7 +187,7 @@ package final class LabSession {
         let listener = listener(for: terminal.name)
         terminal.onShown {
             [
-                onShown, playing = state.playing, hidden, hasPanes, control = session.control,
+                onShown, playing = state.playing, hidden, echo, hasPanes, control = session.control,
                 unowned terminal
             ]
             shown in
@@ -197,7 +199,7 @@ package final class LabSession {
             switch shown {
             case .output(let bytes) where terminal.name != control.terminal && terminal.isWaiting:
                 hidden.add(bytes, at: terminal.name)
-            case .output(let bytes): onShown(.output(bytes))
+            case .output(let bytes): echo.shown(bytes).forEach(onShown)
             case .echo(let text): onShown(.echo(text, isPlayed: playing.value))
             }
         }
@@ -206,6 +208,14 @@ package final class LabSession {
     /// Sets what opens the learner's editor.
     package func useEditor(_ edit: SessionEditor.Edit?) {
         editor = edit
+        var edit = edit
+        if isAtTerminal, let inner = edit {
+            edit = { [echo, texts] request in
+                let saved = inner(request)
+                echo.note(request.name, from: request.contents ?? [], to: saved, texts)
+                return saved
+            }
+        }
         session.editor.use(edit) { [weak self] in self?.saveWhileEditing() }
     }
 

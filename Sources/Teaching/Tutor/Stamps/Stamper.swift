@@ -15,8 +15,6 @@ struct Stamper {
 
     /// A longer stamp would fill the screen. **Unit**: characters.
     private static let longest = 1500
-    /// Comparing longer files takes too long. **Unit**: lines.
-    private static let longestFile = 3000
 
     /// What is shown at the end of a step.
     enum Line {
@@ -102,12 +100,10 @@ struct Stamper {
     }
 
     private mutating func edit(from file: SessionEditor.Opened, to saved: [UInt8]) -> Stamp.Edit? {
-        let (old, new) = (Stamp.Edit.lines(of: file.contents), Stamp.Edit.lines(of: saved))
-        guard max(old.count, new.count) <= Self.longestFile else {
+        guard let difference = Stamp.Edit.difference(from: file.contents, to: saved) else {
             isBroken = true
             return nil
         }
-        let difference = new.difference(from: old)
         var edit = Stamp.Edit(removed: [], inserted: [], lines: [])
         for case .remove(let place, _, _) in difference.removals { edit.removed.append(place) }
         for case .insert(let place, let line, _) in difference.insertions {
@@ -119,7 +115,16 @@ struct Stamper {
 }
 
 extension Stamp.Edit {
-    fileprivate static func lines(of file: [UInt8]) -> [[UInt8]] {
+    /// Comparing longer files takes too long. **Unit**: lines.
+    private static let longestFile = 3000
+
+    /// The lines that an edit has removed and inserted; nil if a file is too long.
+    static func difference(from old: [UInt8], to new: [UInt8]) -> CollectionDifference<[UInt8]>? {
+        let (old, new) = (lines(of: old), lines(of: new))
+        return max(old.count, new.count) <= longestFile ? new.difference(from: old) : nil
+    }
+
+    static func lines(of file: [UInt8]) -> [[UInt8]] {
         file.split(separator: 10, omittingEmptySubsequences: false).map(Array.init)
     }
 

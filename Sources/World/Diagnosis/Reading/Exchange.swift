@@ -31,6 +31,13 @@ package struct Exchange: Sendable {
             .map { Exchange(entries: $0.map(\.element)) }
     }
 
+    /// The latest exchange that has failed.
+    package static func lastFailed(in simulation: Simulation) -> Exchange? {
+        all(in: simulation).last { $0.failure != nil }
+    }
+
+    /// Tells this start of a program from all others.
+    package var run: Int { entries[0].run }
     package var command: Int { entries[0].command }
     package var terminal: String { entries[0].terminal }
     package var host: String { entries[0].host }

@@ -15,6 +15,8 @@ struct WhyProgram: Applet {
     let reader: ClusterReader
     let control: SessionControl
 
+    private var examiner: Examiner { Examiner(reader, isOfRelease3: control.explainsAsRelease3) }
+
     func main(_ call: Call) async throws -> Int32 {
         if let refusal = control.refusalOfInsight { return try await call.fail(refusal) }
         let options = try Options(call.arguments, table: "n,namespace= all")
@@ -26,10 +28,9 @@ struct WhyProgram: Applet {
         guard let name = ObjectName(options.operands, namespace: options["n"]) else {
             throw AppletFailure("", status: 2, showsUsage: true)
         }
-        let examiner = Examiner(reader)
         guard let subject = name.subject(in: reader) else {
             if let outage = examiner.outage {
-                return try await say(outage.lines(in: control.language), call)
+                return try await say(lines(of: outage), call)
             }
             return try await call.fail(
                 Phrase(
@@ -49,25 +50,34 @@ struct WhyProgram: Applet {
         return try await say(
             heading
                 + story.lines(entries, height: isShort ? Self.storyHeight - heading.count : .max)
-                + examiner.conclusion(about: subject).lines(in: control.language), call)
+                + lines(of: examiner.conclusion(about: subject)), call)
     }
 
     private func explainLastFailure(_ story: HistoryText, _ call: Call) async throws -> Int32 {
-        let examiner = Examiner(reader)
-        guard let exchange = Exchange.all(in: call.simulation).last(where: { $0.failure != nil }),
+        guard let exchange = Exchange.lastFailed(in: call.simulation),
             let conclusion = examiner.conclusion(about: exchange)
         else {
             let none = Phrase(
                 "No request or connection of yours has failed. For an object: why KIND/NAME",
                 "你的请求和连接都没有失败。要了解某个对象，请输入：why KIND/NAME")
             return try await say(
-                examiner.outage?.lines(in: control.language) ?? [none.text(in: control.language)],
+                examiner.outage.map(lines(of:)) ?? [none.text(in: control.language)],
                 call)
         }
         let typed =
             reader.history[exchange.command].map { story.lines([$0], height: Self.storyHeight) }
             ?? []
-        return try await say(typed + conclusion.lines(in: control.language), call)
+        let then = control.failures.conclusion(about: exchange) ?? conclusion
+        let earlier = Phrase(
+            "This is how it was when the command failed. The cluster has changed since.",
+            "这是命令失败时的情况，集群此后已经变化。")
+        let note = then.cause == conclusion.cause ? [] : [earlier.text(in: control.language)]
+        return try await say(typed + lines(of: then) + note, call)
+    }
+
+    private func lines(of conclusion: Conclusion) -> [String] {
+        if conclusion.namesCause { control.hasNamedCause = true }
+        return conclusion.lines(in: control.language)
     }
 
     private func say(_ lines: [String], _ call: Call) async throws -> Int32 {

@@ -1,0 +1,32 @@
+import Cluster
+import Diagnosis
+import Simulation
+
+/// Keeps the verdict on the last failed request or connection as it was when its command ended.
+///
+/// A learner often repairs the cause first, and asks `why` afterwards.
+final class FailureMemory: Sendable {
+    private struct State {
+        var last: (run: Int, conclusion: Conclusion)?
+        /// The start of a program that has sent something last, at the previous look.
+        var newestRun: Int?
+    }
+    private let state: Confined<State>
+
+    init(_ simulation: Simulation) { state = Confined(simulation, State()) }
+
+    /// Called after each command. It takes none of the cluster's time.
+    func look(at reader: ClusterReader) {
+        let simulation = reader.cluster.simulation
+        let newest = simulation.trail.entries.last?.run
+        guard exchange(&state.value.newestRun, with: newest) != newest,
+            let failed = Exchange.lastFailed(in: simulation), failed.run != state.value.last?.run
+        else { return }
+        state.value.last = Examiner(reader).conclusion(about: failed).map { (failed.run, $0) }
+    }
+
+    /// Nil if the command of `exchange` has not ended yet.
+    func conclusion(about exchange: Exchange) -> Conclusion? {
+        state.value.last.flatMap { $0.run == exchange.run ? $0.conclusion : nil }
+    }
+}

@@ -1,0 +1,289 @@
+import Evidence
+import Foundation
+import Labs
+import Phrases
+import Session
+import TestSupport
+import Testing
+import Transcript
+import Tutor
+
+/// A lab of format 4 that is open in a window. Each of `steps` has the lines of one step, called `s1`, `s2` and so on.
+private struct OpenLab {
+    let desk: Desk
+    let lab: Lab
+    let window: Desk.Window
+
+    init(format: Int = 4, _ steps: String...) throws {
+        desk = try Desk()
+        let blocks = steps.enumerated().map {
+            "Text.\n\n```step s\($0 + 1)\ndo: Do it.\n\($1)\n```\n"
+        }
+        try desk.write(
+            "title: T\nformat: \(format)\nseed: 3\npoints: \(steps.count)\n\n" + blocks.joined(),
+            "labs/03-goals/lab.md")
+        try desk.write("", "transcripts/03-goals.txt")
+        lab = try desk.library.lab("3")
+        window = try desk.window(lab: lab, hasWorkspace: false)
+    }
+
+    var step: String? { window.labSession.progress.step?.name }
+
+    /// What the proof earns.
+    var points: Int {
+        verdict(ofProof: window.labSession.proof.rendered, in: lab, desk.workbench).points
+    }
+}
+
+@Suite("Named goals, values and guards", .contained)
+struct NamedGoalTests {
+    private static let tea = "kubectl create configmap tea --from-literal=price=12"
+    private static let uid = "goal: find ${namespace/default .metadata.uid}\nname: Find the uid"
+
+    @Test(
+        "a value counts in any format and through any filter",
+        arguments: [
+            "-o yaml", "-o json | jq -c .", "-o jsonpath={.metadata.uid}",
+            "-o yaml > f; grep uid f",
+            "-o json | jq .metadata | jq -Rs .",
+        ])
+    func formats(_ rest: String) throws {
+        let open = try OpenLab(Self.uid)
+        open.window.type("kubectl get namespace default \(rest)")
+        #expect(open.step == nil && open.points == 1)
+    }
+
+    @Test(
+        "a phrase counts if why has wrapped it over two lines, but not in format 3",
+        arguments: [3, 4])
+    func wrapped(_ format: Int) throws {
+        let open = try OpenLab(
+            format: format,
+            "goal: seen repository does not exist" + (format == 4 ? "\nname: Read" : ""))
+        let shown = open.window.type(
+            "kubectl run shop --image=ngimx", "sleep 20", "why pod/shop | tail -4")
+        #expect(!shown.contains("repository does not exist"))
+        #expect(shown.contains("Did you mean `nginx`?"))
+        #expect((open.step == nil) == (format == 4))
+    }
+
+    @Test("answer states a value only after the learner has asked the cluster for it")
+    func answers() throws {
+        let open = try OpenLab(
+            "goal: find Active\nfrom: did request resource=namespaces\nname: Find the phase")
+        open.window.type("answer Active", "kubectl get nodes", "answer Active", "echo Active")
+        #expect(open.step == "s1")
+        let said = open.window.type(
+            "kubectl get namespace default | rev", "check", "answer Terminating")
+        #expect(open.step == "s1" && said.contains("type: answer VALUE"))
+        #expect(open.window.type("answer it is active").contains("## stamp "))
+        #expect(open.step == nil && open.points == 1)
+    }
+
+    @Test("check lists each goal with what it expected and what it found")
+    func checklist() throws {
+        let open = try OpenLab(
+            """
+            goal: configmap/tea is there
+            name: Create tea
+            goal: `kubectl auth can-i list pods --as=bob` prints yes
+            name: Bob may list pods
+            missing: A binding gives a role.
+            goal: did request verb=get resource=configmaps name=tea status=200
+            name: Read tea
+            """)
+        open.window.type("kubectl get configmap tea")
+        #expect(
+            open.window.type(Self.tea).contains("## [x] Create tea\n## [ ] Bob may list pods\n"))
+        #expect(
+            open.window.type("check") == """
+                ## step s1 is not done yet
+                ## [x] Create tea
+                ## [ ] Bob may list pods
+                ##   expected: yes
+                ##   found:    no
+                ##   A binding gives a role.
+                ## [ ] Read tea
+                ##   expected: request verb=get resource=configmaps name=tea status=200
+                ##   found:    the same with status=404
+
+                """)
+    }
+
+    @Test("at a terminal, the stamp comes first, and empty lines separate verdict, lesson and task")
+    func terminal() throws {
+        let open = try OpenLab("goal: configmap/tea is there", Self.uid)
+        open.window.labSession.isAtTerminal = true
+        let said = open.window.type(Self.tea)
+        #expect(said.hasPrefix("configmap/tea created\n## stamp "))
+        #expect(said.hasSuffix("## step s1 done (1 of 2)\n\n## Text.\n\n## Do: Do it.\n"))
+    }
+
+    @Test(
+        "an image counts under each of its names, and another tag does not",
+        arguments: [
+            "nginx:1.29", "docker.io/library/nginx:1.29", "library/nginx:1.29", "nginx:1.28",
+        ])
+    func images(_ image: String) throws {
+        let open = try OpenLab("goal: deployment/web runs nginx:1.29")
+        open.window.type("kubectl create deployment web --image=\(image)")
+        #expect((open.step == nil) == image.hasSuffix("29"))
+    }
+
+    @Test("an ordered goal counts only after the goals above it, also within one line")
+    func order() throws {
+        let goals = """
+            goal: did request verb=create resource=configmaps status=201
+            then: did request verb=list resource=configmaps
+            """
+        let (wrong, right) = (try OpenLab(goals), try OpenLab(goals))
+        wrong.window.type("kubectl get configmaps", "kubectl get configmaps; " + Self.tea)
+        right.window.type(Self.tea + "; kubectl get configmaps")
+        #expect(wrong.step == "s1" && right.step == nil)
+    }
+
+    @Test("an effect can demand a request's body and a program's success")
+    func bodyAndOutcome() throws {
+        let open = try OpenLab(
+            "goal: did request verb=patch body!=*resourceVersion*",
+            "goal: did run program=ls outcome=ok")
+        open.window.type(
+            Self.tea, #"kubectl patch configmap tea -p '{"metadata":{"resourceVersion":"1"}}'"#)
+        #expect(open.step == "s1")
+        open.window.type("kubectl label configmap tea a=b", "ls /nowhere")
+        #expect(open.step == "s2")
+        open.window.type("ls /")
+        #expect(open.step == nil)
+    }
+
+    @Test(
+        "a broken guard is named at once and keeps the step open, until undo takes the command back",
+        arguments: [
+            "keep: configmap/tea is there", "keep: ${configmap/tea .metadata.uid}",
+            "never: did request verb=delete resource=configmaps",
+        ])
+    func guards(_ line: String) throws {
+        let open = try OpenLab(
+            "goal: configmap/tea is there", "goal: secret/pot is there\n\(line)\nname: tea stays")
+        open.window.type(Self.tea)
+        #expect(open.window.type("kubectl delete configmap tea").contains("## [!] tea stays\n"))
+        open.window.type("kubectl create secret generic pot")
+        #expect(open.step == "s2")
+        open.window.type("undo", "undo", "kubectl create secret generic pot")
+        #expect(open.step == nil && open.points == 2)
+    }
+
+    @Test(
+        "work done ahead counts for its step later, and the lab names the step that is still open")
+    func ahead() throws {
+        let open = try OpenLab(
+            Self.uid, "goal: did request resource=configmaps name=tea status=404",
+            "goal: configmap/tea is there")
+        let said = open.window.type("kubectl get configmap tea", Self.tea)
+        #expect(said.components(separatedBy: "step s1 is still open").count == 2)
+        open.window.type("kubectl get namespace default -o yaml")
+        #expect(open.step == nil && open.points == 3)
+    }
+
+    @Test("a look does not count for a later step if it came before a change that a step asks for")
+    func staleLook() throws {
+        let open = try OpenLab(
+            Self.uid, "goal: configmap/tea is there",
+            "goal: did request verb=list resource=configmaps")
+        open.window.type(
+            "kubectl get configmaps", "kubectl get namespace default -o yaml", Self.tea)
+        #expect(open.step == "s3")
+    }
+
+    @Test("plain why gives the cause at the time of the failure, also after its repair")
+    func earlierCause() throws {
+        let open = try OpenLab(Self.uid)
+        open.window.type(
+            "kubectl get pods --as=bob",
+            "kubectl create rolebinding bob --clusterrole=view --user=bob")
+        let said = open.window.type("why")
+        #expect(said.contains("No binding names this") && said.contains("has changed since"))
+    }
+
+    @Test("why costs a hint only if it names a cause, and zero replicas are one")
+    func whyWithoutCause() throws {
+        let open = try OpenLab("goal: secret/pot is there\nclue: 0/0")
+        let free = open.window.type(
+            "kubectl create deployment web --image=nginx --replicas=0", "why service/kubernetes")
+        #expect(
+            free.contains("cost no hint")
+                && open.window.labSession.progress.understanding?.hints == 0)
+        #expect(open.window.type("why deployment/web").contains("scaled to zero"))
+        #expect(open.window.labSession.progress.understanding?.hints == 1)
+    }
+
+    @Test("why never says that a pod needs more time while its liveness probe keeps killing it")
+    func killedPod() throws {
+        let open = try OpenLab(Self.uid)
+        let probes =
+            "livenessProbe: {tcpSocket: {port: 81}, periodSeconds: 3}, readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 6}"
+        open.window.type(
+            "echo '{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: nginx, \(probes)}]}}' | kubectl create -f -",
+            "sleep 20")
+        for _ in 0..<20 {
+            #expect(open.window.type("why pod/p | tail -5").contains("liveness probe of c"))
+        }
+    }
+
+    @Test("a name in a pod's log earns no advice about the master's resolver")
+    func nameInLog() throws {
+        let open = try OpenLab(Self.uid)
+        open.window.type(
+            "kubectl run p --image=curlimages/curl -- sh -c 'curl store; sleep 1d'", "sleep 20")
+        let said = open.window.type("curl -s -m 1 localhost:1; kubectl logs p")
+        #expect(said.contains("Could not resolve host") && !said.contains("resolves only in pods"))
+        #expect(open.window.type("curl store").contains("resolves only in pods"))
+    }
+
+    @Test("check names the obstacle that the lab knows")
+    func obstacle() throws {
+        let open = try OpenLab(
+            "goal: did request resource=configmaps status=404\nblocked when configmap/tea is there: Delete tea."
+        )
+        #expect(!open.window.type("check").contains("Delete tea."))
+        #expect(open.window.type(Self.tea, "check").contains("## Delete tea.\n"))
+    }
+
+    @Test(
+        "if the learner's work is in the way, skip goes back first or ends the step as it is",
+        arguments: [true, false])
+    func skips(goesBack: Bool) throws {
+        let open = try OpenLab(
+            "goal: configmap/tea has {.data.price} = 12\nsolution: " + Self.tea, Self.uid)
+        open.window.goesOn = goesBack
+        open.window.type("kubectl create configmap tea --from-literal=price=9", "skip")
+        #expect(open.step == "s2")
+        #expect(
+            open.window.type("kubectl get cm tea -o jsonpath={.data.price}")
+                == (goesBack ? "12\n" : "9\n"))
+        open.window.type("kubectl get namespace default -o yaml")
+        #expect(open.points == 1)
+    }
+
+    @Test("skip ends a step whose solution cannot work, and the step earns nothing")
+    func skipsImpossibleStep() throws {
+        let open = try OpenLab(
+            "goal: configmap/tea is there\nsolution: kubectl get nodes", Self.uid)
+        open.window.type(
+            "kubectl create secret generic pot", "skip", "kubectl get ns default -o yaml")
+        #expect(open.step == nil && open.points == 1)
+    }
+
+    @Test(
+        "a line of format 4 is refused in format 3",
+        arguments: [
+            "goal: find a", "goal: pod/a runs nginx", "goal: `ls` prints a", "keep: pod/a is there",
+            "never: did run program=rm", "name: A", "then: seen b", "harmless: without",
+        ])
+    func earlierFormat(_ line: String) {
+        let error = #expect(throws: LabError.self) {
+            try OpenLab(format: 3, "goal: seen a\n" + line)
+        }
+        #expect(error?.description.contains("needs `format: 4`") == true)
+    }
+}

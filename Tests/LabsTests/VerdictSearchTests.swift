@@ -1,0 +1,96 @@
+import Foundation
+import Session
+import TestSupport
+import Testing
+
+@Suite("Lint searches for wrong verdicts", .contained)
+struct VerdictSearchTests {
+    /// What `kubarium lint` says about a lab with these steps.
+    private func lint(format: Int = 4, _ steps: String...) async throws -> (
+        output: String, code: Int32
+    ) {
+        let blocks = steps.enumerated().map {
+            "```step s\($0 + 1)\n\($1)\nhint: a\nhint: b\nhint: c\n```\n"
+        }
+        let text = "title: T\nformat: \(format)\nseed: 3\npoints: 2\n\n" + blocks.joined()
+        let result = Locked((output: "", code: Int32(0)))
+        try await onOwnThread {
+            let desk = try Desk()
+            try desk.write(text, "labs/03-goals/lab.md")
+            try desk.write("", "transcripts/03-goals.txt")
+            let ended = try withExtendedLifetime(desk) {
+                try BuiltProgram.run(["lint", "3"], environment: ["KUBARIUM_HOME": desk.folder])
+            }
+            result.withLock { $0 = ended }
+        }
+        return result.withLock(\.self)
+    }
+
+    private static let halfJudged = """
+        do: Create the ConfigMap `tea`, and label it.
+        solution: kubectl create configmap tea
+        solution: kubectl label configmap tea a=b
+        goal: configmap/tea is there
+        """
+
+    @Test("a verb without a goal is an error in format 4, and a warning in format 3")
+    func droppedCommand() async throws {
+        let new = try await lint(Self.halfJudged + "\nname: tea")
+        #expect(
+            new.code == 1
+                && new.output.contains("`harmless: without kubectl label configmap tea a=b`"))
+        let old = try await lint(format: 3, Self.halfJudged)
+        #expect(
+            old.code == 0 && old.output.contains("warning: step s1 passes with a wrong variant"))
+    }
+
+    @Test("a harmless line silences its variant, and is reported if no variant needs it")
+    func harmless() async throws {
+        let step = Self.halfJudged + "\nname: tea\nharmless: without kubectl label"
+        #expect(try await lint(step).output == "3: good\n")
+        #expect(
+            try await lint(step + "\nharmless: yaml").output.contains(
+                "no variant needs `harmless: yaml`"))
+    }
+
+    @Test("a dry run, another object, another format and an early next step are reported")
+    func otherVariants() async throws {
+        let output = try await lint(
+            """
+            do: Create the ConfigMap `tea`.
+            solution: kubectl create configmap tea
+            goal: did run program=kubectl arguments=create*
+            name: Create
+            """,
+            """
+            do: Count its keys.
+            solution: kubectl get configmap tea
+            goal: seen NAME DATA
+            name: Count
+            """,
+            """
+            do: Delete it.
+            solution: kubectl delete configmap tea
+            wait until configmap/tea is gone within 2s
+            name: Delete
+            """
+        ).output
+        for variant in [
+            "reading for kubectl create configmap tea", "another name for tea",
+            "yaml for kubectl get configmap tea", "next step first",
+        ] { #expect(output.contains("`harmless: \(variant)`"), "\(output)") }
+    }
+
+    @Test("a step that passes when its protection is removed is reported")
+    func protection() async throws {
+        let output = try await lint(
+            """
+            do: Let bob list pods.
+            solution: kubectl create rolebinding bob --clusterrole=view --user=bob
+            goal: `kubectl auth can-i list pods --as=bob` prints yes
+            name: Bob may
+            """
+        ).output
+        #expect(output.contains("`harmless: all rights for everybody`"), "\(output)")
+    }
+}
