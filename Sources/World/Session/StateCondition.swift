@@ -144,7 +144,9 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
 
     /// What is wanted and what is so, given the `reason` why it does not hold. Neither names a `prints` command.
     package func comparison(_ reason: String) -> (expected: String, found: String) {
-        guard case .prints(let pattern) = test else { return (description, reason) }
+        guard case .prints(let pattern) = test else {
+            return (description, reason.replacing(" still has ", with: " has "))
+        }
         return (pattern, String(reason.trimmingPrefix(printing(""))))
     }
 

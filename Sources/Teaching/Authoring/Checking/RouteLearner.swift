@@ -66,7 +66,9 @@ final class RouteLearner {
         typeHeld()
         if word == "??" {
             // What Kubarium says about a mistake may depend on its spelling.
-            let isSaid = rewriter != nil || said.withLock { $0.contains(rest) }
+            let isSaid =
+                rewriter != nil
+                || said.withLock { Self.unwrapped($0).contains(Self.unwrapped(rest)) }
             return isSaid ? [] : ["\(rest) was not said; \(place)"]
         }
         if word == "lazy" { return tryLazyAnswers(in: lab, except: rest.parts(between: " ")) }
@@ -85,6 +87,11 @@ final class RouteLearner {
             return ["\(line): the route has not come to that step; \(place)"]
         }
         return staysOpen(rest) ? [] : ["\(rest) has been passed; \(place)"]
+    }
+
+    /// `text` without marks, blanks and line ends, in which a wrapped sentence differs.
+    private static func unwrapped(_ text: String) -> String {
+        text.replacing("\n" + Texts.mark, with: "").filter { !$0.isWhitespace }
     }
 
     /// Whether the step called `name` is open now and half a minute later.

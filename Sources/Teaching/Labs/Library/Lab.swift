@@ -145,6 +145,7 @@ package struct Lab: Sendable {
             var seen: Set<String> = []
             return task.split(separator: "`", omittingEmptySubsequences: false).enumerated()
                 .filter { $0.offset % 2 == 1 }.map { String($0.element) }
+                .filter { PromptWord(rawValue: $0) == nil }
                 .filter { $0.wholeMatch(of: /[a-z][a-z0-9=-]*/) != nil && seen.insert($0).inserted }
         }
 
