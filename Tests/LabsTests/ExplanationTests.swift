@@ -323,23 +323,15 @@ struct ExplanationTests {
         #expect(Texts(.chinese).title(lab, step: 2) == "\(lab.name)：\(lab.title)（第 2 步，共 5 步）")
     }
 
-    @Test("a pod that does not run is the only thing said about it")
-    func stoppedPod() throws {
-        let lab = try RealLab.lab("03-downward-env")
-        let step = try #require(lab.steps.last)
-        let goals = OpenGoals(step, facts: [], in: try RealLab.console(lab), Texts(.english))
+    @Test(
+        "only the first goal of a pod that does not exist is told",
+        arguments: [3, 4], ["`kubectl exec web -- ls` shows a", "pod/web has {.spec.nodeName} = a"])
+    func missingObject(format: Int, second: String) throws {
+        var parser = StepParser(name: "a", line: 1, file: "lab.md", format: format)
+        for goal in ["pod/web is Running", second] { try parser.take("goal: " + goal, 1) }
+        let console = try RealLab.console(try RealLab.lab("11-deployment"))
+        let goals = OpenGoals(parser.step, facts: [], in: console, Texts(.english))
         #expect(goals.sentences.count == 1 && goals.reached == 0, "\(goals.sentences)")
-    }
-
-    @Test("only the first goal of an object that does not exist is told")
-    func missingObject() throws {
-        let lab = try RealLab.lab("11-deployment")
-        let goals = OpenGoals(
-            lab.steps[0], facts: [], in: try RealLab.console(lab), Texts(.english))
-        #expect(
-            goals.sentences == [
-                "The goal is a Deployment web with three running pods. New pods take some seconds to start."
-            ])
     }
 
     @Test("a manifest is explained by its lines", arguments: changes)

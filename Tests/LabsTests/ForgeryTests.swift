@@ -75,15 +75,12 @@ private struct HonestSession {
     static func play(
         _ lab: Lab, pause: Duration = .zero
     ) throws -> (text: String, console: RecordingConsole) {
-        let console = RecordingConsole(try RealLab.console(lab), pause: pause)
+        let console = RecordingConsole(try RealLab.console(lab), for: lab, pause: pause)
         var text = ""
         let finding = LabRunner(lab, on: console, texts: Texts(.english)).run {
             text += $0.rendered
         }
         #expect(finding == nil)
-        for reference in lab.steps.flatMap(lab.facts).flatMap(\.references) {
-            _ = console.value(of: reference)
-        }
         return (text, console)
     }
 

@@ -80,6 +80,15 @@ struct NamedGoalTests {
         #expect(open.step == nil && open.points == 1)
     }
 
+    @Test(
+        "a value that the learner writes and reads back in one line counts if the goal names its source"
+    )
+    func readsBack() throws {
+        let open = try OpenLab("goal: find 12\nfrom: did request verb=get resource=configmaps")
+        open.window.type(Self.tea + " && kubectl get configmap tea -o jsonpath={.data.price}")
+        #expect(open.step == nil)
+    }
+
     @Test("check lists each goal with what it expected and what it found")
     func checklist() throws {
         let open = try OpenLab(

@@ -213,11 +213,11 @@ struct QuizTests {
         let learner = try Learner("16")
         #expect(
             learner.type("kubectl apply -f volumes.yaml").contains(
-                "Predict (1 of 4): Which volume will it get?"))
+                "Which of the three volumes will it get?"))
         #expect(!learner.type("answer it's small").contains("Not so"))
         let reveal = learner.type("kubectl apply -f photos.yaml", "kubectl get pvc")
         #expect(
-            reveal.contains("You predicted: it's small. That is not correct. A volume must have")
+            reveal.contains("You predicted: it's small. That is not correct. A volume must be")
                 && reveal.contains("The answer: medium."))
         #expect(
             learner.type(
@@ -259,8 +259,8 @@ struct QuizTests {
     func score(_ language: Language) throws {
         let learner = try Learner("3", language)
         learner.type(
-            "hint", "hint", "kubectl create -f dow.yaml", "sleep 10",
-            "kubectl exec downward -- env", "draw", "why pod/downward")
+            "hint", "hint", "draw", "why", "kubectl create -f dow.yaml", "sleep 10",
+            "kubectl exec downward -- env")
         learner.type("kubectl label pod downward a=b", "answer no", "undo")
         learner.type(
             "kubectl get pod downward -o wide", "answer 10.244.244.211", "answer 192.168.2.206")
@@ -293,7 +293,8 @@ struct QuizTests {
         #expect(
             learner.type("etcdctl del --prefix /registry/pods/default/", "check").contains(
                 "2 more steps without points"))
-        #expect(learner.type("optional", "hint").contains("hint: mkdir makes"))
+        #expect(
+            learner.type("optional", "hint").contains("hint: Which command creates a directory?"))
         #expect(
             learner.type("mkdir shop; echo 1 > shop/tea").contains(
                 "optional: tree is finished"))

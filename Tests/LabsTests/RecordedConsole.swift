@@ -14,15 +14,17 @@ final class RecordingConsole: Console {
         var command: ConsoleCommand?
         var result: ConsoleResult?
         var prompts: [String: String] = [:]
+        /// What the lab's references had afterwards.
+        var values: [FieldReference: String] = [:]
     }
     private(set) var entries = [Entry()]
-    /// What objects had when it was last asked.
-    private var values: [FieldReference: String] = [:]
+    private let references: [FieldReference]
     private let console: SessionConsole
     private let pause: Duration
 
     /// `pause` is what the learner takes before each command, besides typing.
-    init(_ console: SessionConsole, pause: Duration = .zero) {
+    init(_ console: SessionConsole, for lab: Lab, pause: Duration = .zero) {
+        references = lab.steps.flatMap(lab.facts).flatMap(\.references)
         (self.console, self.pause) = (console, pause)
     }
 
@@ -33,6 +35,10 @@ final class RecordingConsole: Console {
         let result = console.run(command)
         entries.append(
             Entry(command: command, result: result, prompts: [command.terminal: result.prompt]))
+        for reference in references {
+            entries[entries.count - 1].values[reference] =
+                console.cachedValues(of: reference)?.first
+        }
         return result
     }
 
@@ -58,35 +64,27 @@ final class RecordingConsole: Console {
         console.runAgain(command, after: pause)
     }
 
-    func value(of reference: FieldReference) -> String? {
-        let value = console.value(of: reference)
-        if let value { values[reference] = value }
-        return value
-    }
+    func value(of reference: FieldReference) -> String? { console.value(of: reference) }
 
-    var recording: RecordedConsole { RecordedConsole(entries, values: values, origin: origin) }
+    var recording: RecordedConsole { RecordedConsole(entries, origin: origin) }
 }
 
 /// Shows again what was recorded, as long as the same commands are typed.
 final class RecordedConsole: Console {
     let origin: SessionOrigin
     private let entries: [RecordingConsole.Entry]
-    private let values: [FieldReference: String]
     /// How many entries have been shown; tests go back to a place that they have noted.
     var position = 0
     /// Whether something else was typed than what is recorded.
     private(set) var hasDeparted = false
 
-    init(
-        _ entries: [RecordingConsole.Entry], values: [FieldReference: String],
-        origin: SessionOrigin
-    ) {
-        (self.entries, self.values, self.origin) = (entries, values, origin)
+    init(_ entries: [RecordingConsole.Entry], origin: SessionOrigin) {
+        (self.entries, self.origin) = (entries, origin)
     }
 
     func runAgain(_ command: ConsoleCommand, after pause: Duration) -> ConsoleResult? { nil }
 
-    func value(of reference: FieldReference) -> String? { values[reference] }
+    func value(of reference: FieldReference) -> String? { entries[position].values[reference] }
 
     func run(_ command: ConsoleCommand) -> ConsoleResult {
         guard position + 1 < entries.count, entries[position + 1].command == command,

@@ -125,15 +125,17 @@ struct LabDraftTests {
         draft.begin("看一看")
         draft.wait(for: LabDraft.outcomes(of: ["pod/web created"]))
         draft.add(command("kubectl get po", ["NAME   STATUS   AGE", "web   Running   ${:age}"]))
-        #expect(draft.steps.map(\.name) == ["create-the-pod", "part-2"])
+        #expect(draft.steps.map(\.name) == ["create-pod-first", "part-2"])
         let lab = try self.lab(draft)
-        #expect(lab.format == 3 && lab.seed == 9 && lab.points == 10 && lab.etcdMembers == 5)
+        #expect(lab.format == 4 && lab.seed == 9 && lab.points == 10 && lab.etcdMembers == 5)
         #expect(lab.steps.map(\.task) == ["Make it run a shell.", "看一看"])
         #expect(lab.steps[0].states.map(\.description) == ["pod/web is Running"])
         #expect(lab.steps.map { lab.facts(of: $0).map(\.text) } == [[], ["web Running"]])
         #expect(lab.prose(before: 0) == "Create the pod first.\nUse these names and values: `web`.")
         let texts = Texts(.english)
-        #expect(GoalLint(lab, texts).textFindings.isEmpty && NameLint(lab, texts).findings.isEmpty)
+        #expect(
+            GoalLint(lab, texts).textFindings.map(\.rule) == [.remark]
+                && NameLint(lab, texts).findings.isEmpty)
         #expect(LadderLint(lab, texts).countFindings.isEmpty)
     }
 
@@ -156,7 +158,7 @@ struct LabDraftTests {
         draft.begin("List the nodes.")
         draft.add(command("kubectl get no -o name", ["node/a"]))
         let lab = try self.lab(draft)
-        #expect(lab.format == 3 && lab.transcript.commands.count == 2)
+        #expect(lab.format == 4 && lab.transcript.commands.count == 2)
         #expect(lab.steps.map { $0.facts.map(\.text) } == [["node/a"]])
     }
 

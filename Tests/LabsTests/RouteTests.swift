@@ -195,16 +195,13 @@ struct RouteTests {
     @Test("another correct way is accepted", arguments: Route.all)
     fileprivate func accepts(_ route: Route) throws {
         let lab = try RealLab.lab(route.lab)
-        let console = RecordingConsole(try RealLab.console(lab))
+        let console = RecordingConsole(try RealLab.console(lab), for: lab)
         var text = ""
         for command in route.commands(in: lab) {
             let prompt = console.prompt(of: "")
             let result = console.run(command)
             text += prompt + command.input.joined(separator: "\n> ") + "\n"
             text += result.output.map { $0 + "\n" }.joined()
-        }
-        for reference in lab.steps.flatMap(lab.facts).flatMap(\.references) {
-            _ = console.value(of: reference)
         }
         let recording = console.recording
         var judge = Judge(lab, on: recording, texts: Texts(.english))

@@ -95,10 +95,18 @@ package struct Judge {
         lastLine = command.line + command.output.count
         shown.take(command)
         return switch outputs.replay(command, next: nextInput) {
-        case .own: nil
+        case .own: takeAnswer(in: command)
         case .differs(let finding): finding
         case .same(let result): follow(command, result)
         }
+    }
+
+    /// An `answer` may state the value of an open goal.
+    private mutating func takeAnswer(in command: Transcript.Command) -> Finding? {
+        guard let request = PromptRequest(line: command.input.first ?? "", for: .shellOnMaster),
+            request.word == .answer, scorecard.take(answer: request.arguments[0], in: console)
+        else { return nil }
+        return settleIfTyped()
     }
 
     /// Waits for the states of the open steps, and finishes them, as long as they are `due`.
@@ -137,6 +145,11 @@ package struct Judge {
         if let reason = console.unmetState(of: step, patience: lab.format == 1 ? .asWritten : .none)
         {
             return Finding(line: 1, message: texts.notSo(reason), next: nextInput)
+        }
+        if !step.guards.isEmpty,
+            let reason = scorecard.openGoals(texts, in: console)?.sentences.first
+        {
+            return Finding(line: 1, message: reason, next: nextInput)
         }
         scorecard.finishStep(in: console)
         return nil

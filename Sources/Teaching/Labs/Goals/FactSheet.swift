@@ -88,7 +88,7 @@ struct FactSheet {
                 }
             } else if let text = sign.shown, fact.sources.isEmpty || asked.contains(fact),
                 !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
-                isShown(words, by: turn, typed: fact.sources.isEmpty ? typed : TypedText(files: []))
+                isShown(words, by: turn, typed: fact.sources.isEmpty ? typed : nil)
             {
                 return start
             }
@@ -121,7 +121,8 @@ struct FactSheet {
         return false
     }
 
-    private mutating func isShown(_ words: [String], by turn: Turn, typed: TypedText) -> Bool {
+    /// Without `typed`, the learner may have typed the words, too: one who has asked could as well state them with `answer`.
+    private mutating func isShown(_ words: [String], by turn: Turn, typed: TypedText?) -> Bool {
         let isTolerant = step?.hasNamedGoals == true
         func shows(_ lines: [String]) -> Bool {
             isTolerant
@@ -130,7 +131,7 @@ struct FactSheet {
         guard shows(turn.output) else { return false }
         let counts =
             shows(turn.record.observedLines(of: turn.output))
-            && !typed.explains(words, turn.input, turn.record)
+            && typed?.explains(words, turn.input, turn.record) != true
         if !counts { wasTyped = true }
         return counts
     }

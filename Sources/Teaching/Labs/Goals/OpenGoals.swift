@@ -66,9 +66,10 @@ package struct OpenGoals {
             all[state.description] = Checklist.Gap(state, reason: reason)
         }
         checklist = Checklist(step, gaps: all)
-        self.sentences = checklist.items.filter { !$0.isMet }.map { item in
-            item.gap.map { texts.unmet(item.name, $0) } ?? texts.notSo(item.name)
+        self.sentences = checklist.items.compactMap { item in
+            item.gap.map { texts.unmet(item.name, $0) }
         }
+        if self.sentences.isEmpty { self.sentences = sentences }
     }
 }
 

@@ -27,25 +27,30 @@ package struct AnswerKey: Sendable {
     package private(set) var right: [String]
     /// In the order of the question's mistakes.
     package private(set) var wrong: [[String]]
+    /// A value that shows what sort of answer is wanted. A synonym may be of another sort.
+    private var model: String?
 
     /// The key with the values that `view` has now.
     package init(_ question: LabQuestion, in view: any ClusterView) {
         self.question = question
         right = question.answers.flatMap { $0.texts(in: view) }
         wrong = question.mistakes.map { $0.values.flatMap { $0.texts(in: view) } }
+        let firsts = ([question.answers] + question.mistakes.map(\.values)).compactMap(\.first)
+        model = firsts.lazy.compactMap { $0.texts(in: view).first }.first
     }
 
     /// The same, and also what was right in an `earlier` key: the cluster goes on while a learner thinks.
     func joined(with earlier: AnswerKey) -> AnswerKey {
         var key = self
         (key.right, key.wrong) = (earlier.right + right, zip(earlier.wrong, wrong).map(+))
+        key.model = earlier.model ?? model
         return key
     }
 
     /// A prediction's object may not exist yet; then its mistakes tell.
     package var form: Form {
         if !question.options.isEmpty { return .option }
-        guard let model = (right + wrong.joined()).first else { return .words }
+        guard let model else { return .words }
         return ["yes", "no"].contains(model) ? .yesOrNo : Amount(model) == nil ? .words : .number
     }
 

@@ -44,8 +44,8 @@ extension Texts {
     }
     package func askToSkipFromStart(_ step: String) -> String {
         pick(
-            "The solution does not work on the cluster as it is now. Go back to the start of step \(step), and type it there?",
-            "在集群的当前状态下，这个解法行不通。要回到步骤 \(step) 的开头再输入一遍吗？")
+            "The solution does not work on the cluster as it is now. Go back to the start of step \(step), and type it there? [Y/n] ",
+            "在集群的当前状态下，这个解法行不通。要回到步骤 \(step) 的开头再输入一遍吗？[Y/n] ")
     }
     package func leftAsItIs(_ step: String) -> String {
         pick(
