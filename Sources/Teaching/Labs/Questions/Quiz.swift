@@ -55,6 +55,11 @@ package struct Quiz {
         standings.indices.filter { if case .open = standings[$0] { true } else { false } }
     }
 
+    /// Whether a plain `answer` is about a question: one is current, or a prediction waits for its step.
+    package var expectsAnswer: Bool {
+        current != nil || standings.contains { if case .predicted = $0 { true } else { false } }
+    }
+
     /// Those of them whose answer can still count.
     package var counting: [Int] {
         open.filter { results[questions[$0].name] == nil }

@@ -166,7 +166,7 @@ package final class LabProgress: Sendable {
                 active.state.value.scorecard = scorecard
                 return active.settle(texts, in: view)
             }
-            if scorecard.takesAnswer, state.value.quiz.current == nil {
+            if scorecard.takesAnswer, !state.value.quiz.expectsAnswer {
                 return .note(texts.notTheValue)
             }
         }
