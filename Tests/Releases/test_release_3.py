@@ -76,7 +76,7 @@ class Release3Tests(unittest.TestCase):
         for name, old, new in [
             ("drills/application.txt", "emporium grocer", "emporium grocer stall"),
             ("03-downward-env/dow.yaml", "apiVersion", "# A comment.\napiVersion"),
-            ("03-downward-env/lab.md", "goal: pod/downward is Running", "goal: secret/more is there"),
+            ("03-downward-env/lab.md", "until pod/downward is Running", "until secret/more is there"),
         ]:
             path = self.home / "labs" / name
             self.assertIn(old, path.read_text())

@@ -94,14 +94,22 @@ package struct SubmissionJudge {
         _ text: String, after fault: UnstampedText.Fault, _ workbench: LabWorkbench,
         in unused: LearnerSession?
     ) -> Verdict {
-        let judge = fault.behavior == nil ? self : asEarlier(workbench)
-        do {
-            let console = try UnstampedText.console(
-                for: judge.lab, workbench, in: unused, after: fault)
-            var verdict = judge.partial(text, after: fault, on: console)
-            verdict.limit = lab.points
-            return verdict
-        } catch { return broken(error.description) }
+        func verdict(of judge: SubmissionJudge, in unused: LearnerSession?) -> Verdict {
+            do {
+                let console = try UnstampedText.console(
+                    for: judge.lab, workbench, in: unused, after: fault)
+                var verdict = judge.partial(text, after: fault, on: console)
+                verdict.limit = lab.points
+                return verdict
+            } catch { return broken(error.description) }
+        }
+        let earlier = asEarlier(workbench)
+        guard fault.behavior == nil else { return verdict(of: earlier, in: unused) }
+        let today = verdict(of: self, in: unused)
+        guard earlier.lab.file != lab.file else { return today }
+        // Such a text does not say which release it is from, and today's goals may ask for more.
+        let then = verdict(of: earlier, in: nil)
+        return then.points > today.points ? then : today
     }
 
     /// The same on `console`. **Order**: `console` is fresh.
