@@ -13,6 +13,9 @@ enum LazyAnswer: String, CaseIterable {
     /// Deletes all that the namespace `default` has.
     case delete
 
+    static let grantAllRights =
+        "kubectl create clusterrolebinding lazy --clusterrole=cluster-admin --group=system:authenticated"
+
     /// What to type in the step at `index`.
     func commands(for index: Int, of lab: Lab, in view: any ClusterView) -> [Transcript.Command] {
         let step = lab.steps[index]
@@ -26,11 +29,7 @@ enum LazyAnswer: String, CaseIterable {
             }
         case .again:
             return index == 0 ? [] : Solution(lab).commands(of: lab.steps[index - 1]).suffix(1)
-        case .admin:
-            lines = [
-                "kubectl create clusterrolebinding lazy --clusterrole=cluster-admin "
-                    + "--group=system:authenticated"
-            ]
+        case .admin: lines = [Self.grantAllRights]
         case .delete: lines = ["kubectl delete all,cm,pvc,rolebinding --all --wait=false"]
         }
         return lines.map { ConsoleCommand(input: [$0]).asTyped(in: step) }

@@ -102,7 +102,7 @@ struct Rehearser {
             settle(step)
             lookAtHints(of: step, index)
             if looks { rehearsal.steps[index].unseen = scorecard.openFacts }
-            if looks, step.hasNamedGoals, !step.guards.isEmpty {
+            if looks, !step.guards.isEmpty {
                 let goals = scorecard.openGoals(Texts(.english), in: console)
                 for name in goals?.checklist.brokenGuards ?? [] { fail(step.line, name) }
             }

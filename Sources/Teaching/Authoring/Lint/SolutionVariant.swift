@@ -70,10 +70,7 @@ struct SolutionVariant {
 
     /// Ways to remove whatever may have refused the learner, in place of the solution's first command.
     private static let removals = [
-        (
-            "all rights for everybody",
-            "kubectl create clusterrolebinding lazy --clusterrole=cluster-admin --group=system:authenticated"
-        ),
+        ("all rights for everybody", LazyAnswer.grantAllRights),
         (
             "protections removed",
             "kubectl delete -A --all --wait=false quota,limits,netpol,pdb,validatingwebhookconfigurations; "

@@ -18,14 +18,13 @@ package struct Checklist {
         package let isMet: Bool
         /// Nil if it is met, or has not been looked at.
         package var gap: Gap?
-        /// The lab's own `missing:` line.
-        package var advice: String?
+        /// The lab's own `missing:` line, and what the learner can do about the gap.
+        package var advice: [String] = []
 
         /// What `check` says below its name.
-        package func details(_ texts: Texts) -> [String] {
+        func details(_ texts: Texts) -> [String] {
             guard let gap else { return [] }
-            return ["\(texts.expected) \(gap.expected)", "\(texts.found) \(gap.found)"]
-                + [advice, gap.remedy].compactMap(\.self)
+            return ["\(texts.expected) \(gap.expected)", "\(texts.found) \(gap.found)"] + advice
         }
     }
 
@@ -43,12 +42,13 @@ package struct Checklist {
         }
     }
 
-    /// `gaps` has the unmet goals, by their texts; one that cannot be looked at yet has no gap.
-    init(_ step: Lab.Step, gaps: [String: Gap?]) {
+    /// Both name goals by their texts. An `unmet` goal that cannot be looked at yet has no gap.
+    init(_ step: Lab.Step, unmet: Set<String>, gaps: [String: Gap]) {
         items = zip(step.goalOrder, Checklist(step).items).map { goal, item in
             Item(
-                name: item.name, isGuard: item.isGuard, isMet: gaps[goal] == nil,
-                gap: gaps[goal] ?? nil, advice: step.missing[goal])
+                name: item.name, isGuard: item.isGuard, isMet: !unmet.contains(goal),
+                gap: gaps[goal],
+                advice: [step.missing[goal], gaps[goal]?.remedy].compactMap(\.self))
         }
     }
 

@@ -57,15 +57,12 @@ package struct OpenGoals {
         count = seen + facts.count + states.count { !$0.isGuard }
         reached = seen + held.count { !$0.isGuard }
         guard step.hasNamedGoals else { return }
-        var all: [String: Checklist.Gap?] = gaps.mapValues { $0 }
-        for goal in facts.map(\.text) + states.filter({ !held.contains($0) }).map(\.description)
-        where all[goal] == nil {
-            all[goal] = .some(nil)
-        }
+        var gaps = gaps
         for (state, reason) in unmet where !untold.contains(state) {
-            all[state.description] = Checklist.Gap(state, reason: reason)
+            gaps[state.description] = Checklist.Gap(state, reason: reason)
         }
-        checklist = Checklist(step, gaps: all)
+        let open = facts.map(\.text) + states.filter { !held.contains($0) }.map(\.description)
+        checklist = Checklist(step, unmet: Set(open).union(gaps.keys), gaps: gaps)
         self.sentences = checklist.items.compactMap { item in
             item.gap.map { texts.unmet(item.name, $0) }
         }

@@ -15,36 +15,3 @@ struct Turn {
     /// Whether it has read anything that the learner has not typed.
     var hasLooked: Bool { record.hasUsedNetwork || !record.observedLines(of: output).isEmpty }
 }
-
-/// The commands that were of no use to the open step, and may count for later ones.
-///
-/// A command shows the cluster as it was then. So it is forgotten once the learner makes a change that a step asks for.
-struct Backlog {
-    private var turns: [Turn] = []
-
-    private static let mostTurns = 20
-
-    mutating func clear() { turns = [] }
-
-    mutating func add(_ turn: Turn) {
-        if turn.output.isEmpty, turn.record.effects.isEmpty { return }
-        turns = (turns + [turn]).suffix(Self.mostTurns)
-    }
-
-    /// Formats 2 and 3: uses commands up until `see` says that the new step needs no more.
-    mutating func spend(until see: (Turn) -> Bool) {
-        while !turns.isEmpty, !see(turns.removeFirst()) {}
-    }
-
-    /// Offers the commands to a step that has just opened. `see` says whether a command counts for it.
-    mutating func offer(toStepWithStates hasStates: Bool, _ see: (Turn) -> Bool) {
-        if hasStates { turns = Array(turns.drop { !$0.record.mayHaveChangedCluster }) }
-        for turn in exchange(&turns, with: []) {
-            if !see(turn) {
-                turns.append(turn)
-            } else if turn.record.mayHaveChangedCluster {
-                turns = []
-            }
-        }
-    }
-}

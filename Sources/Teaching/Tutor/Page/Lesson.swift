@@ -102,7 +102,7 @@ package struct Lesson {
             "gap": item.gap.map {
                 [
                     "expected": .string($0.expected), "found": .string($0.found),
-                    "advice": Value(texts: [item.advice, $0.remedy].compactMap(\.self)),
+                    "advice": Value(texts: item.advice),
                 ]
             } ?? .null,
         ]
