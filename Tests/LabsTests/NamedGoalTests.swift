@@ -222,7 +222,7 @@ struct NamedGoalTests {
         #expect(
             free.contains("cost no hint")
                 && open.window.labSession.progress.understanding?.hints == 0)
-        #expect(open.window.type("why deployment/web").contains("scaled to zero"))
+        #expect(open.window.type("why deployment/web").contains("deployment/web is scaled to 0."))
         #expect(open.window.labSession.progress.understanding?.hints == 1)
     }
 
@@ -247,6 +247,18 @@ struct NamedGoalTests {
         let said = open.window.type("curl -s -m 1 localhost:1; kubectl logs p")
         #expect(said.contains("Could not resolve host") && !said.contains("resolves only in pods"))
         #expect(open.window.type("curl store").contains("resolves only in pods"))
+    }
+
+    @Test("a harmless line in an optional step is refused, because lint would ignore it")
+    func harmlessInOptionalStep() {
+        let step = "```step %\ngoal: secret/pot is there\nharmless: without\n```\n"
+        let text =
+            "title: T\nformat: 4\n\n"
+            + ["a", "b"].map { step.replacing("%", with: $0) }.joined(separator: "=== optional\n")
+        let error = #expect(throws: LabError.self) {
+            try LabParser.parse(text, file: "lab.md", name: "09-a", transcript: Transcript())
+        }
+        #expect(error?.description.contains("no variants of an optional step") == true)
     }
 
     @Test("check names the obstacle that the lab knows")

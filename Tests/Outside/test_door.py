@@ -71,7 +71,7 @@ class DoorTests(InFolder):
         prompt.type("lab 21")
         self.assertIn("No resources found", self.kubectl("get pods"))
         prompt.leave()
-        self.assertIn("the step logs is missing", self.run_program(KUBARIUM, "verify", "0", "proof", code=1))
+        self.assertIn("the step broken is missing", self.run_program(KUBARIUM, "verify", "0", "proof", code=1))
 
     def test_only_the_credentials_of_this_run_get_in(self):
         (self.folder / "config").write_text(OTHER)

@@ -30,7 +30,7 @@ extension Examiner {
         if wanted == 0, old == 0, !isOfRelease3 {
             return Conclusion(
                 Phrase(
-                    "It is scaled to zero: its spec.replicas is 0.", "它已被缩容到零：spec.replicas 为 0。")
+                    "\(deployment.title) is scaled to 0.", "\(deployment.title) 的副本数为 0。")
             ).explaining(state)
         }
         return available == wanted && old == 0

@@ -274,6 +274,11 @@ package struct LabParser {
                 throw error(question.line, "proof after \(step): there is no such step")
             }
         }
+        if let step = lab.optionalPart?.steps.first(where: { !$0.harmless.isEmpty }) {
+            throw error(
+                step.line,
+                "lint tries no variants of an optional step; remove its `harmless:` lines")
+        }
         for step in lab.optionalPart?.steps ?? []
         where step.points != nil || lab.transcript.section(step.name) != nil {
             throw error(
