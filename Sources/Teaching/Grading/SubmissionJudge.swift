@@ -59,7 +59,9 @@ package struct SubmissionJudge {
             return .decided(verdict)
         case .failed(var fault):
             fault.behavior = earlier.topology.behavior
-            return fault.finding.line > today.finding.line ? .failed(fault) : answer
+            // An open step is found at the text's end, so the lines may be equal.
+            let isFurther = (fault.finding.line, fault.step) > (today.finding.line, today.step)
+            return isFurther ? .failed(fault) : answer
         }
     }
 
@@ -94,22 +96,14 @@ package struct SubmissionJudge {
         _ text: String, after fault: UnstampedText.Fault, _ workbench: LabWorkbench,
         in unused: LearnerSession?
     ) -> Verdict {
-        func verdict(of judge: SubmissionJudge, in unused: LearnerSession?) -> Verdict {
-            do {
-                let console = try UnstampedText.console(
-                    for: judge.lab, workbench, in: unused, after: fault)
-                var verdict = judge.partial(text, after: fault, on: console)
-                verdict.limit = lab.points
-                return verdict
-            } catch { return broken(error.description) }
-        }
-        let earlier = asEarlier(workbench)
-        guard fault.behavior == nil else { return verdict(of: earlier, in: unused) }
-        let today = verdict(of: self, in: unused)
-        guard earlier.lab.file != lab.file else { return today }
-        // Such a text does not say which release it is from, and today's goals may ask for more.
-        let then = verdict(of: earlier, in: nil)
-        return then.points > today.points ? then : today
+        let judge = fault.behavior == nil ? self : asEarlier(workbench)
+        do {
+            let console = try UnstampedText.console(
+                for: judge.lab, workbench, in: unused, after: fault)
+            var verdict = judge.partial(text, after: fault, on: console)
+            verdict.limit = lab.points
+            return verdict
+        } catch { return broken(error.description) }
     }
 
     /// The same on `console`. **Order**: `console` is fresh.
