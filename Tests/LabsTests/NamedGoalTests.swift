@@ -98,7 +98,7 @@ struct NamedGoalTests {
             goal: `kubectl auth can-i list pods --as=bob` prints yes
             name: Bob may list pods
             missing: A binding gives a role.
-            goal: did request verb=get resource=configmaps name=tea status=200
+            goal: did request verb=get resource=configmaps name=tea status=200 user=kube*
             name: Read tea
             """)
         open.window.type("kubectl get configmap tea")
@@ -113,10 +113,24 @@ struct NamedGoalTests {
                 ##   found:    no
                 ##   A binding gives a role.
                 ## [ ] Read tea
-                ##   expected: request verb=get resource=configmaps name=tea status=200
-                ##   found:    the same with status=404
+                ##   expected: a request to the API server (verb: get; resource: configmaps; name: tea; status: 200;
+                ##             user: kube*)
+                ##   found:    one that differs in one point (status: 404)
 
                 """)
+    }
+
+    @Test(
+        "a complaint in a pod's log earns no advice about the learner's files or commands",
+        arguments: ["kubectl logs job", "why pod/job"])
+    func quotedErrors(_ look: String) throws {
+        let open = try OpenLab("goal: configmap/tea is there")
+        open.window.type(
+            "kubectl run job --image=busybox --restart=Never -- sh -c 'kubectll; cat /no/report'; sleep 20"
+        )
+        let said = open.window.type(look)
+        #expect(said.contains("/no/report") && !said.contains("##"), "\(said)")
+        #expect(open.window.type("cat notes; " + look).contains("## there is no file notes"))
     }
 
     @Test("at a terminal, the stamp comes first, and empty lines separate verdict, lesson and task")

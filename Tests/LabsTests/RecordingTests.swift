@@ -121,6 +121,7 @@ struct LabDraftTests {
         var draft = LabDraft()
         draft.begin("Create the pod first.")
         draft.begin("Make it run a shell.")
+        #expect(draft.title == "Create the pod first")
         draft.add(command("kubectl create -f web.yaml", ["pod/web created"]))
         draft.begin("看一看")
         draft.wait(for: LabDraft.outcomes(of: ["pod/web created"]))

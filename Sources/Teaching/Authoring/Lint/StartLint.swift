@@ -26,7 +26,8 @@ struct StartLint {
                 step.checks[$0].isGuard && !seen.heldBefore[$0]
             }
             .map { texts.guardFailsAtStart(step.checks[$0].description) }
-            if isSilent(step) || step.hasNamedGoals, step.facts.isEmpty, seen.waitedBefore,
+            let isJudgedByStates = step.hasNamedGoals ? !step.isJudgedOnRequest : isSilent(step)
+            if isJudgedByStates, step.facts.isEmpty, seen.waitedBefore,
                 seen.heldBefore.allSatisfy({ $0 })
             {
                 findings.append(texts.passesByItself(step.name))

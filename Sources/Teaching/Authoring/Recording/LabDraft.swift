@@ -118,6 +118,18 @@ struct LabDraft: Equatable {
             })
     }
 
+    /// The first comment, if it is short enough to name the lab in a list.
+    var title: String? {
+        guard var title = steps.first?.prose.first, title.count <= Self.longestTitle else {
+            return nil
+        }
+        if title.hasSuffix(".") || title.hasSuffix("。") { title.removeLast() }
+        return title.isEmpty ? nil : title
+    }
+
+    /// **Unit**: characters.
+    private static let longestTitle = 60
+
     /// The text of `lab.md`; of format 1 if nothing in the session can be a goal.
     ///
     /// **Order**: after `chooseGoals`.

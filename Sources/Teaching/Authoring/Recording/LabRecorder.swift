@@ -73,7 +73,8 @@ package struct LabRecorder {
         return Recording(
             transcript: draft.transcript.rendered,
             markdown: draft.markdown(
-                title: name, seed: seed, etcdMembers: workbench.topology.etcdMembers, texts: texts),
+                title: draft.title ?? name, seed: seed, etcdMembers: workbench.topology.etcdMembers,
+                texts: texts),
             remarks: leftOut.map(texts.leadsToNoGoal) + guesses, finding: nil)
     }
 

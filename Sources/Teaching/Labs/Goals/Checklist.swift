@@ -88,8 +88,6 @@ extension Texts {
     var noSuchEffect: String { pick("no command of this step has done that", "本步骤中还没有命令这样做") }
     var goalsAboveFirst: String { pick("this comes after the goals above it", "先达成上面的目标，再做这一项") }
     var goalAboveIsOpen: String { pick("a goal above it is still open", "上面还有目标没有达成") }
-    func nearMiss(_ field: String) -> String { pick("the same with \(field)", "其余相同，但 \(field)") }
-    func noEffect(_ pattern: EffectPattern) -> String { pick("no \(pattern)", "没有 \(pattern)") }
     func forbidden(_ command: String) -> String {
         pick("`\(command)` did that", "`\(command)` 这样做了")
     }

@@ -13,10 +13,10 @@ import Transcript
 /// A dry run that succeeds fits only a pattern that names `dry-run`.
 package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     package let description: String
-    private let kind: Kind
-    private var conditions: [Condition] = []
+    let kind: Kind
+    private(set) var conditions: [Condition] = []
 
-    private enum Kind: String, CaseIterable {
+    enum Kind: String, CaseIterable {
         case request, etcd, connect, lookup, run
 
         var fields: [Field] {
@@ -39,7 +39,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         var subject: [Field] { self == .run ? [.program, .arguments] : [.resource, .path] }
     }
 
-    private enum Field: String {
+    enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
         case verified, key, endpoint, outcome, to, arguments, body
         case refusedBy = "refused-by"
@@ -56,7 +56,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    private struct Condition: Hashable {
+    struct Condition: Hashable {
         let field: Field
         let isNegated: Bool
         let value: String
@@ -120,8 +120,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     enum Match {
         /// The place of the first effect that fits.
         case found(at: Int)
-        /// The effect that came nearest differs in this one `FIELD=VALUE`.
-        case near(String)
+        /// The effect that came nearest differs in one field only.
+        case near(Condition)
         case none
     }
 
@@ -150,7 +150,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             }
             if wrong.isEmpty { return .found(at: place) }
             if wrong.count == 1, conditions.count > 1, !kind.subject.contains(wrong[0]) {
-                nearest = .near("\(wrong[0].rawValue)=\((values[wrong[0]] ?? "").prefix(100))")
+                nearest = .near(
+                    Condition(field: wrong[0], isNegated: false, value: values[wrong[0]] ?? ""))
             }
         }
         return nearest

@@ -50,6 +50,11 @@ package struct Fact: Hashable, Sendable {
     /// Whether the first sign is an effect.
     package var isEffect: Bool { if case .did = signs[0] { true } else { false } }
 
+    /// The effects that reach it.
+    var effects: [EffectPattern] {
+        signs.compactMap { if case .did(let did) = $0 { did } else { nil } }
+    }
+
     /// The values with which `answer` reaches it.
     var values: [String] { signs.compactMap { if case .find(let text) = $0 { text } else { nil } } }
 

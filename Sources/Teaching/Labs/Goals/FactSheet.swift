@@ -11,7 +11,7 @@ struct FactSheet {
     /// The facts whose value the learner has asked for.
     private var asked: Set<Fact> = []
     /// For an open fact, the field in which the latest similar effect differed.
-    private var nearMisses: [Fact: String] = [:]
+    private var nearMisses: [Fact: EffectPattern.Condition] = [:]
 
     init(_ facts: [Fact], of step: Lab.Step?) { (open, self.step) = (facts, step) }
 
@@ -46,14 +46,17 @@ struct FactSheet {
 
     /// Why `fact`, which is open, has not been reached.
     func gap(of fact: Fact, in view: any ClusterView, _ texts: Texts) -> Checklist.Gap {
-        let effect = fact.isEffect ? fact.text : nil
+        func expected(_ patterns: [EffectPattern], among count: Int) -> String? {
+            patterns.first.map { texts.effect($0, isExample: count > 1) }
+        }
+        let effect = fact.isEffect ? expected(fact.effects, among: fact.signs.count) : nil
         if let field = fact.references.first(where: { view.value(of: $0) == nil }) {
             return .init(expected: effect ?? texts.shownOutput, found: texts.noValue(field))
         }
         if !isDue(fact, in: view) {
             return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
         }
-        let source = asked.contains(fact) ? nil : fact.sources.first?.description
+        let source = asked.contains(fact) ? nil : expected(fact.sources, among: fact.sources.count)
         if let wanted = effect ?? source {
             return .init(
                 expected: wanted, found: nearMisses[fact].map(texts.nearMiss) ?? texts.noSuchEffect)

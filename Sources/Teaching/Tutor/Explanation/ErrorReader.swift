@@ -34,6 +34,18 @@ struct ErrorReader {
         return [reason] + missingKind(after: reason)
     }
 
+    /// The words of commands that show what other programs have written.
+    private static let quotingWords: Set<String> = [
+        "logs", "describe", "events", "journalctl", "why",
+    ]
+
+    /// Whether a complaint about `word` is another program's, such as a line of a pod's log.
+    private func isQuoted(_ word: String) -> Bool {
+        attempt.runWords.contains(where: Self.quotingWords.contains)
+            && !(attempt.runWords + attempt.typed.input.flatMap { $0.parts(between: " ") })
+                .contains { $0.hasPrefix(word) }
+    }
+
     // MARK: - The typed line
 
     /// A mistake about Kubarium's prompt itself; it is explained even if no lab is open.
@@ -101,7 +113,7 @@ struct ErrorReader {
         for ending in [": command not found", ": not found"] where line.hasSuffix(ending) {
             let words = line.dropLast(ending.count).split(separator: " ")
             guard let word = words.last.map(String.init), line.hasPart(": \(word)\(ending)"),
-                !line.hasPrefix("Error")
+                !line.hasPrefix("Error"), !isQuoted(word)
             else { continue }
             let isInside = !attempt.typed.prompt.isHost
             if let own = PromptWord(rawValue: word) {
@@ -118,7 +130,8 @@ struct ErrorReader {
         let name =
             between(line, " '", "'") ?? between(line, "can't read ", missing)
             ?? between(line, ": ", missing)
-        return name.map { .noSuchFile($0, near: nearest($0, Array(attempt.labFiles.keys))) }
+        guard let name, !isQuoted(name) else { return nil }
+        return .noSuchFile(name, near: nearest(name, Array(attempt.labFiles.keys)))
     }
 
     /// What is different inside and outside of a container.
@@ -167,9 +180,7 @@ struct ErrorReader {
         }
         if let flag = between(line, "unknown flag: ", "")
             ?? between(line, "unknown shorthand flag: ", " in "),
-            // A log may hold another program's complaint.
-            !attempt.runWords.contains("logs")
-                || attempt.runWords.contains(where: { $0.hasPrefix(flag) })
+            !isQuoted(flag)
         {
             return misspeltVerb ?? .unknownFlag(flag)
         }

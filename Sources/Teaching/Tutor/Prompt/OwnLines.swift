@@ -33,10 +33,15 @@ package enum OwnLines {
             else {
                 return [String(line)]
             }
+            let text = line.dropFirst(mark.count)
+            // A detail below a goal continues in its own column.
+            let head = text.prefixMatch(of: /\s{2}(?:\S+[:：] +)?/)?.output ?? ""
+            let indent = String(repeating: " ", count: TextWidth.columns(head))
             return TextWidth.wrapWords(
-                String(line.dropFirst(mark.count)), to: columns - mark.count, keepsCode: true
+                String(text.dropFirst(head.count)), to: columns - mark.count - indent.count,
+                keepsCode: true
             )
-            .map { mark + $0 }
+            .enumerated().map { mark + ($0.offset == 0 ? String(head) : indent) + $0.element }
         }.joined(separator: "\n")
     }
 

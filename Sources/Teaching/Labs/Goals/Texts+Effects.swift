@@ -1,0 +1,83 @@
+import Encoding
+
+/// Effects in the learner's words, such as `a request to the API server (verb: get or list; resource: pods)`.
+extension Texts {
+    /// **Unit**: alternatives of one field.
+    private static let mostAlternatives = 4
+    /// **Unit**: characters of a value that a command had.
+    private static let longestValue = 100
+
+    /// What a goal expects. It `isExample` if the goal can be reached in other ways, too.
+    func effect(_ pattern: EffectPattern, isExample: Bool) -> String {
+        (isExample ? pick("for example, ", "例如") : "") + words(for: pattern.kind)
+            + listed(pattern.conditions.map { field($0.field, alternatives(of: $0)) })
+    }
+
+    /// What a guard expects.
+    func noEffect(_ pattern: EffectPattern) -> String {
+        pick("no command that causes ", "没有命令引起") + effect(pattern, isExample: false)
+    }
+
+    /// What was found in place of an effect: one that has only `difference` wrong.
+    func nearMiss(_ difference: EffectPattern.Condition) -> String {
+        let value = spelled(String(difference.value.prefix(Self.longestValue)))
+        return pick("one that differs in one point", "只有一处不同")
+            + listed([field(difference.field, value)])
+    }
+
+    private func listed(_ fields: [String]) -> String {
+        fields.isEmpty
+            ? ""
+            : pick(" (\(fields.joined(separator: "; ")))", "（\(fields.joined(separator: "；"))）")
+    }
+
+    private func field(_ field: EffectPattern.Field, _ value: String) -> String {
+        words(for: field) + pick(": ", "：") + value
+    }
+
+    private func alternatives(of condition: EffectPattern.Condition) -> String {
+        var all = condition.value.replacing(/\$\{([^}]*)\}/) { "<\($0.1)>" }.parts(between: "|")
+        if all.count > Self.mostAlternatives {
+            all = all.prefix(Self.mostAlternatives - 1) + [pick("similar", "类似的值")]
+        }
+        let last = all.popLast() ?? ""
+        let list =
+            all.isEmpty ? last : all.joined(separator: pick(", ", "、")) + pick(" or ", " 或 ") + last
+        return (condition.isNegated ? pick("not ", "不是 ") : "") + list
+    }
+
+    private func words(for kind: EffectPattern.Kind) -> String {
+        switch kind {
+        case .request: pick("a request to the API server", "对 API 服务器的请求")
+        case .etcd: pick("a call to etcd", "对 etcd 的调用")
+        case .connect: pick("a connection", "网络连接")
+        case .lookup: pick("a DNS lookup", "DNS 查询")
+        case .run: pick("a run of a program", "程序的运行")
+        }
+    }
+
+    private func words(for field: EffectPattern.Field) -> String {
+        switch field {
+        case .from: pick("machine or pod", "机器或 Pod")
+        case .program: pick("program", "程序")
+        case .user: pick("user", "用户")
+        case .method: pick("method", "方法")
+        case .path: pick("path", "路径")
+        case .verb: pick("verb", "动作")
+        case .resource: pick("resource", "资源")
+        case .namespace: pick("namespace", "命名空间")
+        case .name: pick("name", "名称")
+        case .status: pick("status", "状态码")
+        case .via: pick("host of kubectl proxy", "kubectl proxy 所在的主机")
+        case .verified: pick("certificate verified", "已验证证书")
+        case .key: pick("key", "键")
+        case .endpoint: pick("endpoint", "端点")
+        case .outcome: pick("outcome", "结果")
+        case .to: pick("address", "地址")
+        case .arguments: pick("arguments", "参数")
+        case .body: pick("body", "请求体")
+        case .refusedBy: pick("refused by", "拒绝环节")
+        case .dryRun: pick("dry run", "试运行")
+        }
+    }
+}
