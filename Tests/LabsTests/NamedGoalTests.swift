@@ -101,6 +101,7 @@ struct NamedGoalTests {
             goal: did request verb=get resource=configmaps name=tea status=200 user=kube*
             name: Read tea
             """)
+        open.window.labSession.columns = { 100 }
         open.window.type("kubectl get configmap tea")
         #expect(
             open.window.type(Self.tea).contains("## [x] Create tea\n## [ ] Bob may list pods\n"))

@@ -11,6 +11,9 @@ package struct VerdictSearch {
     private let library: LabLibrary
     private let texts: Texts
 
+    /// Between two looks at the states after a variant. Most variants never reach them, and each look runs commands.
+    private static let pause = Duration.seconds(10)
+
     package init(library: LabLibrary, texts: Texts) {
         (self.library, self.texts) = (library, texts)
     }
@@ -64,7 +67,7 @@ package struct VerdictSearch {
     private func isMisjudged(_ variant: SolutionVariant, _ step: Lab.Step, _ labSession: LabSession)
         -> Bool
     {
-        let isPassed = passes(variant.commands, step, labSession)
+        let isPassed = passes(variant.commands, step, labSession, pause: Self.pause)
         switch variant.kind {
         case .wrong: return isPassed
         case .right: return !isPassed
@@ -76,12 +79,13 @@ package struct VerdictSearch {
 
     /// Types `commands`, and gives the states of `step` their time.
     private func passes(
-        _ commands: [Transcript.Command], _ step: Lab.Step, _ labSession: LabSession
+        _ commands: [Transcript.Command], _ step: Lab.Step, _ labSession: LabSession,
+        pause: Duration? = nil
     ) -> Bool {
         let check =
             step.isJudgedOnRequest ? [ConsoleCommand(input: ["check"]).asTyped(in: step)] : []
         for command in commands + check { labSession.play(command) }
-        if step.hasStatesToReach { labSession.wait(for: step) }
+        if step.hasStatesToReach { labSession.wait(for: step, pause: pause) }
         return labSession.progress.step?.name != step.name
     }
 }

@@ -11,7 +11,7 @@ struct Backlog {
     mutating func clear() { turns = [] }
 
     mutating func add(_ turn: Turn) {
-        if turn.output.isEmpty, turn.record.effects.isEmpty { return }
+        if turn.isEmpty { return }
         turns = (turns + [turn]).suffix(Self.mostTurns)
     }
 

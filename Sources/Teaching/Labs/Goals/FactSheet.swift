@@ -17,10 +17,11 @@ struct FactSheet {
 
     /// Returns whether `turn` has reached a fact.
     mutating func see(_ turn: Turn, typed: TypedText, in view: any ClusterView) -> Bool {
+        if turn.isEmpty { return false }
         let before = open.count
         // Within one command, an ordered effect must come behind those of the goals above it.
         var start = 0
-        for fact in open where isDue(fact, in: view) {
+        for fact in open where isDue(fact, holds: { view.holds($0) == .holds }) {
             let from = fact.isOrdered ? start : 0
             guard let place = place(of: fact, in: turn, from: from, typed, view) else { continue }
             start = max(start, place)
@@ -44,8 +45,10 @@ struct FactSheet {
         return stated != nil
     }
 
-    /// Why `fact`, which is open, has not been reached.
-    func gap(of fact: Fact, in view: any ClusterView, _ texts: Texts) -> Checklist.Gap {
+    /// Why `fact`, which is open, has not been reached. `held` are the step's states that hold.
+    func gap(of fact: Fact, held: [StateCondition], in view: any ClusterView, _ texts: Texts)
+        -> Checklist.Gap
+    {
         func expected(_ patterns: [EffectPattern], among count: Int) -> String? {
             patterns.first.map { texts.effect($0, isExample: count > 1) }
         }
@@ -53,7 +56,7 @@ struct FactSheet {
         if let field = fact.references.first(where: { view.value(of: $0) == nil }) {
             return .init(expected: effect ?? texts.shownOutput, found: texts.noValue(field))
         }
-        if !isDue(fact, in: view) {
+        if !isDue(fact, holds: held.contains) {
             return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
         }
         let source = asked.contains(fact) ? nil : expected(fact.sources, among: fact.sources.count)
@@ -70,12 +73,12 @@ struct FactSheet {
     /// Whether a command came near to `fact`.
     func hasNearMiss(of fact: Fact) -> Bool { nearMisses[fact] != nil }
 
-    private func isDue(_ fact: Fact, in view: any ClusterView) -> Bool {
+    private func isDue(_ fact: Fact, holds: (StateCondition) -> Bool) -> Bool {
         guard fact.isOrdered, let step else { return true }
         let above = step.goalOrder.prefix { $0 != fact.text }
         return !open.contains { above.contains($0.text) }
             && step.states.allSatisfy {
-                $0.isGuard || !above.contains($0.description) || view.holds($0) == .holds
+                $0.isGuard || !above.contains($0.description) || holds($0)
             }
     }
 

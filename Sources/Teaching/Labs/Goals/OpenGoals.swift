@@ -22,9 +22,10 @@ package struct OpenGoals {
         (count, reached, sentences, hasUnmetState) = (1, 0, reasons, false)
     }
 
-    /// `facts` are those that have not been seen yet. `gaps` has the open facts and broken guards of a step with names.
+    /// `facts` are those that have not been seen yet. `gaps` gives the open facts and broken guards of a step with names.
     package init(
-        _ step: Lab.Step, facts: [Fact], allFacts: Int = 0, gaps: [String: Checklist.Gap] = [:],
+        _ step: Lab.Step, facts: [Fact], allFacts: Int = 0,
+        gaps: (_ held: [StateCondition]) -> [String: Checklist.Gap] = { _ in [:] },
         in view: any ClusterView, _ texts: Texts
     ) {
         var sentences = facts.map { step.missing[$0.text] ?? texts.notSeen($0) }
@@ -57,7 +58,7 @@ package struct OpenGoals {
         count = seen + facts.count + states.count { !$0.isGuard }
         reached = seen + held.count { !$0.isGuard }
         guard step.hasNamedGoals else { return }
-        var gaps = gaps
+        var gaps = gaps(held)
         for (state, reason) in unmet where !untold.contains(state) {
             gaps[state.description] = Checklist.Gap(state, reason: reason)
         }

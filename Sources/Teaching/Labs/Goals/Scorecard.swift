@@ -175,12 +175,15 @@ package struct Scorecard {
                         ?? (lab.course?.kind == .scenario ? [] : [texts.typeCheck]))
             }
             let all = commands == nil ? lab.facts(of: step).count : 0
-            var gaps: [String: Checklist.Gap] = [:]
-            if step.hasNamedGoals {
-                for fact in openFacts { gaps[fact.text] = sheet.gap(of: fact, in: view, texts) }
+            func gaps(held: [StateCondition]) -> [String: Checklist.Gap] {
+                var gaps: [String: Checklist.Gap] = [:]
+                for fact in openFacts {
+                    gaps[fact.text] = sheet.gap(of: fact, held: held, in: view, texts)
+                }
                 for kept in step.guards {
                     gaps[kept.text] = watch.breach(of: kept, in: view, texts)
                 }
+                return gaps
             }
             return OpenGoals(step, facts: openFacts, allFacts: all, gaps: gaps, in: view, texts)
         }

@@ -7,6 +7,9 @@ struct Turn {
     let output: [String]
     let record: CommandRecord
 
+    /// Whether nothing has been shown or done, as when only time has passed.
+    var isEmpty: Bool { output.isEmpty && record.effects.isEmpty }
+
     /// Whether it has run `why` or `draw`, which read the cluster without a request.
     var hasInsight: Bool {
         record.runs.contains { Spent.Insight(rawValue: $0.arguments.first ?? "") != nil }

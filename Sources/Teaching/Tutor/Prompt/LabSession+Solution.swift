@@ -56,13 +56,14 @@ extension LabSession {
     }
 
     /// Lets the cluster run while `step` is open, at most for as long as the step waits for its states.
-    package func wait(for step: Lab.Step) {
+    /// It looks at the states after each `pause`.
+    package func wait(for step: Lab.Step, pause: Duration? = nil) {
         let limit = step.waits.map(\.limit).max() ?? Session.Defaults.conditionLimit
         let end = session.simulation.now.advanced(by: limit)
         while progress.active.step?.name == step.name, !step.isJudgedOnRequest,
             session.simulation.now < end
         {
-            session.advance(until: { false }, limit: Session.Defaults.typingPause)
+            session.advance(until: { false }, limit: pause ?? Session.Defaults.typingPause)
             feed(.told, to: "")
         }
     }
