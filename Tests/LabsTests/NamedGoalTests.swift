@@ -89,6 +89,29 @@ struct NamedGoalTests {
         #expect(open.step == nil)
     }
 
+    @Test(
+        "a value with a source counts only in text that has come from that source",
+        arguments: [
+            (["kubectl get ns default", "ls"], true),
+            (
+                ["kubectl get ns default > a", "cp a b", "kubectl get nodes; grep -o Active b"],
+                true
+            ),
+            (["p=$(kubectl get ns default -o json | jq .status)", "echo $p"], true),
+            (["kubectl get ns default -w > a &", "sleep 1", "cat a"], true),
+            (["ssh server5-node1 cat < <(kubectl get ns default)"], true),
+            (["kubectl get ns default > a", "kubectl get ns kube-system"], false),
+            (["kubectl get ns default | rev; kubectl get ns kube-system"], false),
+            (["kubectl get ns kube-system > b", "kubectl get ns default > a; cat b"], false),
+            (["kubectl get ns default > a; kubectl get ns kube-system > a", "cat a"], false),
+        ])
+    func origins(_ lines: [String], _ counts: Bool) throws {
+        let open = try OpenLab(
+            "goal: find Active\nfrom: did request resource=namespaces name=default")
+        for line in lines { open.window.type(line) }
+        #expect((open.step == nil) == counts && open.points == (counts ? 1 : 0))
+    }
+
     @Test("check lists each goal with what it expected and what it found")
     func checklist() throws {
         let open = try OpenLab(

@@ -47,8 +47,12 @@ struct QuizTests {
             ("answer: 8\nwrong 8388608: x", ["8"], ["8Mi"], ["big"]),
             ("answer: 5Gi\nwrong 2Gi: x", ["5Gi", "5 GB", "5120Mi", "5"], ["2gi"], ["big"]),
             (
-                "answer: no\nwrong yes: x", ["no", "N", "No, it stays.", "不会", "否", "it will not"],
-                ["yes", "Y", "会", "是的"], ["maybe", "3"]
+                "answer: no\nwrong yes: x",
+                [
+                    "no", "N", "No, it stays.", "不会", "否", "it will not", "it can't",
+                    "I think it doesn't",
+                ],
+                ["yes", "Y", "会", "是的", "I think it does"], ["maybe", "3"]
             ),
             (
                 "answer: server6-node2\nwrong server5-node1: x",
@@ -61,7 +65,10 @@ struct QuizTests {
             ),
             (
                 "answer: blue | 蓝\nwrong red | 红: x",
-                ["still blue", "the blue one", "蓝色", "还是蓝色的。"],
+                [
+                    "still blue", "the blue one", "blue, because red came later", "蓝色，因为红色没有写入",
+                    "蓝色", "还是蓝色的。",
+                ],
                 ["it is red now", "红色"],
                 ["blue or red", "blue red", "it isn't blue", "不是蓝色", "绿色", "蓝红"]
             ),
@@ -77,7 +84,7 @@ struct QuizTests {
             ),
             (
                 "answer: 403 | forbidden\nwrong 401 | unauthorized: x",
-                ["403 Forbidden", "it is forbidden"],
+                ["403 Forbidden", "it is forbidden", "403 Forbidden, not 401"],
                 ["Unauthorized"], ["forbidden or unauthorized", "an error"]
             ),
             ("answer: 0\nwrong 1: x", ["neither", "都不能"], ["one side"], ["不知道"]),
@@ -229,6 +236,17 @@ struct QuizTests {
         #expect(
             learner.labSession.progress.understanding
                 == Understanding(understood: 0, questions: 4, hints: 0))
+    }
+
+    @Test("reset says that it has taken back a prediction, which can then be given again")
+    func predictionTakenBack() throws {
+        let learner = try Learner("16")
+        learner.type("kubectl apply -f volumes.yaml", "answer small", "kubectl create namespace a")
+        #expect(!learner.type("undo").contains("prediction"))
+        #expect(learner.type("reset").contains("Your prediction is taken back, too."))
+        #expect(learner.type("answer").contains("Which of the three volumes will it get?"))
+        learner.type("answer medium", "kubectl apply -f photos.yaml", "kubectl get pvc")
+        #expect(learner.labSession.progress.understanding?.understood == 1)
     }
 
     @Test("a right answer still counts after undo has taken back the step that led to its question")

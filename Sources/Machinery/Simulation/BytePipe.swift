@@ -67,8 +67,8 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
         var buffer: [UInt8] = []
         var isWriterClosed = false
         var isReaderClosed = false
-        /// Whether a writer has sent more than typed text (`TypedWork`).
-        var isInformed = false
+        /// Of all that has been written.
+        var origin = Origin.nothing
         var endlessWriters = 0
     }
     private let capacity: Int
@@ -85,7 +85,7 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
     }
 
     package func write(_ bytes: [UInt8]) async throws(WriteError) {
-        if !state.value.isInformed { state.value.isInformed = !TypedWork.isInventing }
+        state.value.origin.add(TypedWork.origin)
         var rest = bytes[...]
         while !rest.isEmpty {
             if state.value.isReaderClosed || state.value.isWriterClosed { throw .broken }
@@ -106,7 +106,7 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
             try await readers.wait()
         }
         defer { writers.wakeAll() }
-        if state.value.isInformed { TypedWork.current?.inform() }
+        TypedWork.current?.learn(from: state.value.origin)
         if state.value.buffer.count <= limit {
             let all = state.value.buffer
             state.value.buffer = []

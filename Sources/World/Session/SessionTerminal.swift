@@ -43,6 +43,8 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         var output: [UInt8] = []
         /// The parts of `output` that were computed from typed text alone.
         var invented: [Range<Int>] = []
+        /// Where in `output` each origin begins.
+        var origins: [(start: Int, origin: Origin)] = []
         /// The files of the machine on which the first shell runs.
         var masterFiles: FileSystem?
         var isAtLineStart = true
@@ -83,7 +85,11 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         let start = state.value.output.count
         if start < Defaults.terminalOutputBytes {
             state.value.output += bytes
-            if TypedWork.isInventing {
+            let origin = TypedWork.origin
+            if state.value.origins.last?.origin != origin {
+                state.value.origins.append((start, origin))
+            }
+            if origin.isInvented {
                 let goesOn = state.value.invented.last?.upperBound == start
                 let from = goesOn ? state.value.invented.removeLast().lowerBound : start
                 state.value.invented.append(from..<start + bytes.count)
@@ -234,7 +240,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
 
     /// What programs have written since the last call, without echoes.
     package func takeOutput() -> [UInt8] {
-        defer { (state.value.output, state.value.invented) = ([], []) }
+        defer { (state.value.output, state.value.invented, state.value.origins) = ([], [], []) }
         return state.value.output
     }
 
@@ -252,6 +258,11 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
                 part = part.prefix(upTo: part.lastIndex(of: 10) ?? part.startIndex)
             }
             return SessionConsole.lines(Array(part))
+        }
+        let origins = state.value.origins
+        record.parts = zip(origins, origins.dropFirst().map(\.start) + [output.count]).map {
+            part, end in
+            .init(lines: SessionConsole.lines(Array(output[part.start..<end])), origin: part.origin)
         }
         return (takeOutput(), record)
     }

@@ -14,6 +14,29 @@ package struct CommandRecord: Hashable, Sendable {
     /// The runs among the `effects` whose last exit code was not 0.
     package var failedRuns: Set<Effect> = []
 
+    /// For each of the `effects`, the runs that have had it.
+    var causes: [Effect: Origin] = [:]
+    /// The output, cut where its origin changes.
+    package var parts: [OutputPart] = []
+
+    /// Lines of the output with one origin.
+    package struct OutputPart: Hashable, Sendable {
+        package let lines: [String]
+        package let origin: Origin
+
+        package init(lines: [String], origin: Origin) {
+            (self.lines, self.origin) = (lines, origin)
+        }
+    }
+
+    /// The runs that have had `effect`.
+    package func runs(with effect: Effect) -> Set<Int> { causes[effect]?.runs ?? [] }
+
+    /// The lines of the output that have passed through one of `runs`.
+    package func lines(from runs: Set<Int>) -> [String] {
+        parts.filter { !$0.origin.runs.isDisjoint(with: runs) }.flatMap(\.lines)
+    }
+
     /// The record of a command that has done nothing.
     package static let empty = CommandRecord()
 

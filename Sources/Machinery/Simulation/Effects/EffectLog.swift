@@ -2,7 +2,7 @@
 package final class EffectLog: Sendable {
     private struct State {
         var effects: [Effect] = []
-        var known: Set<Effect> = []
+        var causes: [Effect: Origin] = [:]
         var failedRuns: Set<Effect> = []
         var isComplete = true
         /// The first command that was typed since the last `take`.
@@ -19,7 +19,7 @@ package final class EffectLog: Sendable {
         return CommandRecord(
             effects: taken.effects, firstCommand: taken.first?.command ?? .max,
             host: taken.first?.host ?? "", isComplete: taken.isComplete,
-            failedRuns: taken.failedRuns)
+            failedRuns: taken.failedRuns, causes: taken.causes)
     }
 
     func begin(command: Int, on host: String) {
@@ -32,14 +32,14 @@ package final class EffectLog: Sendable {
     }
 
     func noteEnd(of run: Effect, hasFailed: Bool) {
-        if hasFailed, state.value.known.contains(run) {
+        if hasFailed, state.value.causes[run] != nil {
             state.value.failedRuns.insert(run)
         } else {
             state.value.failedRuns.remove(run)
         }
     }
 
-    func add(_ effect: Effect) {
+    func add(_ effect: Effect, by run: Int) {
         switch effect.action {
         case .run, .change:
             // A job in the background would fill the log with these, and nobody asks about them.
@@ -51,6 +51,7 @@ package final class EffectLog: Sendable {
             state.value.isComplete = false
             return
         }
-        if state.value.known.insert(effect).inserted { state.value.effects.append(effect) }
+        if state.value.causes[effect] == nil { state.value.effects.append(effect) }
+        state.value.causes[effect, default: .nothing].add(run: run)
     }
 }

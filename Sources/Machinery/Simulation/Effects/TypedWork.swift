@@ -2,7 +2,7 @@ import Synchronization
 
 /// Marks a task that works for a typed command. Its effects go to the simulation's `EffectLog`.
 ///
-/// It also follows where output comes from. Work is *informed* once it has read something that
+/// It also follows the `Origin` of output. Work is *informed* once it has read something that
 /// nobody typed; pipes, files and variables pass that on.
 ///
 /// ```
@@ -31,14 +31,15 @@ package struct TypedWork: Sendable {
     /// Whether the program reads the machine or the cluster by itself.
     private var looksAround = false
     private var isFromOutside = false
-    private var knowledge = Knowledge(isInformed: false)
+    private var knowledge = Knowledge(.nothing)
 
     /// Shared by the tasks of one simple command.
     private final class Knowledge: Sendable {
-        let isInformed: Atomic<Bool>
+        /// Of all that the work has read.
+        let origin: Mutex<Origin>
         let isVerified = Atomic(false)
 
-        init(isInformed: Bool) { self.isInformed = Atomic(isInformed) }
+        init(_ origin: Origin) { self.origin = Mutex(origin) }
     }
 
     init(command: Int, on host: String, at terminal: String, log: EffectLog, trail: Trail) {
@@ -62,7 +63,7 @@ package struct TypedWork: Sendable {
         work.add(action())
     }
 
-    func add(_ action: Effect.Action) { log.add(effect(action)) }
+    func add(_ action: Effect.Action) { log.add(effect(action), by: run) }
 
     private func effect(_ action: Effect.Action) -> Effect {
         var effect = Effect(command: command, host: host, program: program, action)
@@ -93,18 +94,23 @@ package struct TypedWork: Sendable {
 
     // MARK: - Where output comes from
 
-    /// Whether the work has read something that nobody typed.
-    package var isInformed: Bool { knowledge.isInformed.load(ordering: .relaxed) }
+    /// The origin of all that the work has read.
+    package var known: Origin { knowledge.origin.withLock { $0 } }
 
-    /// Whether what the current task writes is computed from typed text alone.
-    package static var isInventing: Bool {
-        current.map { !$0.looksAround && !$0.isInformed } ?? false
+    /// The origin of what the current task writes.
+    package static var origin: Origin {
+        guard let work = current else { return .world }
+        var origin = work.known
+        if work.looksAround { origin.isInvented = false }
+        return origin
     }
 
-    /// Says that the work has read something that nobody typed.
-    package func inform() {
+    /// Says that the work has read text from `origin`.
+    package func learn(from origin: Origin) {
+        var origin = origin
         // What kubectl reads for itself tells nothing to a program that it starts in a pod.
-        if !looksAround { knowledge.isInformed.store(true, ordering: .relaxed) }
+        if looksAround { origin.isInvented = true }
+        knowledge.origin.withLock { $0.add(origin) }
     }
 
     // MARK: - Scopes
@@ -114,7 +120,7 @@ package struct TypedWork: Sendable {
         -> Result
     {
         guard var work = current else { return try await body() }
-        (work.knowledge, work.looksAround) = (Knowledge(isInformed: work.isInformed), false)
+        (work.knowledge, work.looksAround) = (Knowledge(work.known), false)
         work.isInServer = false
         return try await $current.withValue(work) { try await body() }
     }
@@ -128,10 +134,12 @@ package struct TypedWork: Sendable {
         (work.host, work.program, work.run) = (host, name, work.log.nextRun())
         (work.proxy, work.isInServer) = (nil, false)
         work.looksAround = kind == .looks || kind == .acts
-        work.knowledge = Knowledge(isInformed: work.isInformed)
+        var origin = work.known
+        origin.add(run: work.run)
+        work.knowledge = Knowledge(origin)
         let run = work.effect(
-            .run(Effect.Run(kind: kind, arguments: arguments, areTyped: !work.isInformed)))
-        work.log.add(run)
+            .run(Effect.Run(kind: kind, arguments: arguments, areTyped: origin.isInvented)))
+        work.log.add(run, by: work.run)
         let result = try await $current.withValue(work) { try await body() }
         work.log.noteEnd(of: run, hasFailed: hasFailed(result))
         return result

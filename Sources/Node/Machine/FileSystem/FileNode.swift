@@ -25,8 +25,8 @@ struct FileNode: Sendable {
     var kind: Kind
     /// The twelve permission bits.
     var mode: UInt16
-    /// Whether a command has computed all of the content from typed text (`TypedWork`).
-    var isInvented = false
+    /// Of its content.
+    var origin = Origin.world
     var user: Int32 = 0
     var group: Int32 = 0
     var number: UInt64

@@ -122,7 +122,7 @@ package final class FileSystem: Sendable {
         if place.node.isFromOutside, place.node.entries == nil {
             place.owner.journal?.noteRead(place.node)
         }
-        if !place.node.isInvented { TypedWork.current?.inform() }
+        TypedWork.current?.learn(from: place.node.origin)
         switch place.node.kind {
         case .file(let bytes): return bytes
         case .generated(let make): return make()
@@ -139,7 +139,7 @@ package final class FileSystem: Sendable {
         let place = try walk(path)
         guard let entries = place.node.entries else { throw .notDirectory }
         place.owner.journal?.noteListed(place.node)
-        TypedWork.current?.inform()
+        TypedWork.current?.learn(from: .world)
         return entries.names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
@@ -210,7 +210,8 @@ package final class FileSystem: Sendable {
                 node.share = nil
                 let before = replaces ? 0 : bytes.count
                 edit(&bytes)
-                node.isInvented = TypedWork.isInventing && (replaces || node.isInvented)
+                if replaces { node.origin = .nothing }
+                node.origin.add(TypedWork.origin)
                 let room =
                     isPostponed ? .max : max(before, Self.room(forFileOf: bytes.count, in: budget))
                 let most = min(room, Defaults.fileSizeMaxBytes)
@@ -278,7 +279,7 @@ package final class FileSystem: Sendable {
     {
         let place = try source.walk(sourcePath)
         place.owner.journal?.noteRead(place.node)
-        if !place.node.isInvented { TypedWork.current?.inform() }
+        TypedWork.current?.learn(from: place.node.origin)
         try add(path, place.node.kind, mode: place.node.mode)
     }
 
@@ -432,7 +433,7 @@ package final class FileSystem: Sendable {
         let number = parent.owner.takeNumber()
         var node = FileNode(kind, mode: mode, number: number, modified: now)
         node.share = share
-        node.isInvented = TypedWork.isInventing
+        node.origin = TypedWork.origin
         // A new entry in a setgid directory inherits the directory's group.
         if parent.node.mode & 0o2000 != 0 {
             node.group = parent.node.group

@@ -30,7 +30,7 @@ extension Applet {
         } catch let failure as AppletFailure {
             try? await call.flush()
             // Why a program has failed is news from the machine.
-            TypedWork.current?.inform()
+            TypedWork.current?.learn(from: .world)
             guard let (text, status) = call.text(for: failure, usage: help) else {
                 try? await process.output.write("Usage: \(call.name) \(help)\n")
                 return 0
@@ -174,7 +174,7 @@ package final class Call: Sendable {
     /// Shows an error that does not end the program.
     package func warn(_ message: String) async throws {
         try await flush()
-        TypedWork.current?.inform()
+        TypedWork.current?.learn(from: .world)
         try await process.error.write("\(name): \(message)\n")
     }
 

@@ -25,6 +25,6 @@ final class BoundedSink: ByteSink, Sendable {
             throw .broken
         }
         state.value.bytes += bytes
-        if !TypedWork.isInventing { reader?.inform() }
+        reader?.learn(from: TypedWork.origin)
     }
 }

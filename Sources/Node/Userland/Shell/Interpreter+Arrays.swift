@@ -44,7 +44,7 @@ extension Interpreter {
             return ShellArray(ShellDialect.bashVersion.split { !$0.isNumber }.map(String.init))
         }
         if name == "PIPESTATUS" { return ShellArray(state.stageStatuses.map(String.init)) }
-        if state.variables[name]?.isInvented == false { TypedWork.current?.inform() }
+        TypedWork.current?.learn(from: state.variables[name]?.origin ?? .nothing)
         return state.variables[name]?.array ?? ShellArray(state.value(name).map { [$0] } ?? [])
     }
 
@@ -85,7 +85,8 @@ extension Interpreter {
         try checkWritable(name)
         state.variables[name, default: ShellState.Variable()].array = array
         state.variables[name]?.value = nil
-        state.variables[name]?.isInvented = false
+        state.variables[name]?.origin.add(.world)
+        state.variables[name]?.origin.add(TypedWork.origin)
         if state.isInteractive { TypedWork.report(.change(.shell)) }
     }
 

@@ -192,8 +192,8 @@ extension Interpreter {
         let value = lookUp(name)
         // A function's arguments are as informed as the command that has called it.
         let isArgument = Int(name) != nil || name == "@" || name == "*"
-        if value != nil, !isArgument, state.variables[name]?.isInvented != true {
-            TypedWork.current?.inform()
+        if value != nil, !isArgument {
+            TypedWork.current?.learn(from: state.variables[name]?.origin ?? .world)
         }
         return value
     }

@@ -89,8 +89,12 @@ extension Interpreter {
             return try await runProgram(fields, environment: environment, io, isTail: isTail)
         } catch let failure as ShellFailure {
             // The message about a program that cannot be started repeats what was typed.
-            await TypedWork.running(name, .text, arguments: fields, on: process.machine.hostname) {}
-            TypedWork.current?.inform()
+            let origin = await TypedWork.running(
+                name, .text, arguments: fields, on: process.machine.hostname,
+                hasFailed: { _ in true }
+            ) { TypedWork.origin }
+            TypedWork.current?.learn(from: origin)
+            TypedWork.current?.learn(from: .world)
             throw failure
         }
     }
@@ -205,7 +209,7 @@ extension Interpreter {
         }
         state.variables[name, default: ShellState.Variable()].value = value
         if state.options.contains(.allexport) { state.variables[name]?.isExported = true }
-        state.variables[name]?.isInvented = TypedWork.current?.isInformed == false
+        state.variables[name]?.origin = TypedWork.current?.known ?? .world
         if state.isInteractive { TypedWork.report(.change(.shell)) }
     }
 

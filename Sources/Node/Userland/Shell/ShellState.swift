@@ -8,8 +8,8 @@ struct ShellState: Sendable {
         var value: String?
         var isExported = false
         var isReadOnly = false
-        /// Whether its value was computed from typed text alone (`TypedWork`).
-        var isInvented = false
+        /// Of its value.
+        var origin = Origin.world
         /// Set instead of `value` for an array.
         var array: ShellArray?
         /// Letters of `declare`: `i` for integers, `l` and `u` for case, `n` for a reference.

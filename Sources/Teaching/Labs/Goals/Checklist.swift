@@ -85,7 +85,16 @@ extension Texts {
     var mayAnswer: String {
         pick("If you know the value, type: answer VALUE", "如果你已经知道这个值，请输入：answer 值")
     }
-    var noSuchEffect: String { pick("no command of this step has done that", "本步骤中还没有命令这样做") }
+    func shownOutput(of source: String) -> String {
+        pick("an output that shows it, from \(source)", "有输出显示它，且来自\(source)")
+    }
+    func noSuchEffect(isOrdered: Bool) -> String {
+        isOrdered
+            ? pick(
+                "no command has done that since the goals above it were reached",
+                "上面的目标达成之后，还没有命令这样做")
+            : pick("no command of this step has done that", "本步骤中还没有命令这样做")
+    }
     var goalsAboveFirst: String { pick("this comes after the goals above it", "先达成上面的目标，再做这一项") }
     var goalAboveIsOpen: String { pick("a goal above it is still open", "上面还有目标没有达成") }
     func forbidden(_ command: String) -> String {
@@ -107,8 +116,13 @@ extension Texts {
     func spelled(_ value: String) -> String { value.isEmpty ? pick("no value", "没有值") : value }
     package var notTheValue: String {
         pick(
-            "That does not finish a goal of this step. Let the cluster show the value first; `check` lists what is open.",
-            "这个回答没有达成本步骤的目标。请先让集群显示这个值；`check` 会列出尚未达成的目标。")
+            "No question is open, and that does not finish a goal of this step. Let the cluster show the value first; `check` lists what is open.",
+            "现在没有待回答的问题，这个回答也没有达成本步骤的目标。请先让集群显示这个值；`check` 会列出尚未达成的目标。")
+    }
+    package var predictionTakenBack: String {
+        pick(
+            "Your prediction is taken back, too. To see the question again, type: answer",
+            "你的预测也被撤销了。要再看一遍问题，请输入：answer")
     }
     package func stillAt(_ step: String) -> String {
         pick(

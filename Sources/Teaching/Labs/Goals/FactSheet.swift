@@ -8,8 +8,8 @@ struct FactSheet {
     /// Whether a command has shown a fact only because the learner had typed it. The caller resets it.
     var wasTyped = false
     private let step: Lab.Step?
-    /// The facts whose value the learner has asked for.
-    private var asked: Set<Fact> = []
+    /// The facts whose value the learner has asked for, each with the runs that have had one of its sources.
+    private var asked: [Fact: Set<Int>] = [:]
     /// For an open fact, the field in which the latest similar effect differed.
     private var nearMisses: [Fact: EffectPattern.Condition] = [:]
 
@@ -34,7 +34,7 @@ struct FactSheet {
     mutating func take(answer: String, in view: any ClusterView) -> Bool {
         let given = AnswerWords(answer)
         let stated = open.firstIndex { fact in
-            asked.contains(fact)
+            asked[fact] != nil
                 && fact.values.contains { text in
                     Fact.words(of: text, in: view).map {
                         given.means(AnswerWords($0.joined(separator: " ")), among: [])
@@ -59,16 +59,22 @@ struct FactSheet {
         if !isDue(fact, holds: held.contains) {
             return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
         }
-        let source = asked.contains(fact) ? nil : expected(fact.sources, among: fact.sources.count)
+        let source = asked[fact] != nil ? nil : expected(fact.sources, among: fact.sources.count)
         if let wanted = effect ?? source {
             return .init(
-                expected: wanted, found: nearMisses[fact].map(texts.nearMiss) ?? texts.noSuchEffect)
+                expected: wanted,
+                found: nearMisses[fact].map(texts.nearMiss)
+                    ?? texts.noSuchEffect(isOrdered: fact.isOrdered))
         }
-        let isAnswerable = asked.contains(fact) && !fact.values.isEmpty
+        let isAnswerable = asked[fact] != nil && !fact.values.isEmpty
         return .init(
-            expected: texts.shownOutput,
+            expected: expected(fact.sources, among: fact.sources.count).map(texts.shownOutput(of:))
+                ?? texts.shownOutput,
             found: texts.notInOutput, remedy: isAnswerable ? texts.mayAnswer : nil)
     }
+
+    /// Forgets how near commands have come, because they were meant for an earlier step.
+    mutating func forgetNearMisses() { nearMisses = [:] }
 
     /// Whether a command came near to `fact`.
     func hasNearMiss(of fact: Fact) -> Bool { nearMisses[fact] != nil }
@@ -86,15 +92,15 @@ struct FactSheet {
     private mutating func place(
         of fact: Fact, in turn: Turn, from start: Int, _ typed: TypedText, _ view: any ClusterView
     ) -> Int? {
-        if !asked.contains(fact), asks(turn, for: fact, in: view) { asked.insert(fact) }
+        noteQuestions(of: turn, for: fact, in: view)
         for sign in fact.signs {
             if case .did(let pattern) = sign {
                 if let place = place(of: pattern, for: fact, in: turn, from: start, view) {
                     return place
                 }
-            } else if let text = sign.shown, fact.sources.isEmpty || asked.contains(fact),
+            } else if let text = sign.shown, fact.sources.isEmpty || asked[fact] != nil,
                 !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
-                isShown(words, by: turn, typed: fact.sources.isEmpty ? typed : nil)
+                isShown(words, of: fact, by: turn, typed)
             {
                 return start
             }
@@ -116,28 +122,37 @@ struct FactSheet {
         return nil
     }
 
-    private mutating func asks(_ turn: Turn, for fact: Fact, in view: any ClusterView) -> Bool {
-        if fact.sources.isEmpty { return turn.hasLooked }
-        for source in fact.sources
-        where turn.hasInsight && source.isPlainRequest
-            || place(of: source, for: fact, in: turn, from: 0, view) != nil
-        {
-            return true
+    private mutating func noteQuestions(of turn: Turn, for fact: Fact, in view: any ClusterView) {
+        if fact.sources.isEmpty, turn.hasLooked { asked[fact] = [] }
+        var questions = fact.sources.contains(where: \.isPlainRequest) ? turn.insights : []
+        for source in fact.sources {
+            var start = 0
+            while let place = place(of: source, for: fact, in: turn, from: start, view) {
+                questions.append(turn.record.effects[place])
+                start = place + 1
+            }
         }
-        return false
+        for effect in questions {
+            asked[fact, default: []].formUnion(turn.record.runs(with: effect))
+        }
     }
 
-    /// Without `typed`, the learner may have typed the words, too: one who has asked could as well state them with `answer`.
-    private mutating func isShown(_ words: [String], by turn: Turn, typed: TypedText?) -> Bool {
+    /// A fact with sources must be in the answer to one of them. It may have been typed, too: one who has asked could as well
+    /// state it with `answer`.
+    private mutating func isShown(
+        _ words: [String], of fact: Fact, by turn: Turn, _ typed: TypedText
+    ) -> Bool {
         let isTolerant = step?.hasNamedGoals == true
         func shows(_ lines: [String]) -> Bool {
             isTolerant
                 ? Fact.shows(wrapped: lines, words) : lines.contains { Fact.shows($0, words) }
         }
-        guard shows(turn.output) else { return false }
+        guard shows(turn.output),
+            fact.sources.isEmpty || shows(turn.record.lines(from: asked[fact] ?? []))
+        else { return false }
         let counts =
             shows(turn.record.observedLines(of: turn.output))
-            && typed?.explains(words, turn.input, turn.record) != true
+            && !(fact.sources.isEmpty && typed.explains(words, turn.input, turn.record))
         if !counts { wasTyped = true }
         return counts
     }

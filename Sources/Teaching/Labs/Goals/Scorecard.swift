@@ -230,6 +230,7 @@ package struct Scorecard {
             backlog.spend { sheet.see($0, typed: typed, in: view) && sheet.open.isEmpty }
         }
         sheet.wasTyped = false
+        sheet.forgetNearMisses()
         (self.sheet, unused) = (sheet, nil)
     }
 

@@ -9,8 +9,9 @@ extension Texts {
 
     /// What a goal expects. It `isExample` if the goal can be reached in other ways, too.
     func effect(_ pattern: EffectPattern, isExample: Bool) -> String {
-        (isExample ? pick("for example, ", "例如") : "") + words(for: pattern.kind)
+        words(for: pattern.kind)
             + listed(pattern.conditions.map { field($0.field, alternatives(of: $0)) })
+            + (isExample ? pick(", or an equivalent", "，或等效的做法") : "")
     }
 
     /// What a guard expects.

@@ -10,9 +10,12 @@ struct Turn {
     /// Whether nothing has been shown or done, as when only time has passed.
     var isEmpty: Bool { output.isEmpty && record.effects.isEmpty }
 
-    /// Whether it has run `why` or `draw`, which read the cluster without a request.
-    var hasInsight: Bool {
-        record.runs.contains { Spent.Insight(rawValue: $0.arguments.first ?? "") != nil }
+    /// Its runs of `why` and `draw`, which read the cluster without a request.
+    var insights: [Effect] {
+        record.ownEffects.filter {
+            guard case .run(let run) = $0.action else { return false }
+            return Spent.Insight(rawValue: run.arguments.first ?? "") != nil
+        }
     }
 
     /// Whether it has read anything that the learner has not typed.

@@ -29,8 +29,9 @@ struct AnswerWords {
         let scalars = typed.lowercased().unicodeScalars.map {
             (0xFF01...0xFF5E).contains($0.value) ? Unicode.Scalar($0.value - 0xFEE0) ?? $0 : $0
         }
-        // A remark in brackets after the answer is no second answer.
+        // A remark in brackets after the answer is no second answer, and neither is a reason or a contrast.
         text = String(String.UnicodeScalarView(scalars)).replacing(/(\S)\s*\([^()]*\)\W*$/) { $0.1 }
+            .replacing(/([^\s,])(?:,?\s+because\s|,\s*(?:since|not)\s|,?因为|,而?不是).*/) { $0.1 }
         words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Ideographic}/).map {
             String($0.output).replacing(/^v(?=\d+\.\d)/, with: "")
         }
@@ -52,8 +53,11 @@ struct AnswerWords {
             ? rest[0] : nil
     }
 
-    /// Nil unless it begins with a yes or a no.
+    /// Nil unless it begins with a yes or a no, or is a short answer such as "it does" or "it can't".
     var isYes: Bool? {
+        let short =
+            /(?:i think )?(?:it|they|he|she) (?:does|do|can|will|wo|would|is|are|has|have)(n? t| ?not)?/
+        if let match = words.joined(separator: " ").wholeMatch(of: short) { return match.1 == nil }
         let first = words.first { Self.yes.contains($0) || !Self.fillers.contains($0) } ?? ""
         return Self.yes.contains(first) ? true : Self.no.contains(first) ? false : nil
     }

@@ -56,8 +56,11 @@ package struct Quiz {
     }
 
     /// Whether a plain `answer` is about a question: one is current, or a prediction waits for its step.
-    package var expectsAnswer: Bool {
-        current != nil || standings.contains { if case .predicted = $0 { true } else { false } }
+    package var expectsAnswer: Bool { current != nil || hasPrediction }
+
+    /// Whether a prediction has been given, and waits for its step.
+    package var hasPrediction: Bool {
+        standings.contains { if case .predicted = $0 { true } else { false } }
     }
 
     /// Those of them whose answer can still count.

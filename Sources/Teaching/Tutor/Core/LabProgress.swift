@@ -178,6 +178,9 @@ package final class LabProgress: Sendable {
             lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
     }
 
+    /// Whether a prediction has been given, and waits for its step.
+    var hasPrediction: Bool { state.value.quiz.hasPrediction }
+
     /// The wrong answers since the last call.
     func takeMisses() -> [(place: Int, text: String)] { state.value.quiz.takeMisses() }
 

@@ -129,7 +129,7 @@ struct ErrorReader {
         // Most programs quote the name; sed puts it behind its words, and bash behind its own name.
         let name =
             between(line, " '", "'") ?? between(line, "can't read ", missing)
-            ?? between(line, ": ", missing)
+            ?? between(line, "can't cd to ", missing) ?? between(line, ": ", missing)
         guard let name, !isQuoted(name) else { return nil }
         return .noSuchFile(name, near: nearest(name, Array(attempt.labFiles.keys)))
     }

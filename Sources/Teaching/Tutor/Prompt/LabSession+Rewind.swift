@@ -115,11 +115,23 @@ extension LabSession {
             isUndo
             ? keepEdits(since: index, cause: "undo: \(what)") { workspace?.name(of: $0) != nil }
             : nil
+        let dropsPrediction =
+            progress.hasPrediction
+            && log[index...].contains {
+                if case .word(let text) = $0.input {
+                    text.hasPrefix(PromptWord.answer.rawValue + " ")
+                } else {
+                    false
+                }
+            }
         let rewind = Rewind(
             index: index, instant: instant,
             entries: Array(log[..<index]) + outside,
             spent: progress.spent, clues: progress.clues,
-            message: [texts.tookBack(count, what), trashed.map(texts.editsInTrash)].compactMap(
+            message: [
+                texts.tookBack(count, what), trashed.map(texts.editsInTrash),
+                dropsPrediction ? texts.predictionTakenBack : nil,
+            ].compactMap(
                 \.self),
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),

@@ -85,10 +85,10 @@ extension Session {
     ///
     /// With none, etcdctl keeps trying until the command's time is over.
     func connect(
-        _ method: String, at chosen: [EtcdEndpoint]? = nil
+        _ method: String, key: Key? = nil, at chosen: [EtcdEndpoint]? = nil
     ) async throws(Exit) -> any EtcdService {
-        let (store, endpoint) = try await reach(method, key: nil, at: chosen)
-        report(method, nil, endpoint, .ok)
+        let (store, endpoint) = try await reach(method, key: key, at: chosen)
+        report(method, key, endpoint, .ok)
         return store
     }
 

@@ -17,7 +17,8 @@ func watch(_ session: Session) async throws(Exit) {
         return
     }
     let order = try WatchOrder(session.flags, session.environment)
-    let store = try await session.connect("Watch/Watch")
+    let store = try await session.connect(
+        "Watch/Watch", key: Key(order.request.range.keyAndEnd.key))
     try await follow(order, session, store)
 }
 

@@ -20,7 +20,7 @@ enum KubectlAuth {
                 ], body: canI),
             CommandSpec(
                 "whoami", summary: "Experimental: Check self subject attributes",
-                flags: [.string("output", "o")], body: whoAmI),
+                flags: Invocation.printFlags, body: whoAmI),
         ])
 
     @Sendable private static func canI(_ invocation: Invocation) async throws(KubectlError) {
@@ -122,10 +122,10 @@ enum KubectlAuth {
         ]
         let answer = try await invocation.client().value(
             "POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews", body: review)
-        switch invocation.flags.string("output") {
-        case "json": return try await invocation.print(Formats.json(answer))
-        case "yaml": return try await invocation.print(Formats.yaml(answer))
-        default: break
+        if let format = try OutputFormat.parse(invocation) {
+            var printer = ObjectPrinter(format, showsManagedFields: false)
+            let name = "selfsubjectreview.authentication.k8s.io/<unknown>"
+            return try await invocation.printData(try printer.text(answer, displayName: name))
         }
         let user = answer["status"]["userInfo"]
         var writer = TabWriter.table

@@ -31,11 +31,12 @@ enum KubectlCertificate {
     private static func decide(
         _ decision: Decision, _ invocation: Invocation
     ) async throws(KubectlError) {
-        var words = invocation.arguments
+        let words = invocation.arguments.map {
+            $0.contains("/") ? $0 : "certificatesigningrequests.certificates.k8s.io/" + $0
+        }
         guard !words.isEmpty || !invocation.flags.manifests.isEmpty else {
             throw .message("one or more CSRs must be specified as <name> or -f <filename>")
         }
-        if !words.isEmpty { words.insert("certificatesigningrequests.certificates.k8s.io", at: 0) }
         let selection = try await invocation.select(arguments: words)
         var report = try Report(invocation)
         try await invocation.forEach(selection) { (info) async throws(KubectlError) in

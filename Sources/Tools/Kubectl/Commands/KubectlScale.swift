@@ -240,6 +240,10 @@ enum KubectlExpose {
                 }
                 numbers.append(number)
             }
+        } else if info.mapping.kind == "Service" {
+            numbers = (info.object["spec"]["ports"].array ?? []).compactMap {
+                $0["port"].int.map { Int64($0) }
+            }
         } else {
             let spec =
                 info.mapping.kind == "Pod"

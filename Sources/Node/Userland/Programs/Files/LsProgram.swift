@@ -1,3 +1,4 @@
+import Encoding
 import Machine
 import Simulation
 
@@ -65,11 +66,12 @@ struct LsProgram: Applet {
         }
 
         private func item(_ name: String, _ path: String, isArgument: Bool = false) -> Item? {
-            // With -l a link given as an argument is shown itself, unless a slash leads behind it.
+            // With -l a link given as an argument is shown itself, unless a slash or a dot leads behind it.
+            let leadsBehind = ["", ".", ".."].contains(name.parts(between: "/").last ?? "")
             let follows =
                 options.has("L") || options.has("H") && isArgument
                 || isArgument
-                    && (name.hasSuffix("/") || !isLong && options.last(of: "d", "F") == nil)
+                    && (leadsBehind || !isLong && options.last(of: "d", "F") == nil)
             if follows, let status = try? call.files.stat(path) {
                 return Item(name: name, path: path, status: status)
             }
