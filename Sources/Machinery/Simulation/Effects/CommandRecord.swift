@@ -32,6 +32,19 @@ package struct CommandRecord: Hashable, Sendable {
     /// The runs that have had `effect`.
     package func runs(with effect: Effect) -> Set<Int> { causes[effect]?.runs ?? [] }
 
+    /// A run of this command that has had `effect`.
+    package func run(behind effect: Effect) -> Effect.Run? {
+        let causes = runs(with: effect)
+        for candidate in effects {
+            if case .run(let run) = candidate.action,
+                !causes.isDisjoint(with: runs(with: candidate))
+            {
+                return run
+            }
+        }
+        return nil
+    }
+
     /// The lines of the output that have passed through one of `runs`.
     package func lines(from runs: Set<Int>) -> [String] {
         parts.filter { !$0.origin.runs.isDisjoint(with: runs) }.flatMap(\.lines)

@@ -25,7 +25,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .request:
                     [
                         .user, .method, .path, .verb, .resource, .namespace, .name, .status,
-                        .refusedBy, .via, .verified, .dryRun, .body,
+                        .refusedBy, .via, .verified, .dryRun, .body, .arguments,
                     ]
                 case .etcd: [.method, .key, .endpoint, .outcome]
                 case .connect: [.to, .outcome]
@@ -138,8 +138,12 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         }
         var nearest = Match.none
         for (place, effect) in record.effects.enumerated().dropFirst(start) {
-            let (found, values) = Self.fields(of: effect, in: record)
+            var (found, values) = Self.fields(of: effect, in: record)
             guard found == kind else { continue }
+            if kind == .request, conditions.contains(where: { $0.field == .arguments }) {
+                values[.arguments] = record.run(behind: effect)?.arguments.dropFirst().joined(
+                    separator: " ")
+            }
             var wrong = conditions.filter { !$0.hasReference && !fits($0, values) }.map(\.field)
             if !namesDryRun, values[.dryRun] == "true", values[.refusedBy] == Self.none {
                 wrong.append(.dryRun)
