@@ -112,6 +112,14 @@ struct NamedGoalTests {
         #expect((open.step == nil) == counts && open.points == (counts ? 1 : 0))
     }
 
+    @Test("undo takes back a deletion of events, and not the step before it")
+    func undoOfEvents() throws {
+        let open = try OpenLab("goal: configmap/tea is there", Self.uid)
+        open.window.type(Self.tea, "kubectl delete events --all")
+        #expect(open.window.type("undo").contains("taken back (1): kubectl delete events"))
+        #expect(open.step == "s2")
+    }
+
     @Test("check lists each goal with what it expected and what it found")
     func checklist() throws {
         let open = try OpenLab(

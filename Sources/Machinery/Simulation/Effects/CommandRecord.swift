@@ -84,7 +84,16 @@ package struct CommandRecord: Hashable, Sendable {
 
     /// False if the command has only looked.
     package var mayHaveChanged: Bool {
-        !isComplete || hasStored || runs.contains { $0.kind == .acts }
+        !isComplete || hasStored || hasWrittenEvents || runs.contains { $0.kind == .acts }
+    }
+
+    /// The `History` leaves out writes to events, so only the request tells of them.
+    private var hasWrittenEvents: Bool {
+        ownEffects.contains { effect in
+            guard case .request(let request) = effect.action else { return false }
+            return request.resource == "events" && request.method != "GET"
+                && request.refusedBy == nil && !request.isDryRun
+        }
     }
 
     /// The same, but a change of the shell's own variables or directory does not count.

@@ -31,7 +31,7 @@ struct AnswerWords {
         }
         // A remark in brackets after the answer is no second answer, and neither is a reason or a contrast.
         text = String(String.UnicodeScalarView(scalars)).replacing(/(\S)\s*\([^()]*\)\W*$/) { $0.1 }
-            .replacing(/([^\s,])(?:,?\s+because\s|,\s*(?:since|not)\s|,?因为|,而?不是).*/) { $0.1 }
+            .replacing(/([^\s,])(?:,?\s+because\s|,\s*(?:since|not)\s|,?因为|,(?:而不是|不是)).*/) { $0.1 }
         words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Ideographic}/).map {
             String($0.output).replacing(/^v(?=\d+\.\d)/, with: "")
         }

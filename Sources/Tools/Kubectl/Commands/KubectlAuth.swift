@@ -123,7 +123,8 @@ enum KubectlAuth {
         let answer = try await invocation.client().value(
             "POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews", body: review)
         if let format = try OutputFormat.parse(invocation) {
-            var printer = ObjectPrinter(format, showsManagedFields: false)
+            var printer = ObjectPrinter(
+                format, showsManagedFields: invocation.flags.bool("show-managed-fields"))
             let name = "selfsubjectreview.authentication.k8s.io/<unknown>"
             return try await invocation.printData(try printer.text(answer, displayName: name))
         }
