@@ -112,6 +112,101 @@ struct NamedGoalTests {
         #expect((open.step == nil) == counts && open.points == (counts ? 1 : 0))
     }
 
+    @Test(
+        "a value from a file counts however the file is read, and not if another file has it",
+        arguments: [
+            ("cat /etc/hostname", true), ("cd /etc; tr a a < hostname", true),
+            ("ln -s /etc/hostname l; echo $(cat l)", true), ("cp /etc/hostname h; cat h", true),
+            ("grep -r master /etc | grep hostname", true), ("cat /etc/hosts", false),
+            ("sh -c 'cat /etc/hostname > /dev/null; hostname'", false),
+            ("sh -c 'wc -c < /etc/hostname; hostname'", false),
+        ])
+    func files(_ line: String, _ counts: Bool) throws {
+        let open = try OpenLab("goal: find server4-master\nfrom: did read path=/etc/hostname")
+        open.window.type(line)
+        #expect((open.step == nil) == counts && open.points == (counts ? 1 : 0))
+    }
+
+    @Test(
+        "a value from a variable counts however it is printed, and not if it comes from elsewhere",
+        arguments: [
+            ("env", true), ("printenv HOSTNAME", true), ("sh -c 'echo $HOSTNAME'", true),
+            ("sh -c set", true), (#"awk 'BEGIN { print ENVIRON["HOSTNAME"] }'"#, true),
+            ("sh -c 'export -p'", true), ("hostname", false),
+            ("sh -c 'echo $HOSTNAME | wc -c; hostname'", false),
+        ])
+    func variables(_ command: String, _ counts: Bool) throws {
+        let open = try OpenLab("goal: find shop\nfrom: did variable from=shop name=HOSTNAME")
+        open.window.type(
+            "kubectl run shop --image=nginx", "sleep 20", "kubectl exec shop -- " + command)
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test("what a container prints is no answer to the request with which kubectl found its pod")
+    func lookUpOfPod() throws {
+        let open = try OpenLab("goal: find shop\nfrom: did request verb=get resource=pods")
+        open.window.type(
+            "kubectl run shop --image=nginx", "sleep 20", "kubectl exec shop -- hostname")
+        #expect(open.step == "s1")
+        open.window.type("kubectl get Pod shop")
+        #expect(open.step == nil)
+    }
+
+    @Test(
+        "a subcommand is recognized in any spelling, and a call for help has none",
+        arguments: [
+            ("run command=config/view outcome=ok", "kubectl -n a config --raw=false view", true),
+            ("run command=config/view", "kubectl config view --help", false),
+            ("run command=get outcome=failed", "kubectl get pod nothing", true),
+            ("request resource=nodes command=get", "kubectl describe nodes", false),
+            (
+                "request resource=nodes command=get", "kubectl describe no; kubectl get no", true
+            ),
+            ("request verb=watch command=get", "kubectl get nodes -w &", true),
+            ("run command=route/show", "ip -4 r", true),
+            ("run command=token/list", "kubeadm token list", true),
+            ("run command=is-active", "systemctl -q is-active kubelet", true),
+            ("run command=ps", "crictl ps", true),
+        ])
+    func subcommands(_ effect: String, _ line: String, _ counts: Bool) throws {
+        let open = try OpenLab("goal: did " + effect)
+        open.window.type(line, "sleep 1")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test(
+        "a goal with until is open again if its end comes before the goals below it",
+        arguments: [
+            ("cordon drain uncordon", true), ("cordon uncordon drain", false),
+            ("uncordon cordon drain", true), ("cordon uncordon cordon drain", true),
+            ("drain cordon uncordon", false),
+        ], [true, false])
+    func until(_ order: (words: String, counts: Bool), isOneLine: Bool) throws {
+        let open = try OpenLab(
+            """
+            goal: did run command=cordon
+            name: Cordon
+            until: did run command=uncordon
+            then: did run command=drain
+            name: Drain
+            """)
+        let lines = order.words.split(separator: " ").map { "kubectl \($0) nothing" }
+        for line in isOneLine ? [lines.joined(separator: "; ")] : lines { open.window.type(line) }
+        #expect((open.step == nil) == order.counts && open.points == (order.counts ? 1 : 0))
+        if !order.counts {
+            #expect(open.window.type("check").contains("took that back before the goals below"))
+        }
+    }
+
+    @Test("the checklist is printed again when a goal is lost, and check spells wildcards out")
+    func lostGoal() throws {
+        let open = try OpenLab(
+            "goal: configmap/tea is there\nname: Tea\ngoal: `echo no` prints *yes*\nname: Yes")
+        open.window.type(Self.tea)
+        #expect(open.window.type("kubectl delete configmap tea").contains("[ ] Tea"))
+        #expect(open.window.type("check").contains("contains yes"))
+    }
+
     @Test("undo takes back a deletion of events, and not the step before it")
     func undoOfEvents() throws {
         let open = try OpenLab("goal: configmap/tea is there", Self.uid)
@@ -146,7 +241,7 @@ struct NamedGoalTests {
                 ##   A binding gives a role.
                 ## [ ] Read tea
                 ##   expected: a request to the API server (verb: get; resource: configmaps; name: tea; status: 200;
-                ##             user: kube*)
+                ##             user: begins with kube)
                 ##   found:    one that differs in one point (status: 404)
 
                 """)
@@ -195,6 +290,18 @@ struct NamedGoalTests {
         wrong.window.type("kubectl get configmaps", "kubectl get configmaps; " + Self.tea)
         right.window.type(Self.tea + "; kubectl get configmaps")
         #expect(wrong.step == "s1" && right.step == nil)
+        let twice = try OpenLab(goals)
+        twice.window.type("kubectl get configmaps; \(Self.tea); kubectl get configmaps")
+        #expect(twice.step == nil)
+    }
+
+    @Test("an effect can demand the value of a write to etcd")
+    func etcdValue() throws {
+        let open = try OpenLab("goal: did etcd method=KV/Put key=colour value=blue")
+        open.window.type("etcdctl put colour red")
+        #expect(open.step == "s1")
+        open.window.type("printf blue | etcdctl put colour")
+        #expect(open.step == nil)
     }
 
     @Test("an effect can demand a request's body and a program's success")
@@ -238,6 +345,14 @@ struct NamedGoalTests {
         #expect(said.components(separatedBy: "step s1 is still open").count == 2)
         open.window.type("kubectl get namespace default -o yaml")
         #expect(open.step == nil && open.points == 3)
+    }
+
+    @Test("an export that comes too early still counts after a change that a step asks for")
+    func earlyExport() throws {
+        let open = try OpenLab(
+            "goal: configmap/tea is there", "goal: did variable program=export name=A value=b")
+        open.window.type("A=b; export A", Self.tea)
+        #expect(open.step == nil && open.points == 2)
     }
 
     @Test("a look does not count for a later step if it came before a change that a step asks for")

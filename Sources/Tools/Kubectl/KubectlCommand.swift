@@ -85,6 +85,7 @@ package enum KubectlCommand {
             let names = missing.map { "\"\($0)\"" }.joined(separator: ", ")
             throw .message("required flag(s) \(names) not set")
         }
+        TypedWork.noteSubcommand(resolution.path.parts(between: " ").dropFirst())
         try await body(invocation)
         try invocation.failOnWarnings()
     }

@@ -2,6 +2,8 @@
 package struct CommandRecord: Hashable, Sendable {
     /// Each effect once. **Order**: as they first happened.
     package var effects: [Effect] = []
+    /// The same with repetitions: an effect stands where it first happened, and again where it last did.
+    package var sequence: [Effect] = []
     /// Effects of commands with a lower id are those of jobs.
     var firstCommand = 0
     /// The machine or pod on which the command was typed.
@@ -31,19 +33,6 @@ package struct CommandRecord: Hashable, Sendable {
 
     /// The runs that have had `effect`.
     package func runs(with effect: Effect) -> Set<Int> { causes[effect]?.runs ?? [] }
-
-    /// A run of this command that has had `effect`.
-    package func run(behind effect: Effect) -> Effect.Run? {
-        let causes = runs(with: effect)
-        for candidate in effects {
-            if case .run(let run) = candidate.action,
-                !causes.isDisjoint(with: runs(with: candidate))
-            {
-                return run
-            }
-        }
-        return nil
-    }
 
     /// The lines of the output that have passed through one of `runs`.
     package func lines(from runs: Set<Int>) -> [String] {
@@ -76,8 +65,8 @@ package struct CommandRecord: Hashable, Sendable {
             switch effect.action {
             case .change: true
             // A write that timed out may be committed later.
-            case .etcd(let method, _, _, _): !Self.etcdReads.contains(method)
-            case .run, .request, .connection, .lookup: false
+            case .etcd(let method, _, _, _, _): !Self.etcdReads.contains(method)
+            case .run, .request, .connection, .lookup, .read: false
             }
         }
     }
@@ -109,6 +98,7 @@ package struct CommandRecord: Hashable, Sendable {
             switch effect.action {
             case .request, .etcd, .connection, .lookup: true
             case .run, .change: effect.host != host
+            case .read: false
             }
         }
     }

@@ -6,6 +6,10 @@ package struct Effect: Hashable, Sendable {
     package let host: String
     /// The program that did it: `kubectl`.
     package let program: String
+    /// What the program was told to do, as it has understood its arguments: `rollout/undo`.
+    package internal(set) var subcommand = ""
+    /// For a request, the program's arguments after its name.
+    package internal(set) var arguments: [String] = []
     package let action: Action
     /// Whether a client outside has caused it, and no typed command.
     package internal(set) var isFromOutside = false
@@ -18,11 +22,12 @@ package struct Effect: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
         case run(Run)
         case request(Request)
-        /// `method` is gRPC's, such as `KV/Put`; `key` is empty if the call has none.
-        case etcd(method: String, key: String, endpoint: String, Outcome)
+        /// `method` is gRPC's, such as `KV/Put`; `key` and `value` are empty if the call has none.
+        case etcd(method: String, key: String, value: String, endpoint: String, Outcome)
         /// `to` is the address and port as the program dialled them.
         case connection(to: String, Outcome)
         case lookup(name: String, Outcome)
+        case read(Reading)
         case change(Change)
     }
 
@@ -71,6 +76,14 @@ package struct Effect: Hashable, Sendable {
         case timedOut = "timed-out"
         case notFound = "not-found"
         case failed
+    }
+
+    /// What a command has read on a machine or in a container.
+    package enum Reading: Hashable, Sendable {
+        /// The contents of a file or the names in a directory. The path has no links.
+        case file(path: String)
+        /// A variable of the environment.
+        case variable(name: String, value: String)
     }
 
     /// What a command has changed.

@@ -8,6 +8,17 @@ package final class EffectLog: Sendable {
         /// The first command that was typed since the last `take`.
         var first: (command: Int, host: String)?
         var runs = 0
+        var readings = 0
+        /// For each effect that has happened again: how many of the `effects` and how many repetitions came before the last time.
+        var repeats: [Effect: (place: Int, count: Int)] = [:]
+        var repeatCount = 0
+
+        var sequence: [Effect] {
+            if repeats.isEmpty { return effects }
+            let firsts = effects.enumerated().map { (at: ($0.offset, Int.max), effect: $0.element) }
+            let lasts = repeats.map { (at: ($0.value.place, $0.value.count), effect: $0.key) }
+            return (firsts + lasts).sorted { $0.at < $1.at }.map(\.effect)
+        }
     }
     private let state: Confined<State>
 
@@ -17,7 +28,8 @@ package final class EffectLog: Sendable {
     package func take() -> CommandRecord {
         let taken = exchange(&state.value, with: State(runs: state.value.runs))
         return CommandRecord(
-            effects: taken.effects, firstCommand: taken.first?.command ?? .max,
+            effects: taken.effects, sequence: taken.sequence,
+            firstCommand: taken.first?.command ?? .max,
             host: taken.first?.host ?? "", isComplete: taken.isComplete,
             failedRuns: taken.failedRuns, causes: taken.causes)
     }
@@ -39,19 +51,38 @@ package final class EffectLog: Sendable {
         }
     }
 
+    /// Puts `new` in the place of `old`, which `run` has just added.
+    func replace(_ old: Effect, with new: Effect, by run: Int) {
+        if let place = state.value.effects.lastIndex(of: old) {
+            state.value.effects.remove(at: place)
+        }
+        (state.value.causes[old], state.value.repeats[old]) = (nil, nil)
+        add(new, by: run)
+    }
+
     func add(_ effect: Effect, by run: Int) {
         switch effect.action {
-        case .run, .change:
+        case .run, .read, .change:
             // A job in the background would fill the log with these, and nobody asks about them.
             guard effect.isFromOutside || effect.command >= state.value.first?.command ?? .max
             else { return }
         case .request, .etcd, .connection, .lookup: break
         }
+        if case .read = effect.action, state.value.causes[effect] == nil {
+            // A search of the whole disk must leave room for what the command does afterwards.
+            guard state.value.readings < Defaults.effectsPerCommand / 4 else { return }
+            state.value.readings += 1
+        }
         guard state.value.effects.count < Defaults.effectsPerCommand else {
             state.value.isComplete = false
             return
         }
-        if state.value.causes[effect] == nil { state.value.effects.append(effect) }
+        if state.value.causes[effect] == nil {
+            state.value.effects.append(effect)
+        } else {
+            state.value.repeatCount += 1
+            state.value.repeats[effect] = (state.value.effects.count, state.value.repeatCount)
+        }
         state.value.causes[effect, default: .nothing].add(run: run)
     }
 }

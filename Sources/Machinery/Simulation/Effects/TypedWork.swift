@@ -20,6 +20,7 @@ package struct TypedWork: Sendable {
     private let terminal: String
     private var host: String
     private var program = ""
+    private var start: Effect.Run?
     /// Tells this start of a program from all others.
     package private(set) var run = 0
     /// The host of the proxy that has passed the work on.
@@ -38,6 +39,9 @@ package struct TypedWork: Sendable {
         /// Of all that the work has read.
         let origin: Mutex<Origin>
         let isVerified = Atomic(false)
+        let subcommand = Mutex("")
+        /// The run to which readings are put down; 0 until a shell reads something for a command that has not started yet.
+        let reader = Atomic(0)
 
         init(_ origin: Origin) { self.origin = Mutex(origin) }
     }
@@ -68,7 +72,29 @@ package struct TypedWork: Sendable {
     private func effect(_ action: Effect.Action) -> Effect {
         var effect = Effect(command: command, host: host, program: program, action)
         effect.isFromOutside = isFromOutside
+        effect.subcommand = knowledge.subcommand.withLock { $0 }
+        if case .request = action { effect.arguments = Array(start?.arguments.dropFirst() ?? []) }
         return effect
+    }
+
+    /// Says which of its commands the current program carries out, such as `["rollout", "undo"]`.
+    package static func noteSubcommand(_ words: some Sequence<String>) {
+        guard let work = current, !work.isInServer, let start = work.start else { return }
+        let before = work.effect(.run(start))
+        work.knowledge.subcommand.withLock { $0 = words.joined(separator: "/") }
+        work.log.replace(before, with: work.effect(.run(start)), by: work.run)
+    }
+
+    /// Says that the current task has read a file or a variable, so that what it writes from now on comes from there.
+    package static func noteRead(_ reading: @autoclosure () -> Effect.Reading) {
+        guard let work = current, !work.isInServer, !work.isRelayed else { return }
+        if work.knowledge.reader.load(ordering: .relaxed) == 0 {
+            let run = work.log.nextRun()
+            work.knowledge.reader.store(run, ordering: .relaxed)
+            work.knowledge.origin.withLock { $0.add(run: run) }
+        }
+        work.log.add(
+            work.effect(.read(reading())), by: work.knowledge.reader.load(ordering: .relaxed))
     }
 
     /// Whether the current task is a proxy's, which carries on a connection of a typed command.
@@ -137,11 +163,12 @@ package struct TypedWork: Sendable {
         var origin = work.known
         origin.add(run: work.run)
         work.knowledge = Knowledge(origin)
-        let run = work.effect(
-            .run(Effect.Run(kind: kind, arguments: arguments, areTyped: origin.isInvented)))
-        work.log.add(run, by: work.run)
+        work.knowledge.reader.store(work.run, ordering: .relaxed)
+        let start = Effect.Run(kind: kind, arguments: arguments, areTyped: origin.isInvented)
+        work.start = start
+        work.add(.run(start))
         let result = try await $current.withValue(work) { try await body() }
-        work.log.noteEnd(of: run, hasFailed: hasFailed(result))
+        work.log.noteEnd(of: work.effect(.run(start)), hasFailed: hasFailed(result))
         return result
     }
 

@@ -123,6 +123,7 @@ package final class FileSystem: Sendable {
             place.owner.journal?.noteRead(place.node)
         }
         TypedWork.current?.learn(from: place.node.origin)
+        TypedWork.noteRead(.file(path: Self.join(place.visible)))
         switch place.node.kind {
         case .file(let bytes): return bytes
         case .generated(let make): return make()
@@ -140,6 +141,7 @@ package final class FileSystem: Sendable {
         guard let entries = place.node.entries else { throw .notDirectory }
         place.owner.journal?.noteListed(place.node)
         TypedWork.current?.learn(from: .world)
+        TypedWork.noteRead(.file(path: Self.join(place.visible)))
         return entries.names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
@@ -280,6 +282,7 @@ package final class FileSystem: Sendable {
         let place = try source.walk(sourcePath)
         place.owner.journal?.noteRead(place.node)
         TypedWork.current?.learn(from: place.node.origin)
+        TypedWork.noteRead(.file(path: Self.join(place.visible)))
         try add(path, place.node.kind, mode: place.node.mode)
     }
 

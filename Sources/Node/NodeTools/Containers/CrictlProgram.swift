@@ -34,6 +34,7 @@ struct CrictlProgram: Applet {
                 "namespace": "S", "state": "s", "tail": "T", "prune": "P", "output": "o",
             ],
             stopsAtOperand: verb == "exec")
+        TypedWork.noteSubcommand([verb])
         do {
             guard runtime.isServing else { throw CRI.Failure(.unknown, NodeRuntime.dialError()) }
             return try await run(verb, options, call)

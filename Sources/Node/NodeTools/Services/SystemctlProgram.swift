@@ -20,6 +20,7 @@ struct SystemctlProgram: Applet {
                 "type": "t",
             ])
         let verb = options.operands.first ?? "list-units"
+        TypedWork.noteSubcommand([verb])
         switch verb {
         case "daemon-reload", "daemon-reexec": services.reload()
         case "list-units":

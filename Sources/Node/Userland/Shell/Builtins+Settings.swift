@@ -30,6 +30,7 @@ extension Builtins {
         for (name, variable) in shell.state.variables.sorted(by: { $0.key < $1.key })
         where arguments.count == 1 {
             if let value = variable.value {
+                shell.noteRead(of: name)
                 try await io.output.write(
                     "\(name)=\(isBash ? Quoting.ifNeeded(value) : Quoting.single(value))\n")
             }

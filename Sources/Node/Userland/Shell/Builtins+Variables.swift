@@ -60,6 +60,7 @@ extension Builtins {
             if added.contains("n") { shell.state.variables[name]?.attributes.insert("n") }
             if added.contains("x") || unexports {
                 shell.state.variables[name]?.isExported = !unexports
+                shell.noteRead(of: name)
             }
             if added.contains("r") { shell.state.variables[name]?.isReadOnly = true }
         }
@@ -95,6 +96,7 @@ extension Builtins {
                 variable.attributes.contains(letter) || flags.contains { $0 == (letter, true) }
             }
             guard !names.isEmpty || wanted.allSatisfy(letters.contains) else { continue }
+            shell.noteRead(of: name)
             let items = variable.array.map { array in
                 "("
                     + array.keys.map { "[\($0)]=\(Quoting.double(array[$0] ?? ""))" }.joined(

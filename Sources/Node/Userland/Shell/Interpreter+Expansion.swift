@@ -194,8 +194,15 @@ extension Interpreter {
         let isArgument = Int(name) != nil || name == "@" || name == "*"
         if value != nil, !isArgument {
             TypedWork.current?.learn(from: state.variables[name]?.origin ?? .world)
+            noteRead(of: name)
         }
         return value
+    }
+
+    /// Reports that the current command has read the variable `name`, if that is in the environment.
+    func noteRead(of name: String) {
+        guard let variable = state.variables[name], variable.isExported else { return }
+        TypedWork.noteRead(.variable(name: name, value: variable.value ?? ""))
     }
 
     private func lookUp(_ name: String) -> String? {

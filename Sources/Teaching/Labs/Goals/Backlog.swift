@@ -10,6 +10,9 @@ struct Backlog {
 
     mutating func clear() { turns = [] }
 
+    /// Forgets the commands that have shown or changed the cluster as it was before a change.
+    mutating func outdate() { turns = turns.filter(\.isShellSetting) }
+
     mutating func add(_ turn: Turn) {
         if turn.isEmpty { return }
         turns = (turns + [turn]).suffix(Self.mostTurns)
@@ -27,7 +30,7 @@ struct Backlog {
             if !see(turn) {
                 turns.append(turn)
             } else if turn.record.mayHaveChangedCluster {
-                turns = []
+                outdate()
             }
         }
     }

@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Transcript
 
@@ -55,6 +56,9 @@ package struct Checklist {
     /// The names of the guards that are broken.
     package var brokenGuards: [String] { items.filter { $0.isGuard && !$0.isMet }.map(\.name) }
 
+    /// The names of the goals that are reached.
+    package var reachedGoals: [String] { items.filter { !$0.isGuard && $0.isMet }.map(\.name) }
+
     /// One line for each item. With `details`, each unmet one is explained; a broken guard always is.
     package func lines(_ texts: Texts, withDetails: Bool) -> [String] {
         items.flatMap { item in
@@ -66,8 +70,14 @@ package struct Checklist {
 }
 
 extension Checklist.Gap {
-    init(_ state: StateCondition, reason: String) {
-        (expected, found) = state.comparison(reason)
+    init(_ state: StateCondition, reason: String, _ texts: Texts) {
+        let (wanted, found) = state.comparison(reason)
+        guard case .prints = state.test else {
+            self.init(expected: wanted, found: found)
+            return
+        }
+        let all = wanted.parts(between: " | ").map(texts.wildcard)
+        self.init(expected: all.joined(separator: texts.pick(", or ", "，或")), found: found)
     }
 }
 
@@ -97,6 +107,11 @@ extension Texts {
     }
     var goalsAboveFirst: String { pick("this comes after the goals above it", "先达成上面的目标，再做这一项") }
     var goalAboveIsOpen: String { pick("a goal above it is still open", "上面还有目标没有达成") }
+    func lapsed(by command: String) -> String {
+        pick(
+            "`\(command)` took that back before the goals below it were reached",
+            "下面的目标还没有达成，`\(command)` 就撤销了这一项")
+    }
     func forbidden(_ command: String) -> String {
         pick("`\(command)` did that", "`\(command)` 这样做了")
     }

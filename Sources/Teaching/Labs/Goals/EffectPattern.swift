@@ -17,7 +17,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     private(set) var conditions: [Condition] = []
 
     enum Kind: String, CaseIterable {
-        case request, etcd, connect, lookup, run
+        case request, etcd, connect, lookup, run, read, variable
 
         var fields: [Field] {
             let own: [Field] =
@@ -27,21 +27,29 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                         .user, .method, .path, .verb, .resource, .namespace, .name, .status,
                         .refusedBy, .via, .verified, .dryRun, .body, .arguments,
                     ]
-                case .etcd: [.method, .key, .endpoint, .outcome]
+                case .etcd: [.method, .key, .value, .endpoint, .outcome]
                 case .connect: [.to, .outcome]
                 case .lookup: [.name, .outcome]
                 case .run: [.arguments, .outcome]
+                case .read: [.path]
+                case .variable: [.name, .value]
                 }
-            return own + [.from, .program]
+            return own + [.from, .program, .command]
         }
 
         /// An effect that differs in one of these is about something else, and so no near miss.
-        var subject: [Field] { self == .run ? [.program, .arguments] : [.resource, .path] }
+        var subject: [Field] {
+            switch self {
+            case .run: [.program, .command, .arguments]
+            case .variable: [.name]
+            case .request, .etcd, .connect, .lookup, .read: [.resource, .path]
+            }
+        }
     }
 
     enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
-        case verified, key, endpoint, outcome, to, arguments, body
+        case verified, key, value, endpoint, outcome, to, arguments, body, command
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -117,16 +125,17 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// What a search among a command's effects has found.
-    enum Match {
-        /// The place of the first effect that fits.
-        case found(at: Int)
-        /// The effect that came nearest differs in one field only.
-        case near(Condition)
-        case none
+    struct Match {
+        /// Of the effects that fit, in the record's `sequence`.
+        var places: [Int] = []
+        /// The field in which the last effect that nearly fits differs.
+        var nearMiss: Condition?
     }
 
-    /// Looks at the effects of `record` from place `start` on. References take the values that `view` has now.
-    func match(_ record: CommandRecord, from start: Int = 0, in view: any ClusterView) -> Match {
+    /// Looks at the effects of `record` that are `within` these places. References take the values that `view` has now.
+    func match(_ record: CommandRecord, within: Range<Int> = 0..<Int.max, in view: any ClusterView)
+        -> Match
+    {
         let namesDryRun = conditions.contains { $0.field == .dryRun }
         var filled: [Condition: [String]] = [:]
         func fits(_ condition: Condition, _ values: [Field: String]) -> Bool {
@@ -136,14 +145,10 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             return !patterns.isEmpty
                 && patterns.contains(where: value.fits(wildcard:)) != condition.isNegated
         }
-        var nearest = Match.none
-        for (place, effect) in record.effects.enumerated().dropFirst(start) {
-            var (found, values) = Self.fields(of: effect, in: record)
-            guard found == kind else { continue }
-            if kind == .request, conditions.contains(where: { $0.field == .arguments }) {
-                values[.arguments] = record.run(behind: effect)?.arguments.dropFirst().joined(
-                    separator: " ")
-            }
+        var match = Match()
+        for place in within.clamped(to: record.sequence.indices)
+        where Kind(record.sequence[place].action) == kind {
+            let values = Self.fields(of: record.sequence[place], in: record)
             var wrong = conditions.filter { !$0.hasReference && !fits($0, values) }.map(\.field)
             if !namesDryRun, values[.dryRun] == "true", values[.refusedBy] == Self.none {
                 wrong.append(.dryRun)
@@ -152,60 +157,67 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             if wrong.isEmpty {
                 wrong = conditions.filter { $0.hasReference && !fits($0, values) }.map(\.field)
             }
-            if wrong.isEmpty { return .found(at: place) }
+            if wrong.isEmpty { match.places.append(place) }
             if wrong.count == 1, conditions.count > 1, !kind.subject.contains(wrong[0]) {
-                nearest = .near(
-                    Condition(field: wrong[0], isNegated: false, value: values[wrong[0]] ?? ""))
+                match.nearMiss = Condition(
+                    field: wrong[0], isNegated: false, value: values[wrong[0]] ?? "")
             }
         }
-        return nearest
+        return match
     }
 
     /// Whether one of the effects of `record` fits.
     package func isMet(by record: CommandRecord, in view: any ClusterView) -> Bool {
-        if case .found = match(record, in: view) { true } else { false }
+        !match(record, in: view).places.isEmpty
     }
 
-    private static func fields(of effect: Effect, in record: CommandRecord) -> (
-        kind: Kind?, values: [Field: String]
-    ) {
-        let own: (kind: Kind?, values: [Field: String]) =
+    private static func fields(of effect: Effect, in record: CommandRecord) -> [Field: String] {
+        let own: [Field: String] =
             switch effect.action {
             case .request(let request):
-                (
-                    .request,
-                    [
-                        .user: request.user, .method: request.method, .path: request.path,
-                        .verb: request.verb, .resource: request.resource,
-                        .namespace: request.namespace, .name: request.name,
-                        .status: String(request.status), .via: request.proxy ?? none,
-                        .refusedBy: request.refusedBy?.rawValue ?? none,
-                        .verified: String(request.isVerified), .dryRun: String(request.isDryRun),
-                        .body: request.body,
-                    ]
-                )
-            case .etcd(let method, let key, let endpoint, let outcome):
-                (
-                    .etcd,
-                    [.method: method, .key: key, .endpoint: endpoint, .outcome: outcome.rawValue]
-                )
-            case .connection(let to, let outcome):
-                (.connect, [.to: to, .outcome: outcome.rawValue])
-            case .lookup(let name, let outcome):
-                (.lookup, [.name: name, .outcome: outcome.rawValue])
+                [
+                    .user: request.user, .method: request.method, .path: request.path,
+                    .verb: request.verb, .resource: request.resource,
+                    .namespace: request.namespace, .name: request.name,
+                    .status: String(request.status), .via: request.proxy ?? none,
+                    .refusedBy: request.refusedBy?.rawValue ?? none,
+                    .verified: String(request.isVerified), .dryRun: String(request.isDryRun),
+                    .body: request.body, .arguments: effect.arguments.joined(separator: " "),
+                ]
+            case .etcd(let method, let key, let value, let endpoint, let outcome):
+                [
+                    .method: method, .key: key, .value: value, .endpoint: endpoint,
+                    .outcome: outcome.rawValue,
+                ]
+            case .connection(let to, let outcome): [.to: to, .outcome: outcome.rawValue]
+            case .lookup(let name, let outcome): [.name: name, .outcome: outcome.rawValue]
             case .run(let run):
-                (
-                    .run,
-                    [
-                        .arguments: run.arguments.dropFirst().joined(separator: " "),
-                        .outcome: (record.failedRuns.contains(effect) ? Effect.Outcome.failed : .ok)
-                            .rawValue,
-                    ]
-                )
-            case .change: (nil, [:])
+                [
+                    .arguments: run.arguments.dropFirst().joined(separator: " "),
+                    .outcome: (record.failedRuns.contains(effect) ? Effect.Outcome.failed : .ok)
+                        .rawValue,
+                ]
+            case .read(.file(let path)): [.path: path]
+            case .read(.variable(let name, let value)): [.name: name, .value: value]
+            case .change: [:]
             }
-        return (
-            own.kind, own.values.merging([.from: effect.host, .program: effect.program]) { $1 }
-        )
+        return own.merging([
+            .from: effect.host, .program: effect.program, .command: effect.subcommand,
+        ]) { $1 }
+    }
+}
+
+extension EffectPattern.Kind {
+    fileprivate init?(_ action: Effect.Action) {
+        switch action {
+        case .request: self = .request
+        case .etcd: self = .etcd
+        case .connection: self = .connect
+        case .lookup: self = .lookup
+        case .run: self = .run
+        case .read(.file): self = .read
+        case .read(.variable): self = .variable
+        case .change: return nil
+        }
     }
 }

@@ -34,6 +34,8 @@ package struct Fact: Hashable, Sendable {
     package var sources: [EffectPattern] = []
     /// Whether it counts only after the goals above it are reached.
     package var isOrdered = false
+    /// Each of these opens it again, unless all facts below it have been reached by then.
+    package var ends: [EffectPattern] = []
 
     package init(_ text: String) { signs = [.seen(text)] }
 
@@ -49,11 +51,6 @@ package struct Fact: Hashable, Sendable {
 
     /// Whether the first sign is an effect.
     package var isEffect: Bool { if case .did = signs[0] { true } else { false } }
-
-    /// The effects that reach it.
-    var effects: [EffectPattern] {
-        signs.compactMap { if case .did(let did) = $0 { did } else { nil } }
-    }
 
     /// The values with which `answer` reaches it.
     var values: [String] { signs.compactMap { if case .find(let text) = $0 { text } else { nil } } }

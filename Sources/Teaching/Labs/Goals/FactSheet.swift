@@ -4,6 +4,7 @@ import Transcript
 
 /// The facts of one step that are still open, and how near the learner has come to each.
 struct FactSheet {
+    private let facts: [Fact]
     private(set) var open: [Fact]
     /// Whether a command has shown a fact only because the learner had typed it. The caller resets it.
     var wasTyped = false
@@ -12,22 +13,60 @@ struct FactSheet {
     private var asked: [Fact: Set<Int>] = [:]
     /// For an open fact, the field in which the latest similar effect differed.
     private var nearMisses: [Fact: EffectPattern.Condition] = [:]
+    /// For a fact that is open again, the command that has ended it.
+    private var lapses: [Fact: String] = [:]
 
-    init(_ facts: [Fact], of step: Lab.Step?) { (open, self.step) = (facts, step) }
+    init(_ facts: [Fact], of step: Lab.Step?) {
+        (self.facts, open, self.step) = (facts, facts, step)
+    }
 
     /// Returns whether `turn` has reached a fact.
     mutating func see(_ turn: Turn, typed: TypedText, in view: any ClusterView) -> Bool {
         if turn.isEmpty { return false }
-        let before = open.count
-        // Within one command, an ordered effect must come behind those of the goals above it.
-        var start = 0
-        for fact in open where isDue(fact, holds: { view.holds($0) == .holds }) {
-            let from = fact.isOrdered ? start : 0
-            guard let place = place(of: fact, in: turn, from: from, typed, view) else { continue }
-            start = max(start, place)
-            open.removeAll { $0 == fact }
+        let before = open
+        var (rest, hasReached): (Int?, Bool) = (0, false)
+        // What a command does behind the end of a fact is judged like a command of its own.
+        while let start = rest {
+            let ends = see(turn, from: start, typed, view)
+            hasReached = hasReached || before.contains { !open.contains($0) }
+            rest = nil
+            for (fact, end) in ends
+            where facts.drop(while: { $0 != fact }).contains(where: open.contains) {
+                open = facts.filter { $0 == fact || open.contains($0) }
+                (lapses[fact], asked[fact]) = (turn.input.first ?? "", nil)
+                rest = min(rest ?? .max, end + 1)
+            }
         }
-        return open.count < before
+        return hasReached
+    }
+
+    /// Takes the effects of `turn` from the place `start` on. Returns the reached facts that one of them ends, with its place.
+    private mutating func see(
+        _ turn: Turn, from start: Int, _ typed: TypedText, _ view: any ClusterView
+    ) -> [(fact: Fact, end: Int)] {
+        // An ordered effect must come behind those of the goals above it, and not behind their end.
+        var due = start..<Int.max
+        var ends: [(fact: Fact, end: Int)] = []
+        for fact in facts {
+            var since = start
+            if open.contains(fact) {
+                guard isDue(fact, holds: { view.holds($0) == .holds }),
+                    let place = place(
+                        of: fact, in: turn, within: fact.isOrdered ? due : start..<Int.max, typed,
+                        view)
+                else { continue }
+                (since, due) = (place, (place..<Int.max).clamped(to: due))
+                open.removeAll { $0 == fact }
+                lapses[fact] = nil
+            }
+            let places = fact.ends.flatMap {
+                $0.match(turn.record, within: since..<Int.max, in: view).places
+            }
+            guard let end = places.min() else { continue }
+            due = due.clamped(to: 0..<end + 1)
+            ends.append((fact, end))
+        }
+        return ends
     }
 
     /// Takes what follows the word `answer`. Returns whether it is the value of an open fact.
@@ -49,28 +88,31 @@ struct FactSheet {
     func gap(of fact: Fact, held: [StateCondition], in view: any ClusterView, _ texts: Texts)
         -> Checklist.Gap
     {
-        func expected(_ patterns: [EffectPattern], among count: Int) -> String? {
-            patterns.first.map { texts.effect($0, isExample: count > 1) }
-        }
-        let effect = fact.isEffect ? expected(fact.effects, among: fact.signs.count) : nil
+        let source = fact.sources.first.map { texts.effect($0, isExample: fact.sources.count > 1) }
+        let effect: String? =
+            if case .did(let did) = fact.signs[0] {
+                texts.effect(did, isExample: fact.signs.count > 1)
+            } else { nil }
         if let field = fact.references.first(where: { view.value(of: $0) == nil }) {
             return .init(expected: effect ?? texts.shownOutput, found: texts.noValue(field))
         }
         if !isDue(fact, holds: held.contains) {
             return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
         }
-        let source = asked[fact] != nil ? nil : expected(fact.sources, among: fact.sources.count)
-        if let wanted = effect ?? source {
+        let expected = effect ?? source.map(texts.shownOutput(of:)) ?? texts.shownOutput
+        if let command = lapses[fact] {
+            return .init(expected: expected, found: texts.lapsed(by: command))
+        }
+        if effect != nil || source != nil && asked[fact] == nil {
             return .init(
-                expected: wanted,
+                expected: expected,
                 found: nearMisses[fact].map(texts.nearMiss)
                     ?? texts.noSuchEffect(isOrdered: fact.isOrdered))
         }
         let isAnswerable = asked[fact] != nil && !fact.values.isEmpty
         return .init(
-            expected: expected(fact.sources, among: fact.sources.count).map(texts.shownOutput(of:))
-                ?? texts.shownOutput,
-            found: texts.notInOutput, remedy: isAnswerable ? texts.mayAnswer : nil)
+            expected: expected, found: texts.notInOutput,
+            remedy: isAnswerable ? texts.mayAnswer : nil)
     }
 
     /// Forgets how near commands have come, because they were meant for an earlier step.
@@ -88,51 +130,51 @@ struct FactSheet {
             }
     }
 
-    /// The place of the effect that reaches `fact`, or `start` if the output does; nil if nothing does.
+    /// The place of the effect that reaches `fact`, or the first place `within` if the output does; nil if nothing does.
     private mutating func place(
-        of fact: Fact, in turn: Turn, from start: Int, _ typed: TypedText, _ view: any ClusterView
+        of fact: Fact, in turn: Turn, within: Range<Int>, _ typed: TypedText,
+        _ view: any ClusterView
     ) -> Int? {
-        noteQuestions(of: turn, for: fact, in: view)
+        noteQuestions(of: turn, for: fact, within: within, in: view)
         for sign in fact.signs {
             if case .did(let pattern) = sign {
-                if let place = place(of: pattern, for: fact, in: turn, from: start, view) {
+                if let place = places(of: pattern, for: fact, in: turn, within, view).first {
                     return place
                 }
             } else if let text = sign.shown, fact.sources.isEmpty || asked[fact] != nil,
                 !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
                 isShown(words, of: fact, by: turn, typed)
             {
-                return start
+                return within.lowerBound
             }
         }
         return nil
     }
 
-    private mutating func place(
-        of pattern: EffectPattern, for fact: Fact, in turn: Turn, from start: Int,
+    private mutating func places(
+        of pattern: EffectPattern, for fact: Fact, in turn: Turn, _ within: Range<Int>,
         _ view: any ClusterView
-    ) -> Int? {
-        switch pattern.match(turn.record, from: start, in: view) {
-        case .found(let place): return place
-        case .near(let difference)
-        where fact.signs[0] == .did(pattern) || fact.sources.first == pattern:
+    ) -> [Int] {
+        let match = pattern.match(turn.record, within: within, in: view)
+        if match.places.isEmpty, let difference = match.nearMiss,
+            fact.signs[0] == .did(pattern) || fact.sources.first == pattern
+        {
             nearMisses[fact] = difference
-        case .near, .none: break
         }
-        return nil
+        return match.places
     }
 
-    private mutating func noteQuestions(of turn: Turn, for fact: Fact, in view: any ClusterView) {
+    private mutating func noteQuestions(
+        of turn: Turn, for fact: Fact, within: Range<Int>, in view: any ClusterView
+    ) {
         if fact.sources.isEmpty, turn.hasLooked { asked[fact] = [] }
         var questions = fact.sources.contains(where: \.isPlainRequest) ? turn.insights : []
         for source in fact.sources {
-            var start = 0
-            while let place = place(of: source, for: fact, in: turn, from: start, view) {
-                questions.append(turn.record.effects[place])
-                start = place + 1
+            questions += places(of: source, for: fact, in: turn, within, view).map {
+                turn.record.sequence[$0]
             }
         }
-        for effect in questions {
+        for effect in questions where !effect.isUnshownAnswer {
             asked[fact, default: []].formUnion(turn.record.runs(with: effect))
         }
     }
@@ -155,5 +197,14 @@ struct FactSheet {
             && !(fact.sources.isEmpty && typed.explains(words, turn.input, turn.record))
         if !counts { wasTyped = true }
         return counts
+    }
+}
+
+extension Effect {
+    /// Whether kubectl has read an object only to find the container whose output it shows.
+    fileprivate var isUnshownAnswer: Bool {
+        guard case .request(let request) = action else { return false }
+        return ["exec", "logs", "attach", "cp"].contains(subcommand)
+            && !request.resource.contains("/") && request.refusedBy == nil
     }
 }

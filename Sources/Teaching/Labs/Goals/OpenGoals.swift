@@ -60,7 +60,7 @@ package struct OpenGoals {
         guard step.hasNamedGoals else { return }
         var gaps = gaps(held)
         for (state, reason) in unmet where !untold.contains(state) {
-            gaps[state.description] = Checklist.Gap(state, reason: reason)
+            gaps[state.description] = Checklist.Gap(state, reason: reason, texts)
         }
         let open = facts.map(\.text) + states.filter { !held.contains($0) }.map(\.description)
         checklist = Checklist(step, unmet: Set(open).union(gaps.keys), gaps: gaps)

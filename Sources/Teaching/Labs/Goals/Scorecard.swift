@@ -102,8 +102,8 @@ package struct Scorecard {
         if !counts { unused = turn }
         if step.hasNamedGoals {
             let isWork = turn.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
-            if isWork { backlog.clear() }
-            if !counts, !isWork || waitsForStates { backlog.add(turn) }
+            if isWork { backlog.outdate() }
+            if !counts, !isWork || waitsForStates || turn.isShellSetting { backlog.add(turn) }
         } else if waitsForStates {
             // A learner who still writes objects was at work on this step, and not ahead of it.
             if lab.format > 2, !turn.record.writes.isEmpty { backlog.clear() }
@@ -219,7 +219,7 @@ package struct Scorecard {
         var sheet = sheet
         if let step, step.hasNamedGoals {
             // A set-up changes the cluster, so earlier commands have shown another one.
-            if step.setUp != nil { backlog.clear() }
+            if step.setUp != nil { backlog.outdate() }
             backlog.offer(toStepWithStates: step.hasStatesToReach) {
                 sheet.see($0, typed: typed, in: view)
             }

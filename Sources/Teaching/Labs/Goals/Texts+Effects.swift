@@ -26,6 +26,19 @@ extension Texts {
             + listed([field(difference.field, value)])
     }
 
+    /// A pattern, in which `*` stands for any text, as a reader would write it.
+    func wildcard(_ pattern: String) -> String {
+        let parts = pattern.parts(between: "*", omittingEmpty: true).map(\.trimmed)
+        guard pattern.contains("*"), !parts.isEmpty else { return pattern }
+        let text = parts.joined(separator: " ... ")
+        return switch (pattern.hasPrefix("*"), pattern.hasSuffix("*")) {
+        case (true, true): pick("contains \(text)", "包含 \(text)")
+        case (true, false): pick("ends with \(text)", "以 \(text) 结尾")
+        case (false, true): pick("begins with \(text)", "以 \(text) 开头")
+        case (false, false): text
+        }
+    }
+
     private func listed(_ fields: [String]) -> String {
         fields.isEmpty
             ? ""
@@ -38,6 +51,7 @@ extension Texts {
 
     private func alternatives(of condition: EffectPattern.Condition) -> String {
         var all = condition.value.replacing(/\$\{([^}]*)\}/) { "<\($0.1)>" }.parts(between: "|")
+            .map(wildcard)
         if all.count > Self.mostAlternatives {
             all = all.prefix(Self.mostAlternatives - 1) + [pick("similar", "类似的值")]
         }
@@ -54,6 +68,8 @@ extension Texts {
         case .connect: pick("a connection", "网络连接")
         case .lookup: pick("a DNS lookup", "DNS 查询")
         case .run: pick("a run of a program", "程序的运行")
+        case .read: pick("a look at a file or directory", "对文件或目录的读取")
+        case .variable: pick("a look at an environment variable", "对环境变量的读取")
         }
     }
 
@@ -61,6 +77,7 @@ extension Texts {
         switch field {
         case .from: pick("machine or pod", "机器或 Pod")
         case .program: pick("program", "程序")
+        case .command: pick("subcommand", "子命令")
         case .user: pick("user", "用户")
         case .method: pick("method", "方法")
         case .path: pick("path", "路径")
@@ -72,6 +89,7 @@ extension Texts {
         case .via: pick("host of kubectl proxy", "kubectl proxy 所在的主机")
         case .verified: pick("certificate verified", "已验证证书")
         case .key: pick("key", "键")
+        case .value: pick("value", "值")
         case .endpoint: pick("endpoint", "端点")
         case .outcome: pick("outcome", "结果")
         case .to: pick("address", "地址")

@@ -60,7 +60,7 @@ package struct Trial {
             guard case .differs(let reason) = view.holds(state) else { continue }
             if let name = step.names[state.description] {
                 return [
-                    texts.unmet(name, .init(state, reason: reason)),
+                    texts.unmet(name, .init(state, reason: reason, texts)),
                     step.missing[state.description],
                 ]
                 .compactMap(\.self).joined(separator: " ")

@@ -42,7 +42,7 @@ package struct StepParser {
     }
 
     private static let lines =
-        "do:, points:, scene:, wait until, goal:, then:, or:, from:, keep:, never:, name:, missing:, blocked when, blocked unless, harmless:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
+        "do:, points:, scene:, wait until, goal:, then:, or:, from:, until:, keep:, never:, name:, missing:, blocked when, blocked unless, harmless:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
 
     package mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if let open, line.hasPrefix("  ") {
@@ -123,7 +123,7 @@ package struct StepParser {
         guard
             let parts = text.wholeMatch(
                 of:
-                    /(then:|from:|keep:|never:|name:|harmless:|guessed:|blocked(?= when | unless ))(.*)/
+                    /(then:|from:|until:|keep:|never:|name:|harmless:|guessed:|blocked(?= when | unless ))(.*)/
             )
         else { return false }
         let (word, rest) = (String(parts.1), String(parts.2).trimmed)
@@ -136,6 +136,13 @@ package struct StepParser {
             }
             try add(sign, number, isOrdered: true)
         case "from:":
+            if let lastGoal, case .fact(var fact)? = step.fallbacks[lastGoal], !fact.isEffect,
+                case .did(let pattern)? = try sign(rest, number)
+            {
+                fact.sources.append(pattern)
+                step.fallbacks[lastGoal] = .fact(fact)
+                return true
+            }
             guard lastGoal != nil, lastGoal == step.facts.last?.text,
                 step.facts.last?.isEffect == false,
                 case .did(let pattern)? = try sign(rest, number)
@@ -143,6 +150,14 @@ package struct StepParser {
                 throw error(number, "from: follows a goal with find or seen, and begins with did")
             }
             step.facts[step.facts.count - 1].sources.append(pattern)
+        case "until:":
+            guard lastGoal != nil, lastGoal == step.facts.last?.text,
+                case .did(let pattern)? = try sign(rest, number)
+            else {
+                throw error(
+                    number, "until: follows a goal with find, seen or did, and begins with did")
+            }
+            step.facts[step.facts.count - 1].ends.append(pattern)
         case "keep:":
             let field = rest.wholeMatch(of: /\$\{(.+)\}/).flatMap { FieldReference(parsing: $0.1) }
             if let field {

@@ -23,8 +23,8 @@ package final class LabProgress: Sendable {
         /// How many goals of the open step had been reached when that was last said; nil if it has
         /// just been opened.
         var reached: Int? = 0
-        /// The guards that were broken then.
-        var brokenGuards: [String] = []
+        /// Its checklist then.
+        var checklist = Checklist(nil)
         /// Whether the learner has been told that the open step is behind their work.
         var hasSaidStillOpen = false
         /// By the lab's name, because a session of release 1 could have several labs.
@@ -87,8 +87,8 @@ package final class LabProgress: Sendable {
         (state.value.quiz, state.value.optional) = (Quiz(lab.questions), nil)
         changeQuiz { $0.ask(before: 0, in: view) }
         state.value.givenHints = []
-        (state.value.reached, state.value.brokenGuards, state.value.hasSaidStillOpen) = (
-            0, [], false
+        (state.value.reached, state.value.checklist, state.value.hasSaidStillOpen) = (
+            0, Checklist(nil), false
         )
         return .of(TutorEvent.notes, lines)
     }
@@ -361,13 +361,15 @@ package final class LabProgress: Sendable {
         if step?.name == carried.name { passStep(texts, in: view) }
     }
 
-    /// The open step's goals, if more are reached than when it was last said, or other guards are broken.
+    /// The open step's goals, if more are reached than when it was last said, or its checklist has changed.
     private func news(of goals: OpenGoals) -> [TutorEvent] {
-        let broken = goals.checklist.brokenGuards
-        defer { (state.value.reached, state.value.brokenGuards) = (goals.reached, broken) }
+        let (list, last) = (goals.checklist, state.value.checklist)
+        defer { (state.value.reached, state.value.checklist) = (goals.reached, list) }
         guard let before = state.value.reached else { return [] }
         guard goals.reached > before else {
-            return broken == state.value.brokenGuards ? [] : [.goalsChanged(goals)]
+            let isSame =
+                list.brokenGuards == last.brokenGuards && list.reachedGoals == last.reachedGoals
+            return isSame ? [] : [.goalsChanged(goals)]
         }
         changeQuiz { [stepIndex] in $0.closePrediction(before: stepIndex) }
         return [.goalsChanged(goals)]

@@ -25,7 +25,7 @@ extension Session {
     ///
     /// **Throws** what etcdctl prints and returns: the client's warning, then the error.
     func call<Response: Sendable>(
-        _ method: String, key: Key? = nil, at chosen: [EtcdEndpoint]? = nil,
+        _ method: String, key: Key? = nil, value: [UInt8] = [], at chosen: [EtcdEndpoint]? = nil,
         wrap: (String) -> String = { $0 }, _ request: @escaping Request<Response>
     ) async throws(Exit) -> Response {
         let (store, endpoint) = try await reach(method, key: key, at: chosen)
@@ -33,13 +33,13 @@ extension Session {
             let response = try await withinTimeout { () async throws(EtcdError) in
                 try await request(store)
             }
-            report(method, key, endpoint, .ok)
+            report(method, key, value, endpoint, .ok)
             return response
         } catch .cancelled {
-            report(method, key, endpoint, .failed)
+            report(method, key, value, endpoint, .failed)
             throw Exit(.cancelled, lines: "")
         } catch {
-            report(method, key, endpoint, error == .timeout ? .timedOut : .failed)
+            report(method, key, value, endpoint, error == .timeout ? .timedOut : .failed)
             let line = warning(method, code: error.grpcCode.name, error.description)
             throw Exit(.error, lines: line + "\nError: " + wrap(error.description) + "\n")
         }
@@ -57,7 +57,7 @@ extension Session {
             switch error {
             case .unusableFile(let text): throw Exit(.badArguments, text)
             case .unreachable(let text):
-                report(method, key, endpoint, .unreachable)
+                report(method, key, [], endpoint, .unreachable)
                 try await waitForTimeout()
                 return .failure(
                     RequestFailure(
@@ -70,10 +70,10 @@ extension Session {
             let response = try await withinTimeout { () async throws(EtcdError) in
                 try await request(named)
             }
-            report(method, key, endpoint, .ok)
+            report(method, key, [], endpoint, .ok)
             return .success(response)
         } catch {
-            report(method, key, endpoint, error == .timeout ? .timedOut : .failed)
+            report(method, key, [], endpoint, error == .timeout ? .timedOut : .failed)
             return .failure(
                 RequestFailure(
                     code: error.grpcCode.name, logged: error.description,
@@ -88,17 +88,23 @@ extension Session {
         _ method: String, key: Key? = nil, at chosen: [EtcdEndpoint]? = nil
     ) async throws(Exit) -> any EtcdService {
         let (store, endpoint) = try await reach(method, key: key, at: chosen)
-        report(method, key, endpoint, .ok)
+        report(method, key, [], endpoint, .ok)
         return store
     }
 
+    /// How much of a value an effect keeps. **Unit**: bytes.
+    private static let reportedBytes = 4096
+
     private func report(
-        _ method: String, _ key: Key?, _ endpoint: EtcdEndpoint, _ outcome: Effect.Outcome
+        _ method: String, _ key: Key?, _ value: [UInt8], _ endpoint: EtcdEndpoint,
+        _ outcome: Effect.Outcome
     ) {
         TypedWork.note(.etcd(endpoint: endpoint.hostAndPort, outcome))
         TypedWork.report(
             .etcd(
-                method: method, key: key?.description ?? "", endpoint: endpoint.hostAndPort, outcome
+                method: method, key: key?.description ?? "",
+                value: String(decoding: value.prefix(Self.reportedBytes), as: UTF8.self),
+                endpoint: endpoint.hostAndPort, outcome
             ))
     }
 
@@ -118,7 +124,7 @@ extension Session {
                 case .unusableFile(let text): throw Exit(.badArguments, text)
                 case .unreachable(let text): reason = text
                 }
-                report(method, key, endpoint, .unreachable)
+                report(method, key, [], endpoint, .unreachable)
                 continue
             }
             return (try await authenticated(store), endpoint)

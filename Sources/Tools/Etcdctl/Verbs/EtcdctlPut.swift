@@ -6,7 +6,7 @@ import Simulation
 @Sendable
 func put(_ session: Session) async throws(Exit) {
     let request = try await putRequest(session.flags, input: session.input)
-    let response = try await session.call("KV/Put", key: request.key) {
+    let response = try await session.call("KV/Put", key: request.key, value: request.value.bytes) {
         store throws(EtcdError) in
         try await store.put(request)
     }

@@ -2,6 +2,7 @@ import API
 import Client
 import Kubectl
 import Machine
+import Simulation
 import Userland
 
 /// `kubeadm`: adds and removes machines, keeps tokens and certificates, and upgrades.
@@ -41,6 +42,10 @@ struct KubeadmProgram: Applet {
     private func run(_ call: Call) async throws {
         let rest = Array(call.arguments.dropFirst())
         let asksForHelp = rest.contains { ["-h", "--help"].contains($0) }
+        if !asksForHelp {
+            let hasCommands = ["token", "certs", "upgrade", "config"].contains(call.arguments.first)
+            TypedWork.noteSubcommand(call.arguments.prefix(hasCommands ? 2 : 1))
+        }
         switch asksForHelp ? "help" : call.arguments.first {
         case "token": try await token(rest, call)
         case "join": try await join(rest, call)

@@ -51,10 +51,9 @@ struct IPProgram: Applet {
         else {
             throw refusal("Operation not permitted")
         }
-        switch (
-            ["address", "link", "route", "neighbour", "netns"].first { $0.hasPrefix(word) },
-            request.verb
-        ) {
+        let object = ["address", "link", "route", "neighbour", "netns"].first { $0.hasPrefix(word) }
+        TypedWork.noteSubcommand([object ?? word, request.verb])
+        switch (object, request.verb) {
         case ("address", "show"):
             try await call.print(show(request, namespace, withAddresses: true, isBrief: isBrief))
         case ("link", "show"):

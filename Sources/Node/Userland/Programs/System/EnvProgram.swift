@@ -23,8 +23,8 @@ struct EnvProgram: Applet {
             words.removeFirst()
         }
         guard let program = words.first else {
-            try await call.write(
-                environment.map { "\($0)=\($1)" + (options.has("0") ? "\0" : "\n") }.joined().utf8)
+            let end = options.has("0") ? "\0" : "\n"
+            try await call.write(environment.listing().map { $0 + end }.joined().utf8)
             return 0
         }
         return try await call.runProgram(Array(words), environment: environment) { error in
@@ -43,18 +43,29 @@ struct PrintenvProgram: Applet {
     func main(_ call: Call) async throws -> Int32 {
         let names = try Options(call, "").operands
         if names.isEmpty {
-            try await call.print(call.process.environment.map { "\($0)=\($1)" })
+            try await call.print(call.process.environment.listing())
             return 0
         }
         var status: Int32 = 0
         for name in names {
             if let value = call.process.environment[name] {
+                TypedWork.noteRead(.variable(name: name, value: value))
                 try await call.print(value)
             } else {
                 status = 1
             }
         }
         return status
+    }
+}
+
+extension Environment {
+    /// `NAME=VALUE` for each variable, which the current program has then read.
+    fileprivate func listing() -> [String] {
+        map { name, value in
+            TypedWork.noteRead(.variable(name: name, value: value))
+            return "\(name)=\(value)"
+        }
     }
 }
 

@@ -194,11 +194,15 @@ struct CurlTransfer {
     private func certificateAuthorities() async throws -> [[UInt8]] {
         if options.isInsecure { return [] }
         let environment = call.process.environment
-        let named = options.caFile ?? environment["CURL_CA_BUNDLE"] ?? environment["SSL_CERT_FILE"]
+        let variable = ["CURL_CA_BUNDLE", "SSL_CERT_FILE"].first { environment[$0] != nil }
+        let named = options.caFile ?? variable.flatMap { environment[$0] }
         let path = named ?? Self.bundles.first(where: call.files.exists) ?? Self.bundles[0]
         guard let bytes = try? call.process.readFile(path) else {
             if named == nil { return [] }
             throw CurlFailure(77, "error setting certificate file: \(path)")
+        }
+        if let variable, options.caFile == nil {
+            TypedWork.noteRead(.variable(name: variable, value: path))
         }
         let roots = PEM.decode(text(bytes), type: "CERTIFICATE")
         if roots.isEmpty, named != nil {

@@ -16,6 +16,11 @@ struct AwkProgram: Applet {
         guard let program = options.has("f") ? source : options.takeOperand() else {
             throw AppletFailure("", showsUsage: true)
         }
+        if program.contains("ENVIRON") {
+            for (name, value) in call.process.environment {
+                TypedWork.noteRead(.variable(name: name, value: value))
+            }
+        }
         let machine = AwkMachine(try AwkParser.parse(program), call, arguments: options.operands)
         for word in options.all("F").map({ "FS=" + $0 }) + options.all("v")
         where try !machine.assign(word) {
