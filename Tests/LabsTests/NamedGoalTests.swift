@@ -133,7 +133,7 @@ struct NamedGoalTests {
             ("env", true), ("printenv HOSTNAME", true), ("sh -c 'echo $HOSTNAME'", true),
             ("sh -c set", true), (#"awk 'BEGIN { print ENVIRON["HOSTNAME"] }'"#, true),
             ("sh -c 'export -p'", true), ("hostname", false),
-            ("sh -c 'echo $HOSTNAME | wc -c; hostname'", false),
+            ("sh -c 'echo $HOSTNAME > /dev/null; hostname'", false),
         ])
     func variables(_ command: String, _ counts: Bool) throws {
         let open = try OpenLab("goal: find shop\nfrom: did variable from=shop name=HOSTNAME")

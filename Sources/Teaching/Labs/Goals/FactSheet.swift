@@ -141,7 +141,8 @@ struct FactSheet {
                 if let place = places(of: pattern, for: fact, in: turn, within, view).first {
                     return place
                 }
-            } else if let text = sign.shown, fact.sources.isEmpty || asked[fact] != nil,
+            } else if let text = sign.shown,
+                fact.sources.isEmpty || asked[fact] != nil || !turn.record.inventedLines.isEmpty,
                 !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
                 isShown(words, of: fact, by: turn, typed)
             {
@@ -189,14 +190,14 @@ struct FactSheet {
             isTolerant
                 ? Fact.shows(wrapped: lines, words) : lines.contains { Fact.shows($0, words) }
         }
-        guard shows(turn.output),
-            fact.sources.isEmpty || shows(turn.record.lines(from: asked[fact] ?? []))
-        else { return false }
-        let counts =
-            shows(turn.record.observedLines(of: turn.output))
-            && !(fact.sources.isEmpty && typed.explains(words, turn.input, turn.record))
-        if !counts { wasTyped = true }
-        return counts
+        guard shows(turn.output) else { return false }
+        guard shows(turn.record.observedLines(of: turn.output)),
+            !(fact.sources.isEmpty && typed.explains(words, turn.input, turn.record))
+        else {
+            wasTyped = true
+            return false
+        }
+        return fact.sources.isEmpty || shows(turn.record.lines(from: asked[fact] ?? []))
     }
 }
 

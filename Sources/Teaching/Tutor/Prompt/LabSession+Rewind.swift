@@ -18,6 +18,7 @@ extension LabSession {
         let spent: [String]
         let clues: ClueLog
         let message: [String]
+        let hadPrediction: Bool
         let files: Files
         let attempt: SessionState.Attempt
         let kept: Kept
@@ -115,24 +116,13 @@ extension LabSession {
             isUndo
             ? keepEdits(since: index, cause: "undo: \(what)") { workspace?.name(of: $0) != nil }
             : nil
-        let dropsPrediction =
-            progress.hasPrediction
-            && log[index...].contains {
-                if case .word(let text) = $0.input {
-                    text.hasPrefix(PromptWord.answer.rawValue + " ")
-                } else {
-                    false
-                }
-            }
         let rewind = Rewind(
             index: index, instant: instant,
             entries: Array(log[..<index]) + outside,
             spent: progress.spent, clues: progress.clues,
-            message: [
-                texts.tookBack(count, what), trashed.map(texts.editsInTrash),
-                dropsPrediction ? texts.predictionTakenBack : nil,
-            ].compactMap(
+            message: [texts.tookBack(count, what), trashed.map(texts.editsInTrash)].compactMap(
                 \.self),
+            hadPrediction: progress.hasPrediction,
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
                 spared: Set(outside.compactMap { $0.input.outsidePath.flatMap(Workspace.name) }),
@@ -185,7 +175,8 @@ extension LabSession {
         progress.clues.remember(rewind.clues)
         state.attempt.provedSteps = progress.lab.map(progress.book.doneSteps) ?? 0
         state.attempt.provedAnswers = progress.understanding?.understood ?? 0
-        say(lines: rewind.message)
+        let dropsPrediction = rewind.hadPrediction && !progress.hasPrediction
+        say(lines: rewind.message + (dropsPrediction ? [texts.predictionTakenBack] : []))
         rewindWorkspace(rewind.files)
         if rewind.thenSkips { feed(.word(PromptWord.skip.rawValue), to: session.control.terminal) }
         save()
