@@ -27,6 +27,15 @@ class LabTests(unittest.TestCase):
         page.sees(".xterm-rows", re.escape(PROMPT))
         return page
 
+    def test_the_checklist_ticks_a_goal_and_explains_a_broken_guard(self):
+        page = self.web()
+        page.open_lab(21, step=7)
+        page.type("kubectl get configmap shop -o yaml | grep price")
+        page.sees(".checklist li:has(.reached)", "Read the whole object again")
+        page.type("grep -v resourceVersion a.yaml | kubectl replace -f -")
+        page.sees(".checklist", "No copy is sent without its version.*did that")
+        page.look("checklist", pane="lesson")
+
     def test_lab_0_by_lesson_time_line_and_scene_and_its_progress_after_a_restart(self):
         page = self.web()
         page.sees("#course", "First steps.*Controllers.*etcd")
