@@ -142,6 +142,33 @@ struct NamedGoalTests {
         #expect((open.step == nil) == counts)
     }
 
+    @Test(
+        "a write with a source counts only if its text comes from a program with that effect",
+        arguments: [
+            ("kubectl get nodes -w > f &", true), ("kubectl get no -w | tee f &", true),
+            ("kubectl get nodes > f; kubectl get nodes -w > g &", false),
+            ("timeout 1 kubectl get nodes -w > f", false),
+            ("kubectl get nodes -l kubernetes.io/os=linux -w > f &", false),
+        ])
+    func writes(_ line: String, _ counts: Bool) throws {
+        let open = try OpenLab(
+            "goal: did write path=/root/f\nfrom: did request verb=watch query!=*Selector* running=true"
+        )
+        open.window.type(line, "sleep 2")
+        #expect((open.step == nil) == counts && open.points == (counts ? 1 : 0))
+    }
+
+    @Test("a state can call a function from a fence above its step, which the learner does not see")
+    func functions() throws {
+        let open = try OpenLab(
+            "goal: namespace/tea is there\n```\n\n```functions\nprice() {\n  kubectl get cm $1 -o jsonpath={.data.price}\n}",
+            "goal: `price tea` prints 12")
+        #expect(!open.window.type("kubectl create namespace tea").contains("jsonpath"))
+        #expect(open.step == "s2")
+        open.window.type(Self.tea)
+        #expect(open.step == nil)
+    }
+
     @Test("what a container prints is no answer to the request with which kubectl found its pod")
     func lookUpOfPod() throws {
         let open = try OpenLab("goal: find shop\nfrom: did request verb=get resource=pods")

@@ -171,7 +171,7 @@ struct ConditionChecker: Sendable {
             input: FixedSource(simulation), output: sink, error: sink)
         let next = machine.processes.nextID
         let process = machine.processes.start(
-            ShellProgram(.bash), arguments: ["bash", "-c", command],
+            ShellProgram(.bash), arguments: ["bash", "-c", condition.functions + command],
             environment: environment, workingDirectory: "/root", streams: streams,
             on: machine)
         _ = try? await process.wait()

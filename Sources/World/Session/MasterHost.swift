@@ -44,6 +44,7 @@ struct MasterHost {
         // What etcd's archives hold; there once somebody has unpacked them.
         for version in EtcdRelease.versions {
             catalog["etcdctl-\(version)"] = EtcdctlProgram(cluster: cluster, version: version)
+            catalog.declare(.looks, ["etcdctl-\(version)"])
             catalog["etcdutl-\(version)"] = EtcdutlProgram()
             catalog["etcd-\(version)"] = UnsupportedProgram(name: "etcd")
         }

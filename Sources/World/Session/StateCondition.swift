@@ -60,6 +60,8 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     package var namespace: String
     /// The command line, for `shows` and `prints`.
     package var command: String
+    /// Definitions of shell functions that the command can call.
+    package var functions = ""
     package var test: Test
     /// Whether it is checked with the judge's own credentials and programs, and leaves no trace. In
     /// labs of formats 1 and 2 a command runs as the learner's would.

@@ -216,6 +216,7 @@ extension Effect.Request {
         (verb, namespace, name) = (info.verb, info.namespace, info.name)
         resource = [info.resource, info.subresource].filter { !$0.isEmpty }.joined(separator: "/")
         (proxy, isVerified, isDryRun) = (work.proxy, work.isVerified, request.isDryRun)
+        query = request.query.map { "\($0.name)=\($0.value)" }.joined(separator: "&")
         body = request.bodyText
     }
 }

@@ -16,6 +16,9 @@ package struct CommandRecord: Hashable, Sendable {
     /// The runs among the `effects` whose last exit code was not 0.
     package var failedRuns: Set<Effect> = []
 
+    /// The runs that had not ended when the command was over.
+    package var liveRuns: Set<Int> = []
+
     /// For each of the `effects`, the runs that have had it.
     var causes: [Effect: Origin] = [:]
     /// The output, cut where its origin changes.
@@ -66,7 +69,7 @@ package struct CommandRecord: Hashable, Sendable {
             case .change: true
             // A write that timed out may be committed later.
             case .etcd(let method, _, _, _, _): !Self.etcdReads.contains(method)
-            case .run, .request, .connection, .lookup, .read: false
+            case .run, .request, .connection, .lookup, .read, .write: false
             }
         }
     }
@@ -98,7 +101,7 @@ package struct CommandRecord: Hashable, Sendable {
             switch effect.action {
             case .request, .etcd, .connection, .lookup: true
             case .run, .change: effect.host != host
-            case .read: false
+            case .read, .write: false
             }
         }
     }

@@ -28,6 +28,8 @@ package struct Effect: Hashable, Sendable {
         case connection(to: String, Outcome)
         case lookup(name: String, Outcome)
         case read(Reading)
+        /// Text has gone into a file. The path has no links.
+        case write(path: String)
         case change(Change)
     }
 
@@ -45,6 +47,8 @@ package struct Effect: Hashable, Sendable {
         package var user = ""
         package var method = ""
         package var path = ""
+        /// `NAME=VALUE` for each parameter, joined by `&`, and not escaped.
+        package var query = ""
         /// As RBAC names it: `list`.
         package var verb = ""
         /// With its subresource, as in `pods/exec`; empty for a path such as `/version`.

@@ -8,7 +8,8 @@ package final class EffectLog: Sendable {
         /// The first command that was typed since the last `take`.
         var first: (command: Int, host: String)?
         var runs = 0
-        var readings = 0
+        var liveRuns: Set<Int> = []
+        var fileEffects = 0
         /// For each effect that has happened again: how many of the `effects` and how many repetitions came before the last time.
         var repeats: [Effect: (place: Int, count: Int)] = [:]
         var repeatCount = 0
@@ -26,12 +27,13 @@ package final class EffectLog: Sendable {
 
     /// What has happened since the last call.
     package func take() -> CommandRecord {
-        let taken = exchange(&state.value, with: State(runs: state.value.runs))
+        let next = State(runs: state.value.runs, liveRuns: state.value.liveRuns)
+        let taken = exchange(&state.value, with: next)
         return CommandRecord(
             effects: taken.effects, sequence: taken.sequence,
             firstCommand: taken.first?.command ?? .max,
             host: taken.first?.host ?? "", isComplete: taken.isComplete,
-            failedRuns: taken.failedRuns, causes: taken.causes)
+            failedRuns: taken.failedRuns, liveRuns: taken.liveRuns, causes: taken.causes)
     }
 
     func begin(command: Int, on host: String) {
@@ -41,6 +43,10 @@ package final class EffectLog: Sendable {
     func nextRun() -> Int {
         state.value.runs += 1
         return state.value.runs
+    }
+
+    func noteLive(_ run: Int, _ isLive: Bool) {
+        if isLive { state.value.liveRuns.insert(run) } else { state.value.liveRuns.remove(run) }
     }
 
     func noteEnd(of run: Effect, hasFailed: Bool) {
@@ -61,17 +67,23 @@ package final class EffectLog: Sendable {
     }
 
     func add(_ effect: Effect, by run: Int) {
+        var origin = Origin.nothing
+        origin.add(run: run)
+        add(effect, from: origin)
+    }
+
+    func add(_ effect: Effect, from origin: Origin) {
         switch effect.action {
         case .run, .read, .change:
             // A job in the background would fill the log with these, and nobody asks about them.
             guard effect.isFromOutside || effect.command >= state.value.first?.command ?? .max
             else { return }
-        case .request, .etcd, .connection, .lookup: break
+        case .request, .etcd, .connection, .lookup, .write: break
         }
-        if case .read = effect.action, state.value.causes[effect] == nil {
+        if effect.action.isReadOrWrite, state.value.causes[effect] == nil {
             // A search of the whole disk must leave room for what the command does afterwards.
-            guard state.value.readings < Defaults.effectsPerCommand / 4 else { return }
-            state.value.readings += 1
+            guard state.value.fileEffects < Defaults.effectsPerCommand / 4 else { return }
+            state.value.fileEffects += 1
         }
         guard state.value.effects.count < Defaults.effectsPerCommand else {
             state.value.isComplete = false
@@ -83,6 +95,16 @@ package final class EffectLog: Sendable {
             state.value.repeatCount += 1
             state.value.repeats[effect] = (state.value.effects.count, state.value.repeatCount)
         }
-        state.value.causes[effect, default: .nothing].add(run: run)
+        state.value.causes[effect, default: .nothing].add(origin)
+    }
+}
+
+extension Effect.Action {
+    /// Whether it is one of the many that a command has on files and variables.
+    package var isReadOrWrite: Bool {
+        switch self {
+        case .read, .write: true
+        case .run, .request, .etcd, .connection, .lookup, .change: false
+        }
     }
 }

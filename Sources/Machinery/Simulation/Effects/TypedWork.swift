@@ -97,6 +97,12 @@ package struct TypedWork: Sendable {
             work.effect(.read(reading())), by: work.knowledge.reader.load(ordering: .relaxed))
     }
 
+    /// Says that the current task has written to a file. That is an effect of all the runs that the text has come from.
+    package static func noteWrite(to path: @autoclosure () -> String) {
+        guard let work = current, !work.isInServer, !work.isRelayed else { return }
+        work.log.add(work.effect(.write(path: path())), from: work.known)
+    }
+
     /// Whether the current task is a proxy's, which carries on a connection of a typed command.
     package static var isRelaying: Bool { current?.isRelayed ?? false }
 
@@ -167,6 +173,8 @@ package struct TypedWork: Sendable {
         let start = Effect.Run(kind: kind, arguments: arguments, areTyped: origin.isInvented)
         work.start = start
         work.add(.run(start))
+        work.log.noteLive(work.run, true)
+        defer { work.log.noteLive(work.run, false) }
         let result = try await $current.withValue(work) { try await body() }
         work.log.noteEnd(of: work.effect(.run(start)), hasFailed: hasFailed(result))
         return result

@@ -192,7 +192,8 @@ package final class FileSystem: Sendable {
         guard let target = try target(of: path) else {
             var bytes: [UInt8] = []
             edit(&bytes)
-            return try add(path, .file(bytes), mode: mode ?? 0o644, followsLast: true)
+            try add(path, .file(bytes), mode: mode ?? 0o644, followsLast: true)
+            return TypedWork.noteWrite(to: (try? realPath(path)) ?? path)
         }
         let now = now
         if target.isFromOutside { try disown(target, path, keepsContent: !replaces) }
@@ -201,6 +202,7 @@ package final class FileSystem: Sendable {
             if isWritten {
                 target.owner.journal?.note(.wrote, at: target.path)
                 TypedWork.report(.change(.file))
+                TypedWork.noteWrite(to: (try? realPath(path)) ?? path)
             }
         }
         let (budget, isPostponed) = (simulation.fileBytes, state.value.backdate != nil)

@@ -11,10 +11,11 @@ struct Backlog {
     mutating func clear() { turns = [] }
 
     /// Forgets the commands that have shown or changed the cluster as it was before a change.
-    mutating func outdate() { turns = turns.filter(\.isShellSetting) }
+    mutating func outdate() { turns = turns.filter(\.isLasting) }
 
     mutating func add(_ turn: Turn) {
-        if turn.isEmpty { return }
+        // A job that keeps writing to a file must not push the commands out.
+        if turn.output.isEmpty, turn.record.effects.allSatisfy(\.action.isReadOrWrite) { return }
         turns = (turns + [turn]).suffix(Self.mostTurns)
     }
 
@@ -25,7 +26,10 @@ struct Backlog {
 
     /// Offers the commands to a step that has just opened. `see` says whether a command counts for it.
     mutating func offer(toStepWithStates hasStates: Bool, _ see: (Turn) -> Bool) {
-        if hasStates { turns = Array(turns.drop { !$0.record.mayHaveChangedCluster }) }
+        if hasStates {
+            let looks = turns.prefix { !$0.record.mayHaveChangedCluster }
+            turns = looks.filter(\.isLasting) + turns.dropFirst(looks.count)
+        }
         for turn in exchange(&turns, with: []) {
             if !see(turn) {
                 turns.append(turn)

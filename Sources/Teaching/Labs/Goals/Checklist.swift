@@ -98,6 +98,10 @@ extension Texts {
     func shownOutput(of source: String) -> String {
         pick("an output that shows it, from \(source)", "有输出显示它，且来自\(source)")
     }
+    func effect(_ effect: String, causedBy source: String) -> String {
+        pick("\(effect), which comes from \(source)", "\(effect)，且来自\(source)")
+    }
+    var otherCause: String { pick("one that comes from something else", "有，但来源不同") }
     func noSuchEffect(isOrdered: Bool) -> String {
         isOrdered
             ? pick(

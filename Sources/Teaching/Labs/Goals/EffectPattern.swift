@@ -17,7 +17,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     private(set) var conditions: [Condition] = []
 
     enum Kind: String, CaseIterable {
-        case request, etcd, connect, lookup, run, read, variable
+        case request, etcd, connect, lookup, run, read, write, variable
 
         var fields: [Field] {
             let own: [Field] =
@@ -25,16 +25,16 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .request:
                     [
                         .user, .method, .path, .verb, .resource, .namespace, .name, .status,
-                        .refusedBy, .via, .verified, .dryRun, .body, .arguments,
+                        .refusedBy, .via, .verified, .dryRun, .query, .body, .arguments,
                     ]
                 case .etcd: [.method, .key, .value, .endpoint, .outcome]
                 case .connect: [.to, .outcome]
                 case .lookup: [.name, .outcome]
                 case .run: [.arguments, .outcome]
-                case .read: [.path]
+                case .read, .write: [.path]
                 case .variable: [.name, .value]
                 }
-            return own + [.from, .program, .command]
+            return own + [.from, .program, .command, .running]
         }
 
         /// An effect that differs in one of these is about something else, and so no near miss.
@@ -42,14 +42,14 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             switch self {
             case .run: [.program, .command, .arguments]
             case .variable: [.name]
-            case .request, .etcd, .connect, .lookup, .read: [.resource, .path]
+            case .request, .etcd, .connect, .lookup, .read, .write: [.resource, .path]
             }
         }
     }
 
     enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
-        case verified, key, value, endpoint, outcome, to, arguments, body, command
+        case verified, key, value, endpoint, outcome, to, arguments, body, command, query, running
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -58,7 +58,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             switch self {
             case .outcome: Effect.Outcome.allCases.map(\.rawValue)
             case .refusedBy: Effect.Station.allCases.map(\.rawValue) + [EffectPattern.none]
-            case .verified, .dryRun: ["true", "false"]
+            case .verified, .dryRun, .running: ["true", "false"]
             default: nil
             }
         }
@@ -116,11 +116,12 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             || conditions.contains { [.from, .user, .refusedBy, .verified].contains($0.field) }
     }
 
-    /// Whether it asks only what the API server was asked, and not who asked it, or how.
+    /// Whether it asks only what the API server was asked, and not who asked it, or how. A container's output is no such answer.
     var isPlainRequest: Bool {
         kind == .request
             && conditions.allSatisfy {
                 [.verb, .method, .resource, .namespace, .name, .status].contains($0.field)
+                    && !["pods/log", "pods/exec"].contains($0.value)
             }
     }
 
@@ -182,7 +183,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                     .status: String(request.status), .via: request.proxy ?? none,
                     .refusedBy: request.refusedBy?.rawValue ?? none,
                     .verified: String(request.isVerified), .dryRun: String(request.isDryRun),
-                    .body: request.body, .arguments: effect.arguments.joined(separator: " "),
+                    .query: request.query, .body: request.body,
+                    .arguments: effect.arguments.joined(separator: " "),
                 ]
             case .etcd(let method, let key, let value, let endpoint, let outcome):
                 [
@@ -197,12 +199,13 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                     .outcome: (record.failedRuns.contains(effect) ? Effect.Outcome.failed : .ok)
                         .rawValue,
                 ]
-            case .read(.file(let path)): [.path: path]
+            case .read(.file(let path)), .write(let path): [.path: path]
             case .read(.variable(let name, let value)): [.name: name, .value: value]
             case .change: [:]
             }
         return own.merging([
             .from: effect.host, .program: effect.program, .command: effect.subcommand,
+            .running: String(record.isRunning(effect)),
         ]) { $1 }
     }
 }
@@ -216,6 +219,7 @@ extension EffectPattern.Kind {
         case .lookup: self = .lookup
         case .run: self = .run
         case .read(.file): self = .read
+        case .write: self = .write
         case .read(.variable): self = .variable
         case .change: return nil
         }

@@ -31,6 +31,7 @@ package struct Fact: Hashable, Sendable {
     /// Any one of them is enough; the first is the goal's own, the others are its `or:` lines.
     package var signs: [Sign]
     /// Its value counts only once one of these has happened in the step; without any, once the learner has looked at anything.
+    /// An effect with sources must come from a program that has had one of them.
     package var sources: [EffectPattern] = []
     /// Whether it counts only after the goals above it are reached.
     package var isOrdered = false

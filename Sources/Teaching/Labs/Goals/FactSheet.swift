@@ -11,6 +11,8 @@ struct FactSheet {
     private let step: Lab.Step?
     /// The facts whose value the learner has asked for, each with the runs that have had one of its sources.
     private var asked: [Fact: Set<Int>] = [:]
+    /// For an effect with sources, the runs that have had it.
+    private var doers: [Fact: Set<Int>] = [:]
     /// For an open fact, the field in which the latest similar effect differed.
     private var nearMisses: [Fact: EffectPattern.Condition] = [:]
     /// For a fact that is open again, the command that has ended it.
@@ -103,6 +105,11 @@ struct FactSheet {
         if let command = lapses[fact] {
             return .init(expected: expected, found: texts.lapsed(by: command))
         }
+        if let effect, let source, doers[fact] != nil {
+            return .init(
+                expected: texts.effect(effect, causedBy: source),
+                found: nearMisses[fact].map(texts.nearMiss) ?? texts.otherCause)
+        }
         if effect != nil || source != nil && asked[fact] == nil {
             return .init(
                 expected: expected,
@@ -138,8 +145,18 @@ struct FactSheet {
         noteQuestions(of: turn, for: fact, within: within, in: view)
         for sign in fact.signs {
             if case .did(let pattern) = sign {
-                if let place = places(of: pattern, for: fact, in: turn, within, view).first {
-                    return place
+                let places = places(of: pattern, for: fact, in: turn, within, view)
+                guard fact.isEffect, !fact.sources.isEmpty else {
+                    if let place = places.first { return place }
+                    continue
+                }
+                for place in places {
+                    doers[fact, default: []].formUnion(
+                        turn.record.runs(with: turn.record.sequence[place]))
+                }
+                // A job may write its first lines before it has the effect of the source.
+                if doers[fact]?.isDisjoint(with: asked[fact] ?? []) == false {
+                    return places.first ?? within.lowerBound
                 }
             } else if let text = sign.shown,
                 fact.sources.isEmpty || asked[fact] != nil || !turn.record.inventedLines.isEmpty,

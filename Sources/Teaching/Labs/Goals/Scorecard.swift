@@ -103,7 +103,7 @@ package struct Scorecard {
         if step.hasNamedGoals {
             let isWork = turn.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
             if isWork { backlog.outdate() }
-            if !counts, !isWork || waitsForStates || turn.isShellSetting { backlog.add(turn) }
+            if !counts, !isWork || waitsForStates || turn.isLasting { backlog.add(turn) }
         } else if waitsForStates {
             // A learner who still writes objects was at work on this step, and not ahead of it.
             if lab.format > 2, !turn.record.writes.isEmpty { backlog.clear() }

@@ -35,7 +35,7 @@ extension Texts {
         case (true, true): pick("contains \(text)", "包含 \(text)")
         case (true, false): pick("ends with \(text)", "以 \(text) 结尾")
         case (false, true): pick("begins with \(text)", "以 \(text) 开头")
-        case (false, false): text
+        case (false, false): pick("fits \(text)", "匹配 \(text)")
         }
     }
 
@@ -58,7 +58,9 @@ extension Texts {
         let last = all.popLast() ?? ""
         let list =
             all.isEmpty ? last : all.joined(separator: pick(", ", "、")) + pick(" or ", " 或 ") + last
-        return (condition.isNegated ? pick("not ", "不是 ") : "") + list
+        guard condition.isNegated else { return list }
+        let isPattern = condition.value.contains("*")
+        return (isPattern ? pick("nothing that ", "不得") : pick("not ", "不是 ")) + list
     }
 
     private func words(for kind: EffectPattern.Kind) -> String {
@@ -69,6 +71,7 @@ extension Texts {
         case .lookup: pick("a DNS lookup", "DNS 查询")
         case .run: pick("a run of a program", "程序的运行")
         case .read: pick("a look at a file or directory", "对文件或目录的读取")
+        case .write: pick("a write to a file", "对文件的写入")
         case .variable: pick("a look at an environment variable", "对环境变量的读取")
         }
     }
@@ -78,6 +81,8 @@ extension Texts {
         case .from: pick("machine or pod", "机器或 Pod")
         case .program: pick("program", "程序")
         case .command: pick("subcommand", "子命令")
+        case .query: pick("parameters", "查询参数")
+        case .running: pick("still running", "仍在运行")
         case .user: pick("user", "用户")
         case .method: pick("method", "方法")
         case .path: pick("path", "路径")

@@ -10,11 +10,20 @@ struct Turn {
     /// Whether nothing has been shown or done, as when only time has passed.
     var isEmpty: Bool { output.isEmpty && record.effects.isEmpty }
 
-    /// Whether it has only changed the shell, as `export` does. That stays true whatever happens to the cluster.
-    var isShellSetting: Bool {
+    /// Whether it has only changed the shell, as `export` does.
+    private var isShellSetting: Bool {
         let changes = record.ownEffects.map(\.action)
         return output.isEmpty && !record.hasUsedNetwork && changes.contains(.change(.shell))
             && !changes.contains(.change(.file))
+    }
+
+    /// Whether a later change of the cluster leaves it true: it has set up the shell, or started a watch that goes on.
+    var isLasting: Bool {
+        isShellSetting
+            || record.effects.contains {
+                guard case .request(let request) = $0.action else { return false }
+                return request.verb == "watch" && record.isRunning($0)
+            }
     }
 
     /// Its runs of `why` and `draw`, which read the cluster without a request.
@@ -27,4 +36,9 @@ struct Turn {
 
     /// Whether it has read anything that the learner has not typed.
     var hasLooked: Bool { record.hasUsedNetwork || !record.observedLines(of: output).isEmpty }
+}
+
+extension CommandRecord {
+    /// Whether a program that has had `effect` was still running when the command was over.
+    func isRunning(_ effect: Effect) -> Bool { !runs(with: effect).isDisjoint(with: liveRuns) }
 }

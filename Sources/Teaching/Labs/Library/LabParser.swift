@@ -19,7 +19,8 @@ package import Transcript
 /// ```
 /// ````
 /// What a step may say is in `StepParser`, and what a question may in `QuestionParser`. The steps below
-/// a line `=== optional` come after the lab's end. A fence `setup` holds a hidden script for the next step.
+/// a line `=== optional` come after the lab's end. A fence `setup` holds a hidden script for the next step,
+/// and a fence `functions` shell functions for the states of all steps below it.
 package struct LabParser {
     private var file: String
     private var head: [String: String] = [:]
@@ -35,6 +36,8 @@ package struct LabParser {
     private var script: [String]?
     /// The set-up of the next step, and the line at which it begins.
     private var setUp: (script: String, line: Int)?
+    /// What the `functions` fences have defined so far, and the line at which the open one begins.
+    private var functions: (text: String, openSince: Int?) = ("", nil)
 
     private static let keys = [
         "title", "section", "seed", "points", "etcd-members", "format", "nodes", "addons",
@@ -95,6 +98,12 @@ package struct LabParser {
         if script != nil {
             if line[...].trimmedEnd != "```" { return script?.append(line) ?? () }
             setUp?.script = script.take()?.joined(separator: "\n") ?? ""
+        } else if functions.openSince != nil {
+            if line[...].trimmedEnd == "```" {
+                functions.openSince = nil
+            } else {
+                functions.text += line + "\n"
+            }
         } else if step != nil {
             if line.trimmed == "```" { closeStep() } else { try step?.take(line, number) }
         } else if question != nil {
@@ -121,13 +130,16 @@ package struct LabParser {
                 throw error(number, "at most one set-up stands before a step")
             }
             (script, setUp) = ([], ("", number))
+        } else if line.trimmed == "```functions", try format > 3 {
+            functions.openSince = number
         } else if line.hasPrefix("```step") {
             let name = String(line.dropFirst(7)).trimmed
             guard !name.isEmpty, !name.contains(" ") else {
                 throw error(number, "a step has one name: ```step NAME")
             }
             closeProse()
-            step = StepParser(name: name, line: number, file: file, format: try format)
+            step = StepParser(
+                name: name, line: number, file: file, format: try format, functions: functions.text)
         } else {
             prose.append(line)
         }
@@ -160,6 +172,7 @@ package struct LabParser {
     ) throws(LabError) -> Lab {
         if let step = step?.step { throw error(step.line, "the step \(step.name) has no end") }
         if let question { throw error(question.line, "the question has no end") }
+        if let line = functions.openSince { throw error(line, "the functions have no end") }
         if let setUp { throw error(setUp.line, "a set-up needs an end, and a step below it") }
         closeProse()
         guard let title = head["title"], !title.isEmpty else { throw error(1, "there is no title") }

@@ -35,10 +35,12 @@ package struct StepParser {
     private var lastGoal: String?
 
     private let format: Int
+    private let functions: String
 
-    package init(name: String, line: Int, file: String, format: Int) {
+    /// The commands of its states can call the shell functions that `functions` defines.
+    package init(name: String, line: Int, file: String, format: Int, functions: String = "") {
         step = Lab.Step(name: name, line: line)
-        (self.file, self.format) = (file, format)
+        (self.file, self.format, self.functions) = (file, format, functions)
     }
 
     private static let lines =
@@ -144,10 +146,10 @@ package struct StepParser {
                 return true
             }
             guard lastGoal != nil, lastGoal == step.facts.last?.text,
-                step.facts.last?.isEffect == false,
                 case .did(let pattern)? = try sign(rest, number)
             else {
-                throw error(number, "from: follows a goal with find or seen, and begins with did")
+                throw error(
+                    number, "from: follows a goal with find, seen or did, and begins with did")
             }
             step.facts[step.facts.count - 1].sources.append(pattern)
         case "until:":
@@ -243,7 +245,7 @@ package struct StepParser {
         case .isInState, .exists, .isGone, .has, .shows: break
         }
         do { try RequestWords.check(state) } catch { throw self.error(number, error.description) }
-        state.isIndependent = format > 2
+        (state.isIndependent, state.functions) = (format > 2, functions)
         return state
     }
 
