@@ -95,7 +95,7 @@ class RealClusterTests(InFolder):
             ("curl -m 1 10.244.0.1", "outside the real cluster's network"),
         ]:
             prompt.type(line, until=said)
-        self.assertNotIn("s3cret", prompt.type("cat .kube/config; env; kubectl get pods -v=9"))
+        self.assertNotIn("s3cret", prompt.type("cat .kube/config; env; kubectl get configmaps -v=9"))
 
         cable.is_cut = True
         # A look at a goal may meet the cut before the command does.
