@@ -169,6 +169,28 @@ struct NamedGoalTests {
         #expect(open.step == nil)
     }
 
+    @Test("output that an earlier step has saved keeps its source")
+    func savedOutput() throws {
+        let source = "\nfrom: did request resource=namespaces"
+        let open = try OpenLab("goal: find default" + source, "goal: find kube-public" + source)
+        open.window.type("kubectl get namespaces | tee a | grep default", "answer kube-public")
+        #expect(open.step == "s2")
+        open.window.type("grep public a")
+        #expect(open.step == nil && open.points == 2)
+    }
+
+    @Test(
+        "typed text is no value from a pod, although the pod prints it",
+        arguments: [
+            ("echo shop", false), ("sh -c 'echo shop'", false), ("sh -c 'echo $HOSTNAME'", true),
+        ])
+    func echoInPod(_ command: String, _ counts: Bool) throws {
+        let open = try OpenLab("goal: find shop\nfrom: did run from=shop")
+        open.window.type(
+            "kubectl run shop --image=nginx", "sleep 20", "kubectl exec shop -- " + command)
+        #expect((open.step == nil) == counts)
+    }
+
     @Test("what a container prints is no answer to the request with which kubectl found its pod")
     func lookUpOfPod() throws {
         let open = try OpenLab("goal: find shop\nfrom: did request verb=get resource=pods")

@@ -38,7 +38,7 @@ struct QuizTests {
             ),
             (
                 "answer: 0\nwrong 1: x", ["0", "none", "no pods", "一个也没有", "zero"],
-                ["one", "1 line"], ["0 1 2"]
+                ["one", "1 line"], ["0 1 2", "no", "yes"]
             ),
             (
                 "answer: 300s\nwrong 50s: x", ["300", "5m", "5 minutes", "五分钟", "300 秒"],
@@ -86,6 +86,11 @@ struct QuizTests {
                 "answer: 403 | forbidden\nwrong 401 | unauthorized: x",
                 ["403 Forbidden", "it is forbidden", "403 Forbidden, not 401"],
                 ["Unauthorized"], ["forbidden or unauthorized", "an error"]
+            ),
+            (
+                "option: a new shell\noption: restarting the container\nanswer: b | restarting\nwrong a: x",
+                ["restarting it", "by restarting the container"], ["a new shell"],
+                ["restarting the shell", "no"]
             ),
             ("answer: 0\nwrong 1: x", ["neither", "都不能"], ["one side"], ["不知道"]),
             (

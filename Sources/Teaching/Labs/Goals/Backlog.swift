@@ -6,7 +6,7 @@ import Simulation
 struct Backlog {
     private var turns: [Turn] = []
 
-    private static let mostTurns = 20
+    static let mostTurns = 20
 
     mutating func clear() { turns = [] }
 

@@ -116,6 +116,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             || conditions.contains { [.from, .user, .refusedBy, .verified].contains($0.field) }
     }
 
+    var namesProgram: Bool { conditions.contains { $0.field == .program && !$0.isNegated } }
+
     /// Whether it asks only what the API server was asked, and not who asked it, or how. A container's output is no such answer.
     var isPlainRequest: Bool {
         kind == .request

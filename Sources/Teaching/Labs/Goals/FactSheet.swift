@@ -11,6 +11,8 @@ struct FactSheet {
     private let step: Lab.Step?
     /// The facts whose value the learner has asked for, each with the runs that have had one of its sources.
     private var asked: [Fact: Set<Int>] = [:]
+    /// The runs of earlier steps that have had a source of the fact. A file or variable may still hold their output.
+    private var saved: [Fact: Set<Int>] = [:]
     /// For an effect with sources, the runs that have had it.
     private var doers: [Fact: Set<Int>] = [:]
     /// For an open fact, the field in which the latest similar effect differed.
@@ -69,6 +71,16 @@ struct FactSheet {
             ends.append((fact, end))
         }
         return ends
+    }
+
+    /// Takes a command of an earlier step that has saved its output. A fact that must come after others needs a new look.
+    mutating func recall(_ turn: Turn, in view: any ClusterView) {
+        for fact in open where !fact.isOrdered && !fact.isEffect {
+            for source in fact.sources {
+                let places = source.match(turn.record, in: view).places
+                saved[fact, default: []].formUnion(turn.answers(at: places, to: source))
+            }
+        }
     }
 
     /// Takes what follows the word `answer`. Returns whether it is the value of an open fact.
@@ -159,7 +171,8 @@ struct FactSheet {
                     return places.first ?? within.lowerBound
                 }
             } else if let text = sign.shown,
-                fact.sources.isEmpty || asked[fact] != nil || !turn.record.inventedLines.isEmpty,
+                fact.sources.isEmpty || !answers(to: fact).isEmpty
+                    || !turn.record.inventedLines.isEmpty,
                 !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
                 isShown(words, of: fact, by: turn, typed)
             {
@@ -186,16 +199,19 @@ struct FactSheet {
         of turn: Turn, for fact: Fact, within: Range<Int>, in view: any ClusterView
     ) {
         if fact.sources.isEmpty, turn.hasLooked { asked[fact] = [] }
-        var questions = fact.sources.contains(where: \.isPlainRequest) ? turn.insights : []
+        var runs: Set<Int> = []
+        if fact.sources.contains(where: \.isPlainRequest) {
+            runs.formUnion(turn.insights.flatMap(turn.record.runs(with:)))
+        }
         for source in fact.sources {
-            questions += places(of: source, for: fact, in: turn, within, view).map {
-                turn.record.sequence[$0]
-            }
+            runs.formUnion(
+                turn.answers(at: places(of: source, for: fact, in: turn, within, view), to: source))
         }
-        for effect in questions where !effect.isUnshownAnswer {
-            asked[fact, default: []].formUnion(turn.record.runs(with: effect))
-        }
+        if !runs.isEmpty { asked[fact, default: []].formUnion(runs) }
     }
+
+    /// The runs whose output can show `fact`.
+    private func answers(to fact: Fact) -> Set<Int> { (asked[fact] ?? []).union(saved[fact] ?? []) }
 
     /// A fact with sources must be in the answer to one of them. It may have been typed, too: one who has asked could as well
     /// state it with `answer`.
@@ -214,15 +230,6 @@ struct FactSheet {
             wasTyped = true
             return false
         }
-        return fact.sources.isEmpty || shows(turn.record.lines(from: asked[fact] ?? []))
-    }
-}
-
-extension Effect {
-    /// Whether kubectl has read an object only to find the container whose output it shows.
-    fileprivate var isUnshownAnswer: Bool {
-        guard case .request(let request) = action else { return false }
-        return ["exec", "logs", "attach", "cp"].contains(subcommand)
-            && !request.resource.contains("/") && request.refusedBy == nil
+        return fact.sources.isEmpty || shows(turn.record.lines(from: answers(to: fact)))
     }
 }

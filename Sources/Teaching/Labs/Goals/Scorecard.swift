@@ -34,6 +34,8 @@ package struct Scorecard {
     private var commands: StepMatcher?
     private var typed: TypedText
     private var backlog = Backlog()
+    /// The latest commands that have written a file or set a variable.
+    private var savings: [Turn] = []
     /// Why the open step's last trial has failed.
     private var failedTrial: [String]?
     /// Why the open step's set-up has failed. Such a step cannot be finished.
@@ -101,6 +103,9 @@ package struct Scorecard {
         let counts = sheet.see(turn, typed: typed, in: view)
         if !counts { unused = turn }
         if step.hasNamedGoals {
+            if turn.hasSaved {
+                savings = (savings + [turn]).suffix(Backlog.mostTurns)
+            }
             let isWork = turn.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
             if isWork { backlog.outdate() }
             if !counts, !isWork || waitsForStates || turn.isLasting { backlog.add(turn) }
@@ -220,6 +225,7 @@ package struct Scorecard {
         if let step, step.hasNamedGoals {
             // A set-up changes the cluster, so earlier commands have shown another one.
             if step.setUp != nil { backlog.outdate() }
+            for turn in savings { sheet.recall(turn, in: view) }
             backlog.offer(toStepWithStates: step.hasStatesToReach) {
                 sheet.see($0, typed: typed, in: view)
             }

@@ -58,9 +58,10 @@ extension Texts {
         let last = all.popLast() ?? ""
         let list =
             all.isEmpty ? last : all.joined(separator: pick(", ", "、")) + pick(" or ", " 或 ") + last
-        guard condition.isNegated else { return list }
         let isPattern = condition.value.contains("*")
-        return (isPattern ? pick("nothing that ", "不得") : pick("not ", "不是 ")) + list
+        return condition.isNegated
+            ? pick(isPattern ? "any, unless it " : "not ", isPattern ? "任意，除非它" : "不是 ") + list
+            : list
     }
 
     private func words(for kind: EffectPattern.Kind) -> String {

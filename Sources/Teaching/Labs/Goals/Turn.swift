@@ -10,6 +10,11 @@ struct Turn {
     /// Whether nothing has been shown or done, as when only time has passed.
     var isEmpty: Bool { output.isEmpty && record.effects.isEmpty }
 
+    /// Whether it has written a file or set a variable.
+    var hasSaved: Bool {
+        record.effects.contains { [.change(.file), .change(.shell)].contains($0.action) }
+    }
+
     /// Whether it has only changed the shell, as `export` does.
     private var isShellSetting: Bool {
         let changes = record.ownEffects.map(\.action)
@@ -24,6 +29,24 @@ struct Turn {
                 guard case .request(let request) = $0.action else { return false }
                 return request.verb == "watch" && record.isRunning($0)
             }
+    }
+
+    /// The runs that have had the effects at `places` of the record's sequence, if their output is an answer to `source`.
+    func answers(at places: [Int], to source: EffectPattern) -> [Int] {
+        places.map { record.sequence[$0] }.filter { effect in
+            switch effect.action {
+            // kubectl has read the object only to find the container whose output it shows.
+            case .request(let request):
+                !["exec", "logs", "attach", "cp"].contains(effect.subcommand)
+                    || request.resource.contains("/") || request.refusedBy != nil
+            // A shell only passes the output of other programs on, and `echo` repeats what was typed.
+            case .run(let run):
+                source.namesProgram
+                    || run.kind != .launches
+                        && !(run.areTyped && ["echo", "printf"].contains(effect.program))
+            case .etcd, .connection, .lookup, .read, .write, .change: true
+            }
+        }.flatMap(record.runs(with:))
     }
 
     /// Its runs of `why` and `draw`, which read the cluster without a request.

@@ -69,6 +69,14 @@ package struct AnswerKey: Sendable {
 
     /// Tells which values `words` mean; nil if they are no clear answer.
     private func reading(of words: AnswerWords) -> ((String) -> Bool)? {
+        // It may be meant for an earlier question.
+        if form != .yesOrNo, words.isOnlyYesOrNo,
+            !(groups.joined() + question.options).contains(where: {
+                AnswerWords($0).contains(words)
+            })
+        {
+            return nil
+        }
         switch form {
         case .option: if let letter = option(named: words) { return { $0 == letter } }
         case .yesOrNo: if let isYes = words.isYes { return { $0 == (isYes ? "yes" : "no") } }
@@ -85,7 +93,11 @@ package struct AnswerKey: Sendable {
         let named = mentioned.filter { value in
             let synonyms = groups.filter { $0.contains(value) }.joined()
             let rivals = mentioned.filter { !synonyms.contains($0) }.map(AnswerWords.init)
+            let options = zip(LabQuestion.letters, question.options)
+            let own = options.filter { synonyms.contains($0.0) }.map(\.1) + synonyms
             return words.means(AnswerWords(value), among: rivals)
+                && !words.mixes(
+                    own.map(AnswerWords.init), with: question.options.map(AnswerWords.init))
         }
         if named.isEmpty { return nil }
         return { named.contains($0) }

@@ -62,6 +62,20 @@ struct AnswerWords {
         return Self.yes.contains(first) ? true : Self.no.contains(first) ? false : nil
     }
 
+    /// Whether it is a yes or a no, and nothing else.
+    var isOnlyYesOrNo: Bool {
+        ["yes", "no", "y", "n", "是", "否"].contains(words.joined())
+    }
+
+    /// Whether it only joins words of `own` with words of `others`, as "restarting the shell" joins two options.
+    func mixes(_ own: [AnswerWords], with others: [AnswerWords]) -> Bool {
+        let foreign = meant.filter { word in
+            word != "and" && !own.contains { $0.words.contains(word) }
+        }
+        return !foreign.isEmpty
+            && foreign.allSatisfy { word in others.contains { $0.words.contains(word) } }
+    }
+
     /// The one number that it has, with its unit.
     var amount: Amount? {
         let amounts = words.indices.compactMap { index in

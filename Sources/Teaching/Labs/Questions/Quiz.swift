@@ -132,7 +132,7 @@ package struct Quiz {
                 texts.unclear
                     + texts.howToAnswer(
                         question, key.form, number: index == current ? nil : index + 1)
-            ]
+            ] + others(than: index, texts)
         }
         if question.kind == .prediction {
             settle(index, .predicted(value))

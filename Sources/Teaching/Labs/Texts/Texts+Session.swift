@@ -37,7 +37,9 @@ extension Texts {
             "步骤 \(step) 的参考解答；你将得不到它的 \(points) 分")
     }
     package func skipping(_ step: String, points: Int?) -> String {
-        guard let points else { return pick("step \(step) is done for you", "代为完成步骤 \(step)") }
+        guard let points, points > 0 else {
+            return pick("step \(step) is done for you", "代为完成步骤 \(step)")
+        }
         return pick(
             "step \(step) is done for you; you do not get its \(counted(points, "point"))",
             "代为完成步骤 \(step)；你得不到它的 \(points) 分")
