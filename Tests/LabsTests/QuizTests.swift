@@ -89,8 +89,9 @@ struct QuizTests {
             ),
             (
                 "option: a new shell\noption: restarting the container\nanswer: b | restarting\nwrong a: x",
-                ["restarting it", "by restarting the container"], ["a new shell"],
-                ["restarting the shell", "no"]
+                ["restarting it", "it hurts but restarting helps", "by restarting the container"],
+                ["a new shell"],
+                ["restarting the shell", "anything but restarting", "no"]
             ),
             ("answer: 0\nwrong 1: x", ["neither", "都不能"], ["one side"], ["不知道"]),
             (

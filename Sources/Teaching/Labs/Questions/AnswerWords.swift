@@ -16,7 +16,7 @@ struct AnswerWords {
     private static let nothing: Set = ["no", "none", "nothing", "nobody", "neither", "没", "无"]
     /// Beside a value, these make it a guess or its opposite. `t` is the end of "isn't".
     private static let doubts: Set = no.union([
-        "or", "either", "maybe", "perhaps", "except", "but", "than", "t", "或", "非", "除",
+        "or", "either", "maybe", "perhaps", "except", "than", "t", "或", "非", "除",
     ])
     private static let numerals = [
         ["zero", "零"], ["one", "once", "一"], ["two", "twice", "both", "二", "两"], ["three", "三"],
@@ -116,7 +116,8 @@ struct AnswerWords {
         let isWithinRival = rivals.contains {
             self.range(of: $0).map { $0.overlaps(range) && $0.count > range.count } == true
         }
-        return !isLongerPath && !isWithinRival && !rivals.contains(where: rest.contains)
+        return !isLongerPath && !isWithinRival && !text.contains(/(thing|all) but/)
+            && !rivals.contains(where: rest.contains)
             && !rest.words.contains {
                 Self.doubts.contains($0)
                     || $0.contains(where: \.isNumber) && $0.allSatisfy(\.isASCII)
