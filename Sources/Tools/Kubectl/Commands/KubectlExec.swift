@@ -193,16 +193,16 @@ enum PodTarget {
         return try await invocation.list(pods, labels: labels)
     }
 
-    /// The container that was asked for, or the first; says so if there are several.
+    /// The container that was asked for, or the first; says so if there are several. `named` stands for `-c`.
     static func container(
-        of pod: ResourceInfo, _ invocation: Invocation
+        of pod: ResourceInfo, named: String? = nil, _ invocation: Invocation
     ) async throws(KubectlError) -> String {
         let spec = pod.object["spec"]
         let lists = ["containers", "initContainers", "ephemeralContainers"].map {
             spec[$0].array?.compactMap { $0["name"].string } ?? []
         }
         let all = lists.flatMap { $0 }
-        if let wanted = invocation.flags.string("container") {
+        if let wanted = named ?? invocation.flags.string("container") {
             guard all.contains(wanted) else {
                 throw .message("container \(wanted) not found in pod \(pod.name)")
             }

@@ -38,12 +38,19 @@ enum KubectlLogs {
     // MARK: - Which logs
 
     private static func sources(_ invocation: Invocation) async throws(KubectlError) -> [Source] {
+        let inline = invocation.arguments.dropFirst().first
+        if inline != nil, invocation.flags.isSet("container") {
+            throw .message("only one of -c or an inline [CONTAINER] arg is allowed")
+        }
         let pods = try await pods(invocation)
         var sources: [Source] = []
         for pod in pods {
             guard invocation.flags.bool("all-containers") else {
                 sources.append(
-                    Source(pod: pod, container: try await PodTarget.container(of: pod, invocation)))
+                    Source(
+                        pod: pod,
+                        container: try await PodTarget.container(of: pod, named: inline, invocation)
+                    ))
                 continue
             }
             for list in ["initContainers", "containers", "ephemeralContainers"] {
